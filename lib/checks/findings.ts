@@ -8,7 +8,7 @@ import type { ruleTables } from './rules.ts'
 /** The id of a rule of any check. */
 export type RuleId = RuleIdOf<typeof ruleTables>
 
-/** The values of a problem whose rule may be any. */
+/** The values that a problem of any rule may have. */
 export type KnownValues = ValuesOf<typeof ruleTables>
 
 export type Finding = FindingOf<RuleId, KnownValues>

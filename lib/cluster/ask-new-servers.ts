@@ -1,4 +1,7 @@
-/** Collects the evidence about the servers that new files add: from their agents, or else from the look. */
+/**
+ * Finds out whether the real servers that a new keepalived.conf adds are ready for clients.
+ * `what-if --reload` and `--restart` use the result.
+ */
 
 import { parseAddress } from '@lvs/checks/core'
 import type { AgentContext } from './collect/agents.ts'
@@ -17,15 +20,16 @@ import { listRealServers, type RealServerHost } from './site/plan/hosts.ts'
 import type { NamedHost } from './wire/layout.ts'
 import type { Snapshot } from './wire/snapshot.ts'
 
+/** Where the evidence about a new real server comes from: its agent, or else the snapshot. */
 export interface EvidenceSources {
-  /** Absent if no host may be asked. */
+  /** How to query the agents. Absent if no host may be queried. */
   readonly asking?: AgentContext | undefined
   readonly look?: Pick<Snapshot, 'reports' | 'views'> | undefined
   /** The names or addresses of the servers that the user has checked. */
   readonly confirmed?: readonly string[]
 }
 
-/** One list for each file. It asks each host once. */
+/** Returns the readiness of the new real servers, as one list for each file. Each host is queried once. */
 export async function askNewServers(
   files: readonly Pending[],
   cluster: Cluster,
@@ -39,7 +43,7 @@ export async function askNewServers(
     // A server on the loopback is the director itself.
     return servers.map(server => ({ server, host: hosts.get(server.address) ?? file.source }))
   })
-  // If there are too many, those that clients have not proven come first.
+  // If there are too many hosts, query first the servers that do not serve clients yet.
   const urgent = found
     .flat()
     .toSorted((one, other) => +one.server.servesAlready - +other.server.servesAlready)
@@ -59,7 +63,10 @@ export async function askNewServers(
   )
 }
 
-/** Finds the host as a run will after the reload: the site file may name it, and its other address may be known. */
+/**
+ * Maps each real server address of the new file to the host that a run will find after the reload.
+ * The site file may name the host, and another of its addresses may be known already.
+ */
 function indexHosts({ next, source }: Pending, cluster: Cluster, site: Site): Map<string, NamedHost> {
   const { name, addresses } = source
   const directors: Director[] = [{ given: {}, name, address: name, addresses, model: next.model }]
@@ -86,7 +93,7 @@ function indexHosts({ next, source }: Pending, cluster: Cluster, site: Site): Ma
   )
 }
 
-/** People know a real server without a name in the site file by its address. */
+/** Names a real server for the output. Without a name in the site file, users know it by its address. */
 function nameHost({ name, addresses, isUnreachable }: RealServerHost): NamedHost {
   const [first = name] = addresses
   return {

@@ -1,4 +1,7 @@
-/** `what-if --reload` reads the new files, runs their new health checks, and asks their new real servers. Only then can it predict. */
+/**
+ * Prepares the predictions of `what-if --reload` and `--restart`: reads the new files, runs their new health checks, and
+ * queries their new real servers.
+ */
 
 import { balancers } from '@lvs/checks/balancers'
 import { fix, groupAlike } from '@lvs/checks/core'
@@ -33,10 +36,13 @@ import { hasKeepalivedBlock } from './site/options/typed-words.ts'
 
 type Reading = Pick<Context, 'probes' | 'deadline'>
 
-/** Each may be a login, and sshd refuses too many at the same time. */
+/** Limits for the trial health checks. Each check may need an ssh login, and sshd refuses too many at the same time. */
 const limits = { checks: 24, atOnce: 6, seconds: 5 }
 
-/** @throws Refusal if a file cannot be read */
+/**
+ * Predicts the effect of the requested reloads.
+ * @throws Refusal if a file cannot be read
+ */
 export async function askReload(
   cluster: Cluster,
   requests: readonly Request[],
@@ -57,7 +63,7 @@ export async function askReload(
   return predictReloads(cluster, { obscure: read.filter(each => 'concern' in each), arrived, reloads })
 }
 
-/** A restart loads the edited files too. */
+/** Predicts the effect of a restart of keepalived. A restart also loads the edited files, so their new real servers are queried. */
 export async function askRestart(
   cluster: Cluster,
   host: string,
@@ -78,7 +84,7 @@ async function readPending(request: Request, cluster: Cluster, reading: Reading)
   return findPending(request, source, { given, copy }, cluster)
 }
 
-/** Reads a file of this host as the director would. */
+/** Reads a keepalived.conf on this host, with the config id and the keepalived version of the director. */
 async function readSide(
   path: string,
   { model, description, configId }: Director,
@@ -100,7 +106,8 @@ async function readSide(
 }
 
 /**
- * It comes before the parser, which would complain about the includes of nginx.
+ * Rejects a file that configures a proxy instead of keepalived.
+ * It runs before the parser, which would complain about the includes of nginx.
  * @throws Refusal
  */
 function refuseProxyFile(path: string, { sources }: ConfigFiles): void {
@@ -149,7 +156,7 @@ async function tryCheck(
   const { type, address, question } = checker
   const unknown = (text: string): TrialResult => ({ kind: 'unknown', text })
   if (asking === undefined) return unknown('no host was asked')
-  // A script of a file that nobody has loaded may do anything.
+  // Never run a script from a file that is not loaded yet: it may do anything.
   if (address === undefined || question?.kind === 'script')
     return unknown(`a prediction does not run a ${type}`)
   const seconds = Math.min(checker.timeout ?? limits.seconds, limits.seconds)
@@ -168,7 +175,7 @@ async function tryCheck(
     return isWhole
       ? { kind: 'passed', isFromDirector: false }
       : unknown('only their ports were tried, from this host')
-  // Often only the directors have a way to the real servers.
+  // Often only the directors have a route to the real servers.
   if (verdict.kind !== 'answer' && verdict.cause !== 'closed-port')
     return unknown(`this host does not reach them (${verdict.text})`)
   return { kind: 'failed', text: `${type}: ${verdict.text}`, isFromDirector: false }

@@ -6,7 +6,10 @@ import { findPlannedHosts } from './collect/planned-hosts.ts'
 import type { ClusterOptions } from './site/options/options.ts'
 import type { Snapshot } from './wire/snapshot.ts'
 
-/** If a monitoring host has asked before, the look has the changes since then. */
+/**
+ * Takes a snapshot of this host alone.
+ * If a monitoring host has queried its agent before, the snapshot includes the changes of settings since then.
+ */
 export async function collectOwnHost(options: ClusterOptions, context: Context): Promise<Snapshot> {
   const { probes, deadline } = context
   const began: number = deadline.today()
@@ -25,7 +28,10 @@ export async function collectOwnHost(options: ClusterOptions, context: Context):
   return addOwnPast({ ...snapshot, views: snapshot.views.map(each => ({ ...each, settings })) }, sent)
 }
 
-/** The agent usually runs as another user, whose store only root can read. */
+/**
+ * Loads the settings that the agent of this host has last sent.
+ * The agent usually runs as another user, whose state directory only root can read.
+ */
 async function readLastSent(probes: Probes): Promise<string[]> {
   const stores = [probes.store, ...(await probes.storesOfMonitoring())]
   const files = stores.flatMap(store => openSent({ ...probes, store }))

@@ -1,3 +1,8 @@
+/**
+ * The entry point of check_lvs_cluster and check_lvs_failover for collecting data.
+ * The options select a whole cluster, this host alone, or one of the requests to an agent.
+ */
+
 import { type Probes, shareSources } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { commonOptions, defaultsOf } from '@lvs/plugin/runner'
@@ -37,7 +42,7 @@ export async function gatherCluster(
   return (await import('./collect-own-host.ts')).collectOwnHost(options, context)
 }
 
-/** check_lvs_failover asks the hosts as check_lvs_cluster does. */
+/** Collects the snapshot for check_lvs_failover. It queries the hosts as check_lvs_cluster does. */
 export async function gatherFailover(
   checks: Loaders,
   given: FailoverOptions,

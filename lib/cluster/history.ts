@@ -1,4 +1,4 @@
-/** Keeps the looks around each change of a verdict, for `status --at` and `status --history`. */
+/** Saves the snapshots before and after each change of a cluster's verdict, for `status --at` and `status --history`. */
 
 import { basename } from 'node:path'
 import { crc32 } from 'node:zlib'
@@ -28,19 +28,19 @@ type HistoryOptions = Pick<DirectorsOptions, 'site' | 'config' | 'ssh-option'>
 export interface Recording {
   /** The result of writeSavedSnapshot({ look }), if the caller has it. It may lack the hosts in maintenance. */
   readonly text?: string
-  /** Seconds until the next look is due. A much later one leaves a gap. */
+  /** Seconds until the next snapshot is due. A much later one leaves a hole in the history. */
   readonly interval?: number
   readonly recorder?: Recorder
 }
 
-/** The key of a cluster. It stays the same while its site file is unreadable. */
+/** Returns the key of a cluster's history. The key stays the same while the site file is unreadable. */
 export function nameHistory(options: HistoryOptions): string {
   const { site, config } = options
   return nameInCache(options, basename(site ?? config[0] ?? '').replace(/\.ya?ml$/, '') || 'lvs', ...config)
 }
 
 /**
- * Adds a new look to the history of its cluster. It never throws, because the verdict of this run matters more.
+ * Adds a snapshot to the history of its cluster. It never throws, because the verdict of this run matters more.
  * @param snapshot of the whole cluster, with its hosts in maintenance
  */
 export async function recordSnapshot(
@@ -75,8 +75,9 @@ export async function recordSnapshot(
 }
 
 /**
- * `status --at` shows one look for a whole period. So the checksum has all that must not differ within it, but no
- * measured value. The configuration stands for the predictions, which would cost too much here.
+ * Returns the overall state of a snapshot and a checksum of its verdict. `status --at` shows one snapshot for a whole
+ * period, so the checksum covers all that must not differ within a period, but no measured value.
+ * It covers the configuration instead of the predictions, which would cost too much here.
  */
 function summarize(snapshot: Snapshot): Pick<Heading, 'state' | 'verdict'> {
   const cluster = makeCluster(snapshot)
@@ -102,7 +103,7 @@ function summarize(snapshot: Snapshot): Pick<Heading, 'state' | 'verdict'> {
   }
 }
 
-/** The names of the looks in the middle of a period, and of those beyond the limits. */
+/** Returns the names of the snapshots to delete: those in the middle of a period, and those beyond the size limits. */
 function listNeedless(periods: readonly Period[]): string[] {
   const needless = periods.flatMap(({ looks }) => looks.slice(1, -1))
   let kept: Period[] = periods.map(each => ({
@@ -127,8 +128,8 @@ function isTooLarge(periods: readonly Period[]): boolean {
 const repeatsWithin: number = 6 * 3_600_000
 
 /**
- * The periods that repeat a recent one, if they fill more than a third of the history. The neighbours of a new fault
- * and the last two periods are not among them.
+ * Returns the periods that repeat a recent one, if they fill more than a third of the history.
+ * It never returns the neighbours of a new fault or the last two periods.
  */
 function listRepeats(periods: readonly Period[], likeness: 'verdict' | 'state'): Period[] {
   const examples = new Map<string, number>()

@@ -1,3 +1,5 @@
+/** The dispatcher of `lvs-checks`: selects a check or a command from the command line, and loads it on demand. */
+
 import { basename } from 'node:path'
 import { type Check, ownProcess, parts, world } from '@lvs/checks/runtime'
 import { mayColour, type Result } from '@lvs/plugin/runner'
@@ -25,7 +27,10 @@ const commands: Readonly<Record<string, (words: readonly string[], signal: Abort
     docs,
   }
 
-/** Runs the check whose name the program was called by (a link), or else what the first word names. */
+/**
+ * Runs the check whose name the program was called by (through a link), or else the check or command that the first argument
+ * names.
+ */
 export function start(signal: AbortSignal): Promise<Result> | Result {
   const words = helpLast(process.argv.slice(2))
   const called = basename(process.argv0)
@@ -42,7 +47,7 @@ export function start(signal: AbortSignal): Promise<Result> | Result {
   )
 }
 
-/** `help CHECK` means `CHECK --help`. */
+/** Rewrites `help CHECK` to `CHECK --help`. */
 function helpLast(words: readonly string[]): readonly string[] {
   const [first, second, ...rest] = words
   return first === 'help' && second !== undefined ? [second, '--help', ...rest] : words

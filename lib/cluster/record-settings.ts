@@ -1,4 +1,7 @@
-/** Compares each host with its last look, and keeps a journal of the changes. root and the monitoring system share it. */
+/**
+ * Compares the settings of each host with those of the last snapshot, and keeps a journal of the changes. root and the
+ * monitoring system share the journal.
+ */
 
 import { openStored, type Probes } from '@lvs/checks/probe'
 import { type ClusterKey, makeKey } from './collect/last-known.ts'
@@ -12,7 +15,7 @@ import { type Change, packChanges, Unpacker } from './wire/settings/pack.ts'
 import { type HostPast, hostPastSchema, maxSections, type Section } from './wire/settings/schema.ts'
 import type { Snapshot } from './wire/snapshot.ts'
 
-/** Adds the past to a look at a whole cluster, and stores this look for the next one. */
+/** Adds the journals of changed settings to the snapshot of a cluster, and saves the current settings for the next run. */
 export async function recordSettings(
   snapshot: Snapshot,
   key: ClusterKey,
@@ -36,7 +39,7 @@ export async function recordSettings(
       hostPastSchema,
     )
     const stored: HostPast | undefined = await file.load()
-    // An unchanged file only gets a new time, at the end of its look.
+    // If the settings are unchanged, a run only updates the time of the file, when the run ends.
     const known = stored && markSeen(stored, Math.min(file.savedAt ?? began, last?.began ?? began, began))
     if (cluster.settings.hasSent(host)) {
       const { sections, ...past } = continuePast(host, known, cluster)
@@ -48,10 +51,13 @@ export async function recordSettings(
   return hosts.length === 0 ? snapshot : { ...snapshot, past: { hosts, onsets: [] } }
 }
 
-/** An agent does not know whether its answers of this time have arrived. */
+/** An agent does not know whether the responses that it sent within this time have arrived. */
 const lostAnswersMs: number = 3_600_000
 
-/** @param sent what the agents of this host have kept of their last answers */
+/**
+ * Adds the changes of settings to the snapshot of a single host.
+ * @param sent what the agents of this host have saved of their last responses
+ */
 export function addOwnPast(snapshot: Snapshot, sent: readonly string[]): Snapshot {
   const all: HostPast[] = sent
     .flatMap(text => readStored(hostPastSchema, text) ?? [])
@@ -67,6 +73,7 @@ function markSeen(past: HostPast, seen: number): HostPast {
   return { ...past, sections: past.sections?.map(each => ({ seen: Math.floor(seen), ...each })) }
 }
 
+/** Compares the current settings of a host with the saved ones, and appends the differences to its journal. */
 function continuePast(host: string, known: HostPast | undefined, cluster: Cluster): HostPast {
   const { settings, findDirector } = cluster
   const until: number = Math.floor(cluster.ended)
@@ -92,7 +99,7 @@ function continuePast(host: string, known: HostPast | undefined, cluster: Cluste
     }
   })
   const oldest: number = until - clusterFiles.settings.lifetime
-  // A stopped program, or a user with fewer rights, must not make us forget a section.
+  // Keep a section that is missing only because a program is stopped or the user has fewer rights.
   const unseen: Section[] = old.filter(
     ({ name, seen = 0 }) =>
       !present.some(each => updateName(each.name) === updateName(name)) && seen > oldest,

@@ -6,7 +6,7 @@ import type { ClusterOptions } from './site/options/options.ts'
 import { type Certificate, certificateSchema } from './wire/certificate.ts'
 import type { Snapshot } from './wire/snapshot.ts'
 
-/** Adds the certificates that earlier runs have seen, and stores those of this look for the next one. */
+/** Adds the certificates that earlier runs have seen, and saves those of this snapshot for the next run. */
 export async function addSavedCertificates(
   snapshot: Snapshot,
   options: ClusterOptions,

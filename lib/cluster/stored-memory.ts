@@ -1,4 +1,7 @@
-/** With --memory, the pager's memory is in the store, and the output only names its time. */
+/**
+ * With --memory, the notification state that one run passes to the next is saved in the state directory.
+ * The output then contains only its timestamp (the receipt).
+ */
 
 import { openStored, type Probes } from '@lvs/checks/probe'
 import { clusterFiles, listKeys } from './probe/stored-files.ts'
@@ -6,7 +9,7 @@ import type { Finding } from './rules/findings.ts'
 import type { ClusterOptions } from './site/options/options.ts'
 import { memoryLabel, writeReceipt } from './wire/memory.ts'
 
-/** The monitoring system may pass on an older result: it drops some, and starts checks late. */
+/** How many states are kept. The monitoring system may pass on an older result: it drops some results, and starts checks late. */
 const maxFiles: number = 20
 
 function writePrefix({ memory = '', about }: ClusterOptions): string {
@@ -17,14 +20,17 @@ function makeKey(receipt: string, options: ClusterOptions): string {
   return writePrefix(options) + receipt.replace(/\D/g, '')
 }
 
-/** The line that the last result has stored instead of printing it. */
+/** Loads the state line that the previous run has saved instead of printing it. */
 export async function loadMemory(options: ClusterOptions, probes: Probes): Promise<string | undefined> {
   const receipt: string | undefined = options.previous?.receipt
   if (receipt === undefined) return undefined
   return openStored(clusterFiles.pager, makeKey(receipt, options), probes).load()
 }
 
-/** If the store fails, the output keeps the line. An ugly mail is better than a lost one. */
+/**
+ * Saves the state line of a finding and replaces it with a receipt.
+ * If saving fails, the output keeps the line: an ugly notification is better than a lost one.
+ */
 export async function storeMemory(
   finding: Finding,
   options: ClusterOptions,

@@ -1,4 +1,4 @@
-/** The look at a whole cluster: a new one, or that of another service. */
+/** Provides the snapshot of a whole cluster: takes a new one, or reuses the one that another service has shared. */
 
 import type { Context } from './agent/run-check.ts'
 import { findPlannedHosts } from './collect/planned-hosts.ts'
@@ -9,7 +9,7 @@ import { expandWords } from './site/options/typed-words.ts'
 import { hasTakenOver } from './wire/handover.ts'
 import type { Snapshot } from './wire/snapshot.ts'
 
-/** These options change what a run asks or finds. Services with other values get a look of their own. */
+/** The options that change what a run queries or finds. Services with other values get a snapshot of their own. */
 const asking = ['config', 'config-id', 'cluster', ...askingOptions] as const
 
 export async function takeSnapshot(given: ClusterOptions, context: Context): Promise<Snapshot> {
@@ -28,7 +28,7 @@ export async function takeSnapshot(given: ClusterOptions, context: Context): Pro
     : { ...snapshot, lapses: [...(snapshot.lapses ?? []), ...collectionErrors] }
 }
 
-/** Each service has its own downtimes, as they are now. */
+/** Marks the hosts in maintenance. Each service applies its own current downtimes, also to a shared snapshot. */
 function addDowntimes(snapshot: Snapshot, { downtimes }: ClusterOptions): Snapshot {
   if (snapshot.problem !== undefined) return snapshot
   return { ...snapshot, ...findPlannedHosts({ planned: snapshot.planned ?? [], downtimes }, snapshot) }
@@ -39,13 +39,13 @@ async function readSnapshot(
   options: ClusterOptions,
   { probes, deadline }: Context,
 ): Promise<Snapshot | undefined> {
-  // A change counts once two runs have seen it, so they must not see the same look.
+  // A change counts once two runs have seen it, so the two must not use the same snapshot.
   if (options.previous?.memory?.isChanging) return undefined
   const shared = await findShared(place, options.shared, probes, deadline)
   if (shared === undefined) return undefined
   const [compared = ''] = shared.text.split(' ', 1)
   const saved: Snapshot | undefined = readOwnSnapshot(shared.text.slice(compared.length))
-  // Only a look of its own continues what another node has handed over.
+  // Only a new snapshot picks up the state that another node has handed over.
   if (saved === undefined || !hasTakenOver(saved.sightings, options)) return undefined
   const snapshot: Snapshot = { ...saved, isLate: undefined, age: shared.age }
   return options.configuration
@@ -54,8 +54,9 @@ async function readSnapshot(
 }
 
 /**
- * Reads what writeSavedSnapshot() of this version has written to the private store. Most services of a cluster do that, and the
- * schema for files of other people would double their cost. Returns undefined for a damaged text.
+ * Parses what writeSavedSnapshot() of this version has written to the private state directory.
+ * Returns undefined for damaged text.
+ * It skips the schema that validates foreign files, which would double the cost of most services of a cluster.
  */
 function readOwnSnapshot(text: string): Snapshot | undefined {
   try {
@@ -70,7 +71,10 @@ function restoreNumber(_: string, value: unknown): unknown {
   return ['NaN', 'Infinity', '-Infinity'].includes(number) ? Number(number) : value
 }
 
-/** The whole look explains a director without a description in another way, so --configuration then asks for itself. */
+/**
+ * Reduces a full snapshot to what --configuration needs. Returns undefined if a director has sent no description: a full
+ * snapshot explains that in another way, so --configuration then takes its own.
+ */
 function selectConfiguration(snapshot: Snapshot, compared: number): Snapshot | undefined {
   if (snapshot.sources === undefined || snapshot.sources.some(({ silence }) => silence !== undefined))
     return undefined
@@ -122,7 +126,7 @@ async function retakeSnapshot(
   const text: string = (await import('./wire/saved-snapshot.ts')).writeSavedSnapshot({ look: snapshot })
   await Promise.all([
     share(place, `${compared} ${text.trimEnd()}`, moment, probes),
-    // A silent agent must not keep its last outputs.
+    // An agent that does not respond must not keep its last outputs.
     ...[...outputs].map(([address, sent = '[]']) =>
       share(findOutputs(options, address), sent, moment, probes),
     ),

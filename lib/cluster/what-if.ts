@@ -26,7 +26,7 @@ import type { ClusterOptions } from './site/options/options.ts'
 import { Refusal } from './site/options/refusal.ts'
 import type { Snapshot } from './wire/snapshot.ts'
 
-/** At most one of the first five is set. Without any, the question is about every single failure. */
+/** The options of `what-if`. At most one of the first five is set. Without any, every single failure is predicted. */
 interface Questions {
   /** `HOST` or `HOST:TRACKER` */
   readonly fail: readonly string[]
@@ -40,10 +40,10 @@ interface Questions {
   readonly 'keepalived-version': string | undefined
 }
 
-/** Where the answers of the hosts come from. */
+/** Where the data about the hosts comes from. */
 interface Sources {
   readonly look?: Snapshot
-  /** Absent if the hosts get no further question. */
+  /** Absent if the hosts cannot be queried again. */
   readonly found?: AskedCluster | undefined
 }
 
@@ -52,7 +52,10 @@ export interface Predicted {
   readonly predictions: readonly Prediction[]
 }
 
-/** @throws Refusal */
+/**
+ * Collects the cluster, or only reads its files, and returns the requested predictions.
+ * @throws Refusal
+ */
 export async function askWhatIf(
   questions: Questions,
   options: ClusterOptions,
@@ -70,7 +73,8 @@ export async function askWhatIf(
 }
 
 /**
- * A file also names its director. If none of these hosts answers, the user has probably only meant the files.
+ * Rejects a run in which files name all directors and none of these hosts responds.
+ * The user has probably meant only the files.
  * @throws Refusal
  */
 function refuseMereFiles(words: readonly string[], { directors }: Cluster): void {
@@ -90,7 +94,8 @@ function refuseMereFiles(words: readonly string[], { directors }: Cluster): void
 }
 
 /**
- * @param found absent for a saved snapshot, whose hosts get no further question
+ * Returns the requested predictions for a snapshot.
+ * @param found absent for a saved snapshot, whose hosts cannot be queried again
  * @throws Refusal
  */
 export async function predictFromSnapshot(
@@ -116,7 +121,7 @@ async function predict(
 ): Promise<Prediction[]> {
   const predictions = await answer(questions, cluster, sources, context)
   const isWork = (questions.stop ?? questions.reboot ?? questions.restart) !== undefined
-  // The maintenance mode of its proxy excuses a back end.
+  // A backend needs no downtime: the maintenance mode of its proxy suppresses the alarm.
   if (!isWork || findWithoutAgent(questions.stop ?? '', cluster) !== undefined) return predictions
   return predictions.map(each => ({
     ...each,
@@ -180,7 +185,7 @@ async function answer(
   }))
 }
 
-/** The name of a director whose keepalived the question is about. */
+/** Returns the name of the director that `word` names. Throws a Refusal if it has no keepalived. */
 function findKeepalived(option: string, word: string, cluster: Cluster): string {
   const { name } = findHost(option, word, cluster, true)
   if (hasKeepalived(cluster.findDirector(name))) return name
@@ -198,7 +203,10 @@ function predictNamed(words: readonly string[], cluster: Cluster): Prediction[] 
   return [predictFailure(cluster, [first, ...others])]
 }
 
-/** A failure of a director, or a real server. An IPv6 address and a tracker may both contain colons. */
+/**
+ * Parses a value of --fail into a failure of a director, or a real server.
+ * An IPv6 address and a tracker may both contain colons.
+ */
 function readFailure(word: string, cluster: Cluster): Failure | RealServer {
   const names = listNames(cluster)
   const cuts = [word.length, ...[...word.matchAll(/:/g)].map(({ index }) => index).toReversed()]

@@ -1,3 +1,8 @@
+/**
+ * The core types of the plugin library: a check, its modes, a parsed call, and the hooks with which a suite of checks
+ * extends a run.
+ */
+
 import type { Given } from './options/common.ts'
 import type { IniFiles } from './options/extra-opts/files.ts'
 import type { Idle } from './options/idle.ts'
@@ -34,11 +39,11 @@ export interface Mode<T extends Table = Table, Facts = unknown, Probes = unknown
   /** Options of other plugins that this one does not have, with the alternative. A key may list several: `-q --quit`. */
   readonly declined?: Readonly<Record<string, string>>
   readonly examples: readonly Example[]
-  /** The problem if options contradict each other, as a sentence. */
+  /** Returns the problem as a sentence if options contradict each other. */
   validate?(options: Given<T>): string | undefined
   /** The time that these options need, in seconds. If it exceeds the default of -t, it replaces that default. */
   neededSeconds?(options: Given<T>): number
-  /** The calls in which an option has no effect. */
+  /** Declares when an option has no effect. */
   readonly idle?: readonly Idle<Given<T>>[]
   /** The rules that this call can report, if the check has others too. `--state` gets a note for those. */
   listRules?(options: Given<T>): Rules
@@ -46,20 +51,19 @@ export interface Mode<T extends Table = Table, Facts = unknown, Probes = unknown
   describeImplied?(options: Given<T>, argv: readonly string[]): readonly string[]
   /** True if this call checks the host that it runs on. Its findings in JSON then name this host. */
   isAboutItsHost?(options: Given<T>): boolean
-  /** Collects facts as plain JSON, without judging them. `probes` are those of the surroundings in which the check runs. */
+  /** Collects facts as plain JSON, without evaluating them. `probes` come from the `Surroundings` in which the check runs. */
   gather(options: Given<T>, probes: Probes, deadline: Deadline): Promise<Facts>
   /** Judges the facts, without a clock or I/O. */
   judge(facts: Facts, options: Given<T>): Finding
   /**
-   * The labels of the perfdata, in their order. The metrics of the finding only fill in the values. PNP4Nagios stores values
-   * by position, so only the options and the configuration may decide, and a new label goes to the end.
-   * @param facts undefined if the check has not finished
-   * @returns none if the configuration that names the labels is unknown
+   * Returns the labels of the perfdata, in their order. The metrics of the finding only fill in the values. PNP4Nagios
+   * stores values by position, so only the options and the configuration may decide, and a new label goes to the end.
+   * `facts` is undefined if the check has not finished. Returns none if the configuration that names the labels is unknown.
    */
   listLabels?(options: Given<T>, facts?: Facts): readonly string[]
   /** Replaces the finding that this host was too busy for a result. */
   judgeOverload?(finding: Finding, options: Given<T>): Finding
-  /** An answer for another program. It replaces the usual output. */
+  /** Returns a response for another program, which replaces the usual output. */
   answer?(facts: Facts, options: Given<T>): string | undefined
 }
 
@@ -94,7 +98,7 @@ export interface Call<C extends Check = Check> {
 
 /** What a program that runs checks gives to each of them. */
 export interface Surroundings<Probes = unknown> {
-  /** Whatever the checks use to ask the world. The library only passes it on. */
+  /** Whatever the checks use for I/O. The library only passes it on. */
   readonly probes: Probes
   /** Whether stdout is a terminal with colours. */
   readonly colour: boolean
@@ -102,7 +106,7 @@ export interface Surroundings<Probes = unknown> {
   readonly isTerminal?: boolean
   /** Ends the process with a result. Only for a process with one check. */
   readonly exit?: (result: Result) => never
-  /** The process has started for this check, so the monitoring system has been waiting since then. */
+  /** True if the process was started for this check, so that the monitoring system has been waiting since its start. */
   readonly isOwnProcess?: boolean
   /** See `Deadline`. */
   readonly isHurried?: boolean
@@ -122,9 +126,9 @@ export interface Suite {
   /** What the checks monitor, such as `cluster`. The message about a bug says that it is not at fault. */
   readonly subject?: string
   readonly synonyms?: Synonyms
-  /** Begins the names in `--output prometheus`. Default: `check`. */
+  /** The prefix of the metric names in `--output prometheus`. Default: `check`. */
   readonly metricPrefix?: string
-  /** The value of the label `target` there, which tells one call from the others. Default: empty. */
+  /** Returns the value of the Prometheus label `target`, which distinguishes one call from the others. Default: empty. */
   describeTarget?(call: Call): string
   /** Replaces the reader of the files of --extra-opts. */
   openIniFiles?(probes: unknown): Promise<IniFiles>
@@ -141,13 +145,13 @@ export interface Run<C extends Check = Check, Probes = unknown> {
   readonly deadline: Deadline
   /** Aborts if the caller stops the run. */
   readonly signal: Signal
-  /** The process has started so slowly that even little computing takes long. */
+  /** True if the process has started so slowly that even little computing takes long. */
   readonly isSlow: boolean
-  /** Ends the run at once, and returns the result that it did not finish. */
+  /** Ends the run at once, and returns the result for a check that did not finish. */
   giveUp(): Result
 }
 
-/** Stands between the library and a mode during one run. */
+/** Wraps the calls from the library to a mode during one run. */
 export interface Supervisor {
   /** Calls `gather` of the mode. */
   gather(): Promise<unknown>

@@ -3,7 +3,7 @@ import { type Action, fix, inspect, orElse } from '#core/action.ts'
 import type { Replication } from '#core/replication.ts'
 import type { Stall } from '#parsers/exchange/condition.ts'
 
-/** @param name the replica */
+/** Returns the next step for the replica `name`, which has stopped replicating or is behind. */
 export function adviseOnReplication(
   protocol: string,
   { state, reason, isDesynced }: Replication,

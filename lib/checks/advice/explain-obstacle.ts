@@ -1,4 +1,4 @@
-/** The one explanation of why a standby does not take over: for --peer, status, what-if and check_lvs_failover. */
+/** Explains why a standby does not take over, in the same words for --peer, status, what-if and check_lvs_failover. */
 
 import { joinWords, type Phrase, plural, say } from '@lvs/plugin/text'
 import { describeAge } from '#core/days.ts'
@@ -8,13 +8,13 @@ import type { Obstacle } from '#simulation/vrrp/course.ts'
 export interface Subject {
   readonly instance: string
   readonly vips: readonly string[]
-  /** Those that fail on the holder. */
+  /** The trackers that fail on the VIP owner. */
   readonly trackers: readonly Tracked[]
-  /** They are not known to fail: the priorities are those that a failure would cause. */
+  /** True if the trackers are not known to fail: the priorities are those that a failure would cause. */
   readonly isForeseen?: true | undefined
 }
 
-/** Without a fix, the standby has a fault of its own, whose cause is still to find. */
+/** The reason and its fix. Without a fix, the standby has a fault of its own, whose cause is still to find. */
 export type Explanation = readonly [because: Phrase, fix?: Phrase]
 
 export const promoteSecondaries =
@@ -99,7 +99,7 @@ function listTrackers(trackers: readonly Tracked[]): string {
   return joinWords(names, 3)
 }
 
-/** `the tracked script chk_haproxy` */
+/** Names trackers in a sentence: `the tracked script chk_haproxy`. */
 export function nameTrackers(trackers: readonly Tracked[]): string {
   return `the ${trackers.length === 1 ? `tracked ${trackers[0]?.kind}` : 'trackers'} ${listTrackers(trackers)}`
 }

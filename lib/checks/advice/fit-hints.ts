@@ -1,3 +1,5 @@
+/** Adapts the commands in hints to how keepalived is run on a host: in a container, by another unit, or by hand. */
+
 import { joinWords, quoteWord } from '@lvs/plugin/text'
 import {
   type Action,
@@ -14,7 +16,7 @@ import type { FindingOf } from '#core/finding.ts'
 import type { Manager } from '#probe/host/keepalived-manager.ts'
 import { commandToStart } from './lasting.ts'
 
-/** Writes the commands about keepalived for its container or unit. */
+/** Rewrites the keepalived commands in a finding and its children for its container or unit. */
 export function fitHints<Id extends string, Values extends object>(
   finding: FindingOf<Id, Values>,
   manager: Manager | undefined,
@@ -25,10 +27,7 @@ export function fitHints<Id extends string, Values extends object>(
   return { ...finding, ...(actions && { actions }), children }
 }
 
-/**
- * One action for each command that these directors need.
- * @param write the action for some of them
- */
+/** Returns one action for each different command that these directors need. `write` builds the action for a group of them. */
 export function fitToDirectors(
   directors: readonly { readonly host: string; readonly manager?: Manager }[],
   write: (names: string, isAll: boolean) => Action,
@@ -40,7 +39,7 @@ export function fitToDirectors(
   })
 }
 
-/** A command for the files of the container with this process. */
+/** Wraps a command so that it sees the files of the container with this process. */
 export function runInside(pid: number | string, command: string): string {
   return `nsenter -t ${pid} -m -r ${command.includes('&&') ? `sh -c ${quoteWord(command)}` : command}`
 }
@@ -67,7 +66,7 @@ function fitAction(action: Action, manager: Manager | undefined): Action {
   return { kind: action.kind, text: lead ? lead + words : words.charAt(0).toUpperCase() + words.slice(1) }
 }
 
-/** Otherwise only a restart loads the file. */
+/** True if keepalived can be reloaded. Otherwise only a restart loads the file. */
 function canReload({ isContainer, isCopied, unit, pid }: Manager): boolean {
   return !isCopied && (pid !== undefined || (!isContainer && unit !== undefined))
 }
@@ -84,7 +83,7 @@ function writeCommand(step: Steps[number], manager: Manager): string | undefined
   return control(step.wants === 'reload' && !canReload(manager) ? 'restart' : step.wants, manager)
 }
 
-/** For a container whose engine is unknown. */
+/** Instructions in place of commands, for a container whose engine is unknown. */
 const inWords = {
   start: 'start the container of keepalived',
   stop: 'stop the container of keepalived',

@@ -1,3 +1,5 @@
+/** Commands and hints about kernel settings, links and routes that several checks share. */
+
 import { quoteWord } from '@lvs/plugin/text'
 import { type Action, type Command, cutting, fix, inspect } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
@@ -11,12 +13,12 @@ export function largerConntrack(limit: number): Setting {
 
 export const listConntrack: Action = inspect('Find out what fills it', 'conntrack -L')
 
-/** Accepts packets whose sender has any route. */
+/** Returns the rp_filter setting that accepts packets whose sender has any route. */
 export function looseRpFilter(link: string): Setting {
   return [sysctlName(4, link, 'rp_filter'), 2]
 }
 
-/** A real server neither answers ARP for a VIP on lo, nor announces it. */
+/** The sysctls with which a real server neither answers ARP for a VIP on lo, nor announces it. */
 export const quietArp: readonly Setting[] = [
   ['net.ipv4.conf.all.arp_ignore', 1],
   ['net.ipv4.conf.all.arp_announce', 2],
@@ -30,19 +32,22 @@ export function linkRaising(link: string): string {
   return `ip link set ${quoteWord(link)} up`
 }
 
-/** The kernel removes them when a link goes down, and only some network managers add them again. */
+/**
+ * The hint to restore routes and IPv6 addresses.
+ * The kernel removes them when a link goes down, and only some network managers add them again.
+ */
 export const restoreRoutes: Action = fix('Then restore its routes and IPv6 addresses if they are missing')
 
 export function mtuReset(link: string): string {
   return `ip link set ${quoteWord(link)} mtu 1500`
 }
 
-/** The program for the routes to an address. */
+/** Returns the `ip` command for the family of an address. */
 export function ipFor(address: string): string {
   return familyOf(address) === 6 ? 'ip -6' : 'ip'
 }
 
-/** SNAT of IPVS needs both: the value 1, and a rule. */
+/** The command that shows the two things that SNAT of IPVS needs: net.ipv4.vs.conntrack = 1, and a rule. */
 export const showSnat: string = 'sysctl net.ipv4.vs.conntrack; iptables -t nat -S POSTROUTING'
 
 /** A command that deletes a route, with the warning about its users. */
@@ -54,7 +59,10 @@ export function checkCable(command: string): Action {
   return inspect('Check the cable and the switch port', command)
 }
 
-/** @param start the command that starts the program, if it is known */
+/**
+ * Returns the fix that sets ip_nonlocal_bind, so that a program can listen on a VIP that its host lacks.
+ * `start` is the command that starts the program, if it is known.
+ */
 export function allowAbsent(vips: readonly string[], start: string | undefined): Action {
   const settings = [...new Set(vips.map(familyOf))].map(
     (family): Setting => [`net.ipv${family}.ip_nonlocal_bind`, 1],

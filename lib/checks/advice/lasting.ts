@@ -26,12 +26,12 @@ export function keepModules(action: Action, names: readonly string[]): Action {
   return untilReboot(action, fix('Write it into /etc/modules-load.d for the next boot', writeModules(names)))
 }
 
-/** For addresses, routes and links. Each host has them in other files. */
+/** Adds the reminder to check the network settings, for a fix of addresses, routes or links. Each host has them in other files. */
 export function keepNetwork(action: Action): Action {
   return untilReboot(action, inspect('Check the network settings too, because the next boot may undo this'))
 }
 
-/** For the VIPs of a real server. */
+/** Adds the reminder that the VIPs of a real server must return at the next boot. */
 export function keepVips(action: Action): Action {
   return untilReboot(
     action,
@@ -43,13 +43,16 @@ export function keepFilterRule(action: Action): Action {
   return untilReboot(action, fix('Change the saved rules too, because a reload or the next boot undoes this'))
 }
 
-/** Four times a tiny limit would be reached again at once. */
+/**
+ * Returns the command that raises the limit of open files of a process fourfold, and to at least 4096: four times a tiny
+ * limit would be reached again at once.
+ */
 export function raiseFileLimit(pid: number | string, limit: number): string {
   const raised: number = Math.max(4 * limit, 4096)
   return `prlimit --pid ${pid} --nofile=${raised}:${raised}`
 }
 
-/** At a boot, these settings only exist if their module is loaded first. */
+/** The sysctl prefixes of modules. At a boot, these settings only exist if their module is loaded first. */
 const moduleSettings = { ip_vs: 'net.ipv4.vs.', nf_conntrack: 'net.netfilter.nf_conntrack_' } as const
 
 export function writeSettings(settings: readonly Setting[]): string {

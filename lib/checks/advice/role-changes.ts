@@ -1,3 +1,5 @@
+/** Counts and describes the causes of VRRP role changes, and gives the next step for each. */
+
 import { quoteWord } from '@lvs/plugin/text'
 import { type Action, daemon, elsewhere, fix, inspect } from '#core/action.ts'
 import { groupAlike } from '#core/group-alike.ts'
@@ -7,10 +9,7 @@ import { checkCable } from './kernel.ts'
 /** A cause with its newest detail, and how often it happened. */
 export type Counted<T extends Cause = Cause> = T & { readonly times: number }
 
-/**
- * The most frequent cause comes first, and of equals the newest one.
- * @param causes oldest first
- */
+/** Counts equal causes, which are given oldest first. The most frequent cause comes first, and of equals the newest one. */
 export function countCauses<T extends Cause>(
   causes: readonly T[],
   keyOf: (cause: T) => string = ({ text }) => text,
@@ -21,8 +20,8 @@ export function countCauses<T extends Cause>(
 }
 
 /**
- * `the tracked script chk failed 3 times (exited with status 1)`
- * @param where ` on lvs1`
+ * Describes a cause: `the tracked script chk failed 3 times (exited with status 1)`.
+ * `where` is inserted after the count, for example ` on lvs1`.
  */
 export function describeCause(
   { text, detail, times }: Cause & { readonly times?: number },
@@ -34,7 +33,7 @@ export function describeCause(
 
 const shownCauses = 3
 
-/** Clauses with their own commas and parentheses, as one sentence. */
+/** Joins clauses that have their own commas and parentheses into one sentence. */
 export function joinClauses(clauses: readonly string[]): string {
   const shown = clauses.length > shownCauses ? [...clauses.slice(0, shownCauses), 'more happened'] : clauses
   return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')}, and ${shown.at(-1)}`

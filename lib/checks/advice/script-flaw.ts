@@ -2,7 +2,7 @@ import { quote, quoteWord } from '@lvs/plugin/text'
 import { type Action, fix, runCommand } from '#core/action.ts'
 import type { Flaw } from '#parsers/host/script/script-flaw.ts'
 
-/** Follows the name of the script. */
+/** Says why a script cannot run. The text follows the name of the script. */
 export function describeFlaw({ reason, line = 1, interpreter = '' }: Flaw): string {
   const texts: Readonly<Record<Flaw['reason'], string>> = {
     'line ends':

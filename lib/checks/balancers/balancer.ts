@@ -1,4 +1,4 @@
-/** What the rest of the program may know about a balancer, beside its tree. */
+/** The interface of a load balancer (IPVS, HAProxy, nginx): what the rest of the program may know about it, beside its pools. */
 import type { Action } from '#core/action.ts'
 import type { ProxyReader } from './proxy/proxy.ts'
 import type { Pool, Server } from './tree.ts'
@@ -8,12 +8,12 @@ export type Switch = 'drain' | 'maintenance' | 'ready'
 
 export interface SwitchRequest {
   readonly to: Switch
-  /** `lvs1 and lvs2` */
+  /** The names of the directors: `lvs1 and lvs2`. */
   readonly directors: string
   /** What the operator has named. */
   readonly subject: string
   readonly servers: readonly { readonly pool: Pool; readonly server: Server }[]
-  /** Where root can give it orders. */
+  /** The admin socket of the balancer, which root can use. */
   readonly socket?: string | undefined
   /** The command that tests its files, and reloads it. An agent before 0.13.0 sends none. */
   readonly reload?: string | undefined
@@ -25,32 +25,32 @@ export interface ErrorFix {
   readonly status: number
   /** Matches the words of nameError(). Absent if the status is enough. */
   readonly error?: RegExp
-  /** Follows "On lb1,". */
+  /** The change to make. The text follows "On lb1,". */
   readonly change: string
 }
 
 export interface Balancer {
-  /** As agents send it, and as people read it. */
+  /** The name as agents send it, and as people read it. */
   readonly name: string
   /** What its manual calls a server. */
   readonly noun: 'real server' | 'backend'
   /**
-   * The change that gives a health check to these servers, or else to "it". Absent if the balancer has none.
-   * @param services as formatService() writes them
+   * Describes the change that gives a health check to these servers, or else to "it".
+   * `services` are as formatService() writes them. Absent if the balancer has no health checks.
    */
   readonly addHealthCheck?: (servers?: string, services?: readonly string[]) => string
-  /** undefined if it does not know this state. */
+  /** Returns the action that puts servers into a state, or undefined if the balancer does not have this state. */
   switchServers(request: SwitchRequest): Action | undefined
   /** The command that lists those of these servers that have clients. Without it, `ss` lists the connections. */
   readonly spellCount?: (request: Pick<SwitchRequest, 'servers' | 'socket'>) => string | undefined
-  /** The setting that limits the time of an answer. */
+  /** The setting that limits the response time. */
   readonly timeoutSetting?: string
   /** The change that makes its log name the server of each request. Absent if it always does. */
   readonly logServers?: string
   /** The file to which it usually logs its errors, unless that is the journal. */
   readonly errorLog?: string
   readonly errorFixes?: readonly ErrorFix[]
-  /** A proxy runs as a process with this name. Only an agent loads its reader. */
+  /** Only for a proxy: how to recognize its process and its files. Only an agent loads its reader. */
   readonly proxy?: {
     readonly process: string
     /** The beginning of its command line, also if its file has another name. */

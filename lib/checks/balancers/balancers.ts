@@ -6,10 +6,10 @@ import { ipvs } from './ipvs/balancer.ts'
 import { nginx } from './nginx/balancer.ts'
 import type { OwnProgram } from './program.ts'
 
-/** A new balancer needs a folder, and a place in this list. */
+/** All known balancers. A new one needs a directory, and a place in this list. */
 export const balancers: readonly Balancer[] = [ipvs, haproxy, nginx]
 
-/** A later agent may know more balancers. */
+/** Returns the balancer with this name, or a generic one, because a later agent may know more balancers. */
 export function findBalancer(name: string): Balancer {
   return (
     balancers.find(each => each.name === name) ?? {

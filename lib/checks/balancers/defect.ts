@@ -1,6 +1,9 @@
-/** Why a server is not alive: an id, and its words. */
+/** Why a server is not alive: an id, and its description. */
 
-/** Each with the place where it lies: in its name, at its port, on the way there, or in its program. */
+/**
+ * Each kind of defect, with where it lies: in the name of the server, at its port, on the network path (`way`), or in its
+ * program.
+ */
 const places = {
   unresolved: 'name',
   refused: 'port',
@@ -30,16 +33,16 @@ export interface Defect {
   readonly kind: DefectKind
   /** The status of HTTP, or the error code of a database. */
   readonly code?: number | undefined
-  /** The known words of the kernel or of the server. */
+  /** The message of the kernel or of the server, if it is a known one. */
   readonly detail?: string | undefined
 }
 
 export const contrastKinds = ['request', 'path', 'port', 'status'] as const
 
-/** A server fails its health check, but has answered a request of the agent. The two differ in this. */
+/** How the failing health check of a server differs from a request of the agent that the server has answered. */
 export interface Contrast {
   readonly of: (typeof contrastKinds)[number]
-  /** Both are ports, or requests such as `GET /health without Host`. */
+  /** `check` and `client` are both ports, or requests such as `GET /health without Host`. */
   readonly check: string
   readonly client: string
   /** The status that the agent has got. */

@@ -1,4 +1,4 @@
-/** The programs that serve VIPs on a director. */
+/** What an agent reports about the programs that serve VIPs on a director. */
 
 import { joinWords, plural } from '@lvs/plugin/text'
 import type { LoggedError } from '#probe/host/unit-log.ts'
@@ -8,46 +8,46 @@ import type { SourceReport } from './source.ts'
 import { type Pool, type Server, type serverStates, summarizeServer, type Tree } from './tree.ts'
 
 export interface OwnProgram {
-  /** That of its balancer, or else its unit. */
+  /** The name of its balancer, or else its unit. */
   readonly name: string
   readonly unit?: string | undefined
   /** The name of its process, if that differs from the usual one of its balancer. */
   readonly process?: string | undefined
   readonly services: readonly string[]
-  /** The socket at which root can give it orders. */
+  /** Its admin socket, which root can use. */
   readonly socket?: string | undefined
   /** The command that tests its files, and then reloads its unit. */
   readonly reload?: string | undefined
-  /** It has not shown its statistics, so its queues and limits are unknown. */
+  /** True if its statistics could not be read, so its queues and limits are unknown. */
   readonly lacksStatistics?: true | undefined
-  /** It may lead these services to pools that are unknown. */
+  /** True if it may lead these services to pools that are unknown. */
   readonly hasUnknownPools?: true | undefined
-  /** The pools that only serve the renewal of certificates. No check looks at them. */
+  /** The pools that only serve the renewal of certificates. They are not checked. */
   readonly skippedPools?: readonly string[] | undefined
-  /** Those that seem to belong to other companies. */
+  /** The pools that seem to belong to other companies. */
   readonly foreignPools?: readonly string[] | undefined
   /** The regular expressions that choose websites. No check knows their names. */
   readonly namePatterns?: readonly string[] | undefined
-  /** Its files have changed since it has loaded them, so it may not serve all their websites yet. */
+  /** True if its files have changed since it has loaded them, so it may not serve all their websites yet. */
   readonly isEdited?: true | undefined
   readonly sources?: readonly SourceReport[] | undefined
   /** Its last start or reload: a number that changes with each, and the time since then. */
   readonly load?: { readonly id: number; readonly seconds: number } | undefined
-  /** The most frequent kind of the last minutes. */
+  /** The most frequent kind of error in its log of the last minutes. */
   readonly error?: LoggedError | undefined
-  /** Only if it has not loaded one of them. */
+  /** Its certificate files, only if it has not loaded one of them. */
   readonly certificateFiles?: readonly CertificateFile[] | undefined
 }
 
 export interface CertificateFile {
   readonly path: string
-  /** The proxy has not been reloaded since. */
+  /** True if the file has changed, and the proxy has not been reloaded since. */
   readonly isChanged: boolean
 }
 
 export const maxCertificateFiles: number = 50
 
-/** With the keys that were published before 0.12.0. */
+/** A pool with the additional keys that versions before 0.12.0 have published. */
 export interface PublishedPool extends Pool {
   readonly choosesRole?: true | undefined
   readonly servers: readonly (Server & {
@@ -58,30 +58,30 @@ export interface PublishedPool extends Pool {
 
 export interface ProgramFacts extends OwnProgram, Tree {
   readonly pools: readonly PublishedPool[]
-  /** The limits of connections that it has reached, at two looks in a row. */
+  /** The connection limits that the program has reached, in two samples in a row. */
   readonly full?: readonly { readonly services: readonly string[]; readonly limit: number }[]
-  /** Those that it has nearly reached. */
+  /** The connection limits that it has nearly reached. */
   readonly nearlyFull?: readonly (Usage & { readonly services: readonly string[] })[] | undefined
   readonly change?: FailedChange | undefined
   readonly rivals?: readonly Rival[] | undefined
-  /** A notify script may start it. */
+  /** True if a notify script may start the program. */
   readonly isScripted?: boolean
 }
 
-/** A second proxy listens for these services too. */
+/** A second proxy that listens for these services too. */
 export interface Rival {
   /** The first process of each, the older one first. */
   readonly pids: readonly number[]
   readonly services: readonly string[]
 }
 
-/** The files of a proxy differ from those that it has loaded, and it does not accept them. */
+/** A change of the files of a proxy that it has not loaded, and does not accept. */
 export interface FailedChange {
   /** The command that tests them. */
   readonly test: string
-  /** What that reports. */
+  /** The error that the test reports. */
   readonly error: string | undefined
-  /** A reload has failed. Its reason may only be in the log. */
+  /** Set if a reload has failed. Its reason may only be in the log. */
   readonly reload: { readonly seconds: number; readonly error: string | undefined } | undefined
 }
 
@@ -94,7 +94,7 @@ export function publishPool(pool: Pool): PublishedPool {
   return { ...pool, servers, choosesRole: pool.needs === 'any' ? undefined : true }
 }
 
-/** Sentences about the pools that no check looks at, if there are any. */
+/** Returns sentences about the pools that are not checked, if there are any. */
 export function describeSkipped(programs: readonly OwnProgram[]): string[] {
   const describe = (key: 'skippedPools' | 'foreignPools', one: string, several: string): string | [] => {
     const names: string[] = [...new Set(programs.flatMap(each => each[key] ?? []))]
@@ -111,7 +111,7 @@ export function describeSkipped(programs: readonly OwnProgram[]): string[] {
   ].flat()
 }
 
-/** A lost tree must not look like a program without pools. */
+/** Returns a program whose pools and websites are marked as unknown, so that it does not look like one without pools. */
 export function withoutTree({ name, services }: Pick<OwnProgram, 'name' | 'services'>) {
   return { name, services: [...services], websites: [], pools: [], hasUnknownPools: true as const }
 }

@@ -1,24 +1,27 @@
-/** An agent reports each source that it reads in every run. Otherwise a log that it cannot read would look like a quiet night. */
+/**
+ * Reports about data sources, such as logs and statistics. An agent reports each source that it reads in every run.
+ * Otherwise a log that it cannot read would look like a quiet night.
+ */
 
 import { shorten } from '@lvs/plugin/text'
 import { type Action, inspect } from '#core/action.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import type { Failure } from '#probe/outcome.ts'
 
-/** A SourceReport says whether a host could read one source. An idle source is readable. */
+/** Whether a host could read one source. An idle source is readable. */
 export interface SourceReport {
   /** An id that later runs look for, so it never changes: `the statistics of HAProxy`. */
   readonly name: string
   readonly isReadable: boolean
   /** Why it is not readable, or why a readable source lacks the last seconds. */
   readonly reason?: string | undefined
-  /** The way out, on its host. */
+  /** The remedy, to run on its host. */
   readonly actions?: readonly Action[] | undefined
-  /** Its problem may hide failed requests, so good news must name it. */
+  /** True if the problem may hide failed requests, so an OK result must name it. */
   readonly hidesRequests?: true | undefined
-  /** It is readable, but lacks some websites. */
+  /** True if the source is readable, but lacks some websites. */
   readonly isPartial?: true | undefined
-  /** Only a run with many requests can see this failure. */
+  /** True if only a run with many requests can see this failure. */
   readonly needsRequests?: true | undefined
 }
 
@@ -26,7 +29,7 @@ export type NoteSource = (report: SourceReport) => void
 
 export const maxSources: number = 100
 
-/** @param problem undefined if the source is readable */
+/** Builds the report for a source. `problem` is undefined if the source is readable. */
 export function reportSource(name: string, problem?: Failure): SourceReport {
   if (problem === undefined) return { name, isReadable: true }
   const actions: readonly Action[] = problem.hint ?? [
@@ -35,7 +38,7 @@ export function reportSource(name: string, problem?: Failure): SourceReport {
   return { name, isReadable: false, reason: shorten(problem.text, 500), actions }
 }
 
-/** Selects the reports that fit into an answer. Those with a problem come first. */
+/** Selects the reports that fit into a response. Those with a problem come first. */
 export function limitSources(all: readonly SourceReport[]): SourceReport[] | undefined {
   const { bad = [], good = [] } = Object.groupBy(all, ({ reason }) => (reason === undefined ? 'good' : 'bad'))
   const byName = groupAlike([...bad, ...good], ({ name }) => name)

@@ -1,4 +1,7 @@
-/** The one shape of every balancer: a service has websites, a website leads to pools, and a pool has servers. Plain JSON. */
+/**
+ * The common model of every load balancer, as plain JSON: a service has websites, a website leads to pools, and a pool has
+ * servers.
+ */
 
 import type { Replication } from '#core/replication.ts'
 import type { Forwarded } from '#parsers/ipvs/statistics.ts'
@@ -21,42 +24,42 @@ export const unusedReasons = [
 
 export const roles = ['leader', 'follower', 'none', 'unknown'] as const
 
-/** A real server of IPVS, or a back end of a proxy, as one director sees it. */
+/** A real server of IPVS, or a backend of a proxy, as one director sees it. */
 export interface Server {
-  /** nginx has no names, so there it is the address. */
+  /** The name of the server. nginx has no names, so there it is the address. */
   readonly name: string
   /** `192.0.2.21:80`, `db.example.com:5432`, or the path of a socket. */
   readonly address: string
-  /** The file only has this host name, and nginx makes a server of each of its addresses. */
+  /** Set if the file only has this host name, and nginx makes a server of each of its addresses. */
   readonly ofName?: string | undefined
   /** The name of its director or real server, or else its address. Only the model knows that. */
   readonly host?: string | undefined
 
-  /** The balancer sends new clients there. */
+  /** Whether the balancer sends new clients there. */
   readonly inUse: Seen
   readonly whyUnused?: (typeof unusedReasons)[number] | undefined
-  /** It answers as it should. A healthy follower is alive, although a pool for writers does not use it. */
+  /** Whether the server responds as it should. A healthy follower is alive, although a pool for writers does not use it. */
   readonly alive: Seen
   readonly defect?: Defect | undefined
   readonly contrast?: Contrast | undefined
   readonly role: (typeof roles)[number]
-  /** Of a follower, according to Patroni. */
+  /** The replication of a follower, according to Patroni. */
   readonly replication?: Replication | undefined
   /** How long it has had its state. */
   readonly seconds?: number | undefined
 
-  /** A sorry server is a backup. */
+  /** True for a backup server. A sorry server is one. */
   readonly isBackup?: true | undefined
-  /** The balancer keeps sending clients there after its death, or while it hangs. */
+  /** True if the balancer keeps sending clients there after its death, or while it hangs. */
   readonly isUnchecked?: true | undefined
-  /** The configuration lacks it. */
+  /** True if the configuration lacks the server. */
   readonly isStray?: true | undefined
   readonly weight?: number | undefined
   readonly configuredWeight?: number | undefined
-  /** The established ones, and the most that it may have. */
+  /** The established connections, and the maximum that the server may have. */
   readonly connections?: number | undefined
   readonly limit?: number | undefined
-  /** The connections that IPVS remembers, also those that have ended. */
+  /** The connection entries of IPVS, also those that have ended. */
   readonly entries?: number | undefined
   /** All connections since it was added. */
   readonly total?: number | undefined
@@ -75,9 +78,9 @@ export interface Pool {
   readonly servers: readonly Server[]
   /** The role that its health check asks for. `leader`: exactly one server must have it. */
   readonly needs: (typeof poolNeeds)[number]
-  /** Otherwise only the first backup gets clients. */
+  /** True if all backups get clients at once. Otherwise only the first one does. */
   readonly usesAllBackups?: true | undefined
-  /** It may have more servers than its file shows. */
+  /** True if the pool may have more servers than its file shows. */
   readonly isPartial?: true | undefined
   /** The pools that get its clients if it fails, or whose clients it gets if they fail. */
   readonly detours?: readonly string[] | undefined
@@ -85,12 +88,15 @@ export interface Pool {
   readonly noticeSeconds?: number | undefined
   /** The requests that wait for a free server. */
   readonly queued?: number | undefined
-  /** According to the counters or the log of the balancer. Absent if they do not show that. */
+  /**
+   * Whether the pool has had a usable server, and a client, according to the counters or the log of the balancer.
+   * Absent if they do not show that.
+   */
   readonly hadServer?: boolean | undefined
   readonly hadClient?: boolean | undefined
-  /** How it chooses and forwards: `wlc DR`. */
+  /** The scheduler and the forwarding method: `wlc DR`. */
   readonly settings?: string | undefined
-  /** The configuration has it, but the balancer does not. */
+  /** True if the configuration has the pool, but the balancer does not. */
   readonly isMissing?: true | undefined
   /** The counters of IPVS. */
   readonly forwarded?: Forwarded | undefined
@@ -106,10 +112,10 @@ export interface Route {
   readonly pool?: string | undefined
 }
 
-/** `tls`: the proxy passes on the connection, so only its certificate is known to be there. */
+/** The protocols of a website. `tls`: the proxy passes on the connection, so only its certificate is known to be there. */
 export const webProtocols = ['http', 'https', 'tls'] as const
 
-/** Why the request of a stranger would only leave an error in a log. */
+/** The reasons why a test request would only leave an error in a log. */
 export const obstacles = ['client certificate', 'PROXY protocol', 'HTTP/2', 'no answer', 'unknown'] as const
 
 /** How a client reaches a website through one service. */
@@ -124,7 +130,7 @@ export interface Access {
 
 export interface Page {
   readonly path: string
-  /** Only if each request for this path goes there. */
+  /** The pool, only if each request for this path goes there. */
   readonly pool?: string | undefined
 }
 
@@ -135,20 +141,21 @@ export interface Website {
   readonly names: readonly string[]
   readonly services: readonly string[]
   readonly routes: readonly Route[]
-  /** It also gets the requests for unknown names. */
+  /** True if the website also gets the requests for unknown names. */
   readonly isDefault?: true | undefined
-  /** Absent for IPVS, for other protocols, and from agents before 0.12.0. */
+  /** How clients reach it through each service. Absent for IPVS, for other protocols, and from agents before 0.12.0. */
   readonly access?: readonly Access[] | undefined
-  /** Only if a source tells it from other websites. Otherwise its pools show it. */
+  /** Its traffic, only if a source distinguishes it from other websites. Otherwise its pools show it. */
   readonly traffic?: readonly Traffic[] | undefined
 }
 
-/** @param pattern the name of a website, which may begin or end with `*` */
+/** True if a name matches `pattern`: the name of a website, which may begin or end with `*`. */
 export function matchesName(pattern: string, name: string): boolean {
   if (pattern.startsWith('*')) return name.endsWith(pattern.slice(1))
   return pattern.endsWith('*') ? name.startsWith(pattern.slice(0, -1)) : pattern === name
 }
 
+/** The websites and pools of one balancer. */
 export interface Tree {
   readonly websites: readonly Website[]
   readonly pools: readonly Pool[]
@@ -166,7 +173,7 @@ export function summarizeServer({ inUse, whyUnused, alive }: Server): (typeof se
   return inUse === 'unknown' || alive === 'unknown' ? 'unknown' : 'up'
 }
 
-/** The operator has switched it off, or is doing so. */
+/** True if the operator has switched the server off, or is draining it. */
 export function isPaused({ whyUnused }: Server): boolean {
   return whyUnused === 'maintenance' || whyUnused === 'draining'
 }
@@ -175,14 +182,14 @@ function isEligible({ inUse, whyUnused }: Server): boolean {
   return inUse === 'yes' || whyUnused === 'backup'
 }
 
-/** It is proven to serve clients, now or as a backup. */
+/** True if the server is proven to serve clients, now or as a backup. */
 export function isUsable(server: Server): boolean {
   return isEligible(server) && server.alive === 'yes'
 }
 
 /**
- * The servers that get new clients, or may. A backup only does if no other one is left.
- * @param isGone these have died, but one without a health check keeps its clients
+ * Lists the servers that get new clients, or may. A backup only does if no other one is left.
+ * `isGone` marks servers as dead, but one without a health check keeps its clients.
  */
 export function listChosen(
   { servers, usesAllBackups }: Pick<Pool, 'servers' | 'usesAllBackups'>,
@@ -195,7 +202,7 @@ export function listChosen(
   return usual.length > 0 ? usual : usesAllBackups ? able : able.slice(0, 1)
 }
 
-/** Those of the chosen servers that answer, or may. */
+/** Lists those of the chosen servers that respond, or may. */
 export function listServing(pool: Pool, isGone: (server: Server) => boolean = () => false): Server[] {
   return listChosen(pool, isGone).filter(each => each.alive !== 'no' && !isGone(each))
 }
@@ -223,7 +230,7 @@ export function hasDetour(
   )
 }
 
-/** The backups that wait are not in use. An adapter calls this last. */
+/** Marks the backups that wait as not in use. The reader of a balancer calls this last. */
 export function markBackups<Own extends Pool>(pool: Own): Own {
   const chosen = new Set<Server>(listChosen(pool))
   const servers = pool.servers.map(each =>
@@ -239,7 +246,10 @@ export function listLeaders(pool: Pool): Server[] {
   return pool.needs === 'leader' ? pool.servers.filter(each => isUsable(each) && each.role === 'leader') : []
 }
 
-/** `shop.example.com`, or `shop.example.com/api` if only that path leads to such a pool. Websites without a name are skipped. */
+/**
+ * Names the websites that lead to these pools: `shop.example.com`, or `shop.example.com/api` if only that path does.
+ * Websites without a name are skipped.
+ */
 export function nameWebsites(websites: readonly Website[], pools: ReadonlySet<string>): string[] {
   const names = websites.flatMap(({ names: [name], routes }) => {
     const own: Route[] = routes.filter(({ pool }) => pool !== undefined && pools.has(pool))

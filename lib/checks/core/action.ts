@@ -1,32 +1,37 @@
+/** Builds the hints of findings: actions that fix or inspect a problem, with their commands. */
+
 import type { Action as PluginAction } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
 
 /** An action, with what later steps need to know to merge it, order it or fit it to a host. */
 export interface Action extends PluginAction {
-  /** The command needs no words: the short form is the command alone. */
+  /** Set if the command needs no explanation: the short form is the command alone. */
   readonly isSelfEvident?: true
-  /** Its text names the host. Other actions are for the host that the problem is on. */
+  /** Set if the text names the host. Other actions are for the host that the problem is on. */
   readonly isElsewhere?: true
-  /** It compares the files of the directors, which `lvs-checks status` may have done already. */
+  /** Set if the action compares the files of the directors, which `lvs-checks status` may have done already. */
   readonly isComparison?: true
-  /** It is `rollOut`: the order in which the directors get an earlier fix. */
+  /** Set for `rollOut`: the order in which the directors get an earlier fix. */
   readonly isRollout?: true
-  /** It makes an earlier fix survive a reboot. It is not urgent. */
+  /** Set if the action makes an earlier fix survive a reboot. It is not urgent. */
   readonly isLasting?: true
-  /** addLastingSteps() lists these after all other actions. */
+  /** The steps that make this fix survive a reboot. addLastingSteps() lists them after all other actions. */
   readonly [lasting]?: Hint
-  /** From this, fit-hints.ts writes the command for a container or another unit. Without one, words follow `lead`. */
+  /**
+   * The steps from which fit-hints.ts writes the command for a container or another unit.
+   * If there is no such command, a description follows `lead`.
+   */
   readonly [intent]?: { readonly steps: Steps; readonly lead: string; readonly text: string }
 }
 
-/** A symbol, so that no JSON contains it. */
+/** The key of an action's steps. It is a symbol, so that no JSON contains it. */
 export const intent: unique symbol = Symbol('intent')
 
 const lasting: unique symbol = Symbol('lasting')
 
 export type Verb = 'start' | 'stop' | 'restart' | 'reload' | 'status' | 'cat'
 
-/** What a command wants from keepalived. `usual` is the command for keepalived.service. */
+/** A command that concerns keepalived. `wants` is its purpose, and `usual` is the command for keepalived.service. */
 export type DaemonStep = Omit<CuttingStep, 'wants'> &
   (
     | { readonly wants: Verb | 'lint' | 'files' }
@@ -42,7 +47,7 @@ export interface CuttingStep {
   readonly cutsOff?: readonly string[]
 }
 
-/** They run one after the other. */
+/** Commands that run one after the other. */
 export type Steps = readonly (string | DaemonStep | CuttingStep)[]
 export type Command = Steps[number] | Steps
 
@@ -57,7 +62,7 @@ export const daemon = {
   start: control('start'),
   stop: { ...control('stop'), cutsOff: ['the director until another one takes over'] },
   restart: { ...control('restart'), cutsOff: ['the director for a moment'] },
-  /** For a step whose context already shows what clients notice. */
+  /** Stops or restarts without a warning, for a step whose context already shows what clients notice. */
   planned: (verb: 'stop' | 'restart'): DaemonStep => control(verb),
   reload: control('reload'),
   status: control('status'),
@@ -72,7 +77,7 @@ export const daemon = {
   inFiles: (usual: string): DaemonStep => ({ wants: 'files', usual }),
 }
 
-/** One or two actions, and the steps that make them last. */
+/** One or two actions, and the steps that make them survive a reboot. */
 export type Hint = readonly Action[]
 
 export function fix(text: string, command?: Command, lead = `${text}: `): Action {
@@ -87,7 +92,7 @@ export function listCutOff(steps: Steps): string[] {
   return [...new Set(steps.flatMap(step => (typeof step === 'string' ? [] : (step.cutsOff ?? []))))]
 }
 
-/** Ends the words before these commands with the clients that they cut off. */
+/** Appends a warning to the text of an action, naming the clients that its commands cut off. */
 export function addWarning(text: string, steps: Steps): string {
   const names: string[] = listCutOff(steps)
   if (names.length === 0) return text
@@ -99,12 +104,15 @@ export function inspect(text: string, command?: Command, lead?: string): Action 
   return { ...fix(text, command, lead), kind: 'look' }
 }
 
-/** "Fix it, then run: COMMAND". Without a command for its container: "Fix it, then start the container of keepalived". */
+/**
+ * Returns an action such as "Fix it, then run: COMMAND".
+ * Without a command for a container, it becomes "Fix it, then start the container of keepalived".
+ */
 export function runAfter(lead: string, command: Command, kind: Action['kind'] = 'fix'): Action {
   return { ...fix(`${lead} run`, command, `${lead} `), kind }
 }
 
-/** A fix whose command needs no words, unless it cuts off clients. */
+/** Returns a fix that is only a command. It gets a text if it cuts off clients. */
 export function runCommand(command: Command, text = 'Run'): Action {
   const action: Action = fix(text, command, '')
   return action.text === text ? { ...action, isSelfEvident: true } : action
@@ -120,10 +128,10 @@ export function elsewhere(action: Action): Action {
 
 const rollOutOrder = 'reload the active director, then start the standby'
 
-/** Precedes the advice to load an edited file, because the check does not know what else the edit has changed. */
+/** The warning before the advice to load an edited file. The check does not know what else the edit has changed. */
 export const splitWarning: string = `If an edit touches VIPs, VRID, version, advert_int, authentication or peers, both directors become MASTER between their reloads: stop keepalived on the standby, ${rollOutOrder}.`
 
-/** Follows each fix that changes a value on which the directors must agree, such as auth_pass. */
+/** The action after each fix that changes a value on which the directors must agree, such as auth_pass. */
 export const rollOut: Action = {
   kind: 'fix',
   text: `The directors must agree on this, or both become MASTER. Stop keepalived on the standby, change both files, ${rollOutOrder}`,
@@ -131,7 +139,7 @@ export const rollOut: Action = {
   isRollout: true,
 }
 
-/** A fix that does not last without `step`. advice/lasting.ts has the usual steps. */
+/** Marks a fix as lost at the next reboot, unless `step` is done too. advice/lasting.ts has the usual steps. */
 export function untilReboot(action: Action, step: Action): Action {
   return { ...action, [lasting]: [...(action[lasting] ?? []), { ...step, isLasting: true }] }
 }
@@ -141,11 +149,11 @@ export function addLastingSteps(hint: Hint): Hint {
   return steps.length === 0 ? hint : [...hint.map(({ [lasting]: _, ...action }) => action), ...steps]
 }
 
-/** A hint must fit into the answer of an agent. */
+/** The maximum length of joined commands. A hint must fit into the response of an agent. */
 const maxJoinedLength = 600
 const andAgain = 'echo Run the check again for the rest'
 
-/** The same command for each of these words, which need no quotes. Many words make a loop. */
+/** Repeats a command for each of these words, which must need no quotes. More than three words make a shell loop. */
 export function repeatFor(words: readonly string[], write: (word: string) => string): string {
   if (words.length <= 3) return words.map(write).join('; ')
   const shown = fit(words)
@@ -153,7 +161,7 @@ export function repeatFor(words: readonly string[], write: (word: string) => str
   return shown.length < words.length ? `${loop}; ${andAgain}` : loop
 }
 
-/** Each of these commands once. One that fails does not stop the others. */
+/** Joins commands into one line, without duplicates. One that fails does not stop the others. */
 export function joinCommands(commands: readonly string[]): string {
   const all = [...new Set(commands)]
   const shown = fit(all)
@@ -168,7 +176,7 @@ function fit(parts: readonly string[]): readonly string[] {
   })
 }
 
-/** One hint for several findings of one fault on one host: the first one, with the fixes of all. */
+/** Merges the hints of several findings of one fault on one host: the first hint, with the fixes of all. */
 export function mergeHints([first = [], ...others]: readonly Hint[]): Hint {
   const isFix = ({ kind, command }: Action) => kind === 'fix' && command !== undefined
   // Findings of one rule have the same step at the same position. Only their lasting steps may move.

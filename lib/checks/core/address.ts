@@ -1,4 +1,4 @@
-/** IP addresses as text, and nothing but text: no look-ups, no `node:net`. */
+/** Parses and formats IP addresses as text, without DNS lookups and without `node:net`. */
 
 export interface Address {
   readonly family: 4 | 6
@@ -6,7 +6,10 @@ export interface Address {
   readonly text: string
 }
 
-/** Four numbers from 0 to 255. V8 would need half a millisecond to compile a regular expression for them. */
+/**
+ * True for four numbers from 0 to 255, separated by dots.
+ * V8 would need half a millisecond to compile a regular expression for them.
+ */
 function isDotted(text: string): boolean {
   let [dots, value] = [0, -1]
   for (let at = 0; at < text.length; at++) {
@@ -21,7 +24,7 @@ function isDotted(text: string): boolean {
   return dots === 3 && value >= 0
 }
 
-/** An address in its canonical form, or undefined. Leading zeros in IPv4 are refused: inet_aton reads them as octal. */
+/** Returns an address in its canonical form, or undefined. Leading zeros in IPv4 are refused: inet_aton reads them as octal. */
 export function parseAddress(text: string): Address | undefined {
   if (isDotted(text)) return { family: 4, text }
   // `192.0.2.10:80` is common, and each IPv6 address has two colons.
@@ -62,7 +65,10 @@ function parseGroups(text: string, atEnd: boolean): number[] | undefined {
   return groups
 }
 
-/** RFC 5952: lower case, no leading zeros, the longest run of two or more zero groups as `::`, v4-mapped dotted. */
+/**
+ * Formats an address as in RFC 5952: lower case, no leading zeros, the longest run of two or more zero groups as `::`,
+ * v4-mapped dotted.
+ */
 export function formatIpv6(groups: readonly number[]): string {
   if (groups.slice(0, 5).every(group => group === 0) && groups[5] === 0xffff) {
     const [high = 0, low = 0] = groups.slice(6)
@@ -89,7 +95,6 @@ export function familyOf(address: string): 4 | 6 {
   return address.includes(':') ? 6 : 4
 }
 
-/** Each host has such an address for itself. */
 export function isOfLoopback(address: string): boolean {
   return address.startsWith('127.') || address === '::1'
 }
@@ -115,7 +120,7 @@ export function ownAddressesOf(interfaces: readonly { readonly addresses?: WithA
   return interfaces.flatMap(({ addresses = [] }) => addressesOf(addresses))
 }
 
-/** Reads `192.0.2.0/24`. An address is a network of its own. */
+/** Parses a network such as `192.0.2.0/24`. An address without a prefix length is a network of one host. */
 export function parseNetwork(
   text: string,
 ): { readonly network: string; readonly prefix: number } | undefined {

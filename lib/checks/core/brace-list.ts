@@ -1,4 +1,4 @@
-/** More than anybody writes by hand. */
+/** The maximum number of expansions. It is more than anybody writes by hand. */
 export const alternativeLimit = 1000
 
 /** Expands `a{b,c}d` to `abd` and `acd`. A brace without its partner is an ordinary character. undefined above the limit. */

@@ -1,11 +1,11 @@
-/** The CRC-32 of node:zlib, for short texts. To load that module would cost a small check a tenth of its time. */
+/** Returns the same CRC-32 as node:zlib, for short texts. Loading that module would cost a small check a tenth of its time. */
 export function checksum(text: string): number {
   let sum: number = -1
   for (const byte of Buffer.from(text)) sum = (sum >>> 8) ^ divideByte((sum ^ byte) & 255)
   return ~sum >>> 0
 }
 
-/** A busy log has thousands of paths, but a quick start must not fill the whole table. */
+/** The CRC table, filled on demand. A busy log has thousands of paths, but a quick start must not fill the whole table. */
 const remainders = new Int32Array(256)
 
 function divideByte(byte: number): number {
@@ -18,8 +18,10 @@ function divideByte(byte: number): number {
 }
 
 /**
- * One of 251 values. Every 251st of all passwords has the same, so it cannot confirm a guess. It changes if one ASCII
- * character is wrong, or if two neighbours are swapped. It has no salt: each salt would reveal another eight bits.
+ * Returns a weak checksum of a secret: one of 251 values.
+ * Every 251st of all passwords has the same, so it cannot confirm a guess.
+ * It changes if one ASCII character is wrong, or if two neighbours are swapped.
+ * It has no salt: each salt would reveal another eight bits.
  */
 export function makeChecksum(secret: string): string {
   return String(Buffer.from(secret).reduce((sum, byte) => (sum * 6 + byte) % 251, 1))

@@ -1,6 +1,6 @@
 import { count } from '@lvs/plugin/text'
 
-/** As logs and certificates write them. */
+/** The month names, as logs and certificates write them. */
 export const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
 
 /** `3 days`, or hours if there are less than two days. */

@@ -25,7 +25,7 @@ export function parseHost(text: string): string | undefined {
   return name.split('.').every(part => label.test(part)) ? text : undefined
 }
 
-/** undefined if a name is within the limits of DNS. */
+/** Explains that a name exceeds the length limits of DNS. Returns undefined if it does not. */
 export function explainLongName(text: string): string | undefined {
   const isLong: boolean = /^[\w.-]+$/.test(text) && /^.{254}|[^.]{64}/.test(text)
   return isLong ? 'the limit for a name is 253 characters, with 63 between two dots' : undefined
@@ -55,7 +55,10 @@ export function formatEndpoint(host: string, port?: number): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`
 }
 
-/** The host in a URL, in a path of scp, or in an address with a prefix length or with the end of a sentence. Only for advice. */
+/**
+ * Extracts the host from a URL, an scp path, an address with a prefix length, or one at the end of a sentence.
+ * It is a guess, only for advice.
+ */
 export function guessHost(text: string): Endpoint | undefined {
   const [part = ''] = text
     .trim()

@@ -12,21 +12,21 @@ import type { Observed } from './observed.ts'
 import type { Impact, Rule, Rules } from './rule.ts'
 import type { ValuesFor } from './values.ts'
 
-/** Everything that a problem is about. Each list is complete, even if the sentence says "and 2 more". */
+/** The objects that a problem concerns. Each list is complete, even if the sentence says "and 2 more". */
 export interface About {
-  /** The address that the check has asked, if the problem is not on the host of the check. */
+  /** The address that the check has queried, if the problem is not on the host of the check. */
   readonly host?: string
   readonly instances?: readonly string[]
   readonly vips?: readonly string[]
   /** As formatService() writes them. */
   readonly services?: readonly string[]
-  /** Their addresses. */
+  /** The addresses of the real servers. */
   readonly realServers?: readonly string[]
   /** The servers behind a proxy, by their names there. */
   readonly backEnds?: readonly string[]
-  /** By their first names, with a path if the rest of a website works. */
+  /** The websites by their first names, with a path if the rest of a website works. */
   readonly websites?: readonly string[]
-  /** Only if their services have other pools too. */
+  /** The pools, only if their services have other pools too. */
   readonly pools?: readonly string[]
   readonly interfaces?: readonly string[]
   /** The names of tracked scripts, files and processes. */
@@ -53,7 +53,7 @@ export interface FindingOf<Id extends string = string, Values extends object = o
   readonly about?: About
   readonly clients?: Impact
   readonly values?: Values
-  /** For the model of a cluster. */
+  /** Facts for the cluster model. */
   readonly observed?: Observed
   readonly actions?: readonly Action[]
 }
@@ -87,14 +87,17 @@ export function makeReporter<Table extends Rules>(table: Table): Reporter<Table>
   }
 }
 
-/** One cause, one statement: its effects become evidence, but it is as bad as the worst of them. */
+/**
+ * Attaches effects to their cause, so that there is one finding.
+ * The effects become its evidence, and it gets the worst of all states.
+ */
 export function withEffects<F extends FindingOf>(cause: F, effects: readonly F[]): F {
   const level = worst([cause, ...effects].map(each => each.state))
   const clients = worstImpact([cause, ...effects]) ?? cause.clients
   return { ...cause, state: level, clients, children: [...cause.children, ...effects] }
 }
 
-/** undefined if clients notice none of these problems. */
+/** Returns the worst impact of these problems, or undefined if clients notice none. */
 export function worstImpact(problems: readonly Pick<FindingOf, 'clients'>[]): Impact | undefined {
   return (['all fail', 'some fail', 'slow'] as const).find(each =>
     problems.some(({ clients }) => clients === each),
@@ -102,8 +105,8 @@ export function worstImpact(problems: readonly Pick<FindingOf, 'clients'>[]): Im
 }
 
 /**
- * Joins statements with the same key: the first one says how many there are, and the others become its evidence.
- * @param keyOf undefined for statements that stay alone
+ * Merges findings with the same key: the first one says how many there are, and the others become its evidence.
+ * @param keyOf undefined for findings that stay alone
  * @param more `3 more VIPs`
  */
 export function joinAlike<F extends FindingOf>(
@@ -121,13 +124,13 @@ export function joinAlike<F extends FindingOf>(
   })
 }
 
-/** What several problems are about together. One without a list may concern everything, so the list is omitted. */
+/** Merges the subjects of several problems. A problem without a list may concern everything, so that list is omitted. */
 export function aboutAll(all: readonly (About | undefined)[]): About {
   const open = aboutLists.filter(key => all.some(each => !each?.[key]?.length))
   return { ...joinAbout(all), ...Object.fromEntries(open.map(key => [key, undefined])) }
 }
 
-/** Merges the parts of what one problem is about. */
+/** Merges the parts of the subjects of one problem. */
 export function joinAbout(all: readonly (About | undefined)[]): About {
   const lists = aboutLists.map(key => [key, [...new Set(all.flatMap(each => each?.[key] ?? []))]] as const)
   return { host: all[0]?.host, ...Object.fromEntries(lists.filter(([, list]) => list.length > 0)) }
@@ -142,12 +145,15 @@ export function prefixLabels<F extends FindingOf>(finding: F, prefix: string): F
   }
 }
 
-/** For a part of a finding: its metrics are in the whole. */
+/** Removes all metrics. Use it for a part of a finding, whose metrics are in the whole. */
 export function withoutMetrics<F extends FindingOf>(finding: F): F {
   return { ...finding, metrics: [], children: finding.children.map(withoutMetrics) }
 }
 
-/** `well` if all these findings are OK. Otherwise the only problem, or a group of them, with the metrics and details of `well`. */
+/**
+ * Returns `well` if all these findings are OK.
+ * Otherwise returns the only problem, or a group of them, with the metrics and details of `well`.
+ */
 export function combineProblems<F extends FindingOf>(well: F, judged: readonly F[]): F {
   const problems = judged.filter(each => each.state !== 'OK')
   const { metrics, details } = well
@@ -155,5 +161,8 @@ export function combineProblems<F extends FindingOf>(well: F, judged: readonly F
   return group(well.text, problems.map(withoutMetrics), { metrics, details })
 }
 
-/** A longer list is omitted, as if the problem concerned everything: one line can make millions of services. */
+/**
+ * The maximum length of a list of subjects.
+ * A longer one is omitted, as if the problem concerned everything: one line can make millions of services.
+ */
 export const listLimit = 2048

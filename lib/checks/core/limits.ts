@@ -4,7 +4,7 @@ const MB = 1_000_000
 export const limits = {
   /** Bytes of the routes of one family. A router of the Internet has more, but few of them concern this host. */
   routes: 5 * MB,
-  /** Rules that one packet meets. Chains that lead to each other many times would take too long. */
+  /** The firewall rules that one packet passes. Chains that lead to each other many times would take too long. */
   metRules: 100_000,
   /** Services whose packets the check follows. A short line of keepalived.conf may contain thousands of addresses. */
   followedServices: 2_000,
@@ -19,17 +19,17 @@ export const limits = {
   statistics: 4 * MB,
   /** Bytes at the end of the log file of a proxy. */
   proxyLog: 256 * 1024,
-  /** The same for its requests, if they look suspicious, or if nginx is very busy. */
+  /** Bytes at the end of its access log, if the requests look suspicious, or if nginx is very busy. */
   requestLog: 1_536 * 1024,
-  /** Back ends of one proxy, and those of them to which a check connects itself. */
+  /** Backends of one proxy, and those of them to which a check connects itself. */
   backEnds: 2_000,
   askedBackEnds: 100,
   websites: 2_000,
-  /** Of one frontend of HAProxy. A rule may have one for each backend and each alternative of its condition. */
+  /** Routing choices of one HAProxy frontend. A rule may have one for each backend and each alternative of its condition. */
   choices: 20_000,
 } as const
 
-/** The most bytes that a check reads of the output of a program. */
+/** The maximum number of bytes that a check reads of the output of a program. */
 export const outputLimits = {
   /** A rule has 300 to 450 bytes. */
   nft: 32 * MB,
@@ -40,7 +40,10 @@ export const outputLimits = {
   other: MB,
 } as const
 
-/** @param command the program with its arguments, also behind sudo */
+/**
+ * Returns the maximum output size for a command.
+ * @param command the program with its arguments, also behind sudo
+ */
 export function findOutputLimit(command: string): number {
   const direct = command.replace(/^sudo .*\/(?=\S+)/, '')
   if (direct.startsWith('nft ')) return outputLimits.nft

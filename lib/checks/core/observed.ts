@@ -1,10 +1,10 @@
 import type { Downstream, Replication } from './replication.ts'
 
-/** The facts that the model of a cluster needs from a check. Unlike a problem, they depend on no rule, state or sentence. */
+/** The facts that the cluster model needs from a check. Unlike a problem, they depend on no rule, state or sentence. */
 export interface Observed {
-  /** False if its host check gets no answer at all. */
+  /** False if the host check gets no response at all. */
   readonly isUp?: boolean
-  /** Its name has no address on this host. */
+  /** True if the name of the host does not resolve on this host. */
   readonly isUnresolved?: boolean
   readonly answersPing?: boolean
   readonly agentAnswers?: boolean
@@ -13,19 +13,19 @@ export interface Observed {
   readonly failing?: readonly FailingTracker[]
   /** The instances that cannot become MASTER until keepalived restarts. */
   readonly stuck?: readonly string[]
-  /** The packet filter drops VRRP adverts in these directions. */
+  /** The directions in which the firewall drops VRRP adverts. */
   readonly lostAdverts?: readonly ('in' | 'out')[]
   readonly lacksSyncDaemon?: boolean
-  /** The IPVS table shows connections. `ipvsadm -S` has 0 for each real server. */
+  /** True if the IPVS table shows connection counts. `ipvsadm -S` has 0 for each real server. */
   readonly countsConnections?: boolean
-  /** The real servers that work, but fail a health check that asks for another role: `TCP 192.0.2.10:5432 192.0.2.22:5432`. */
+  /** The real servers that work, but fail a health check that tests for another role: `TCP 192.0.2.10:5432 192.0.2.22:5432`. */
   readonly withOtherRole?: readonly string[]
 
-  /** A program of this real server listens for one of its services. */
+  /** True if a program of this real server listens for one of its services. */
   readonly listens?: boolean
   /** The VIPs that a real server needs. `bound` is absent if that is unknown. `elsewhere` counts those that are not on lo. */
   readonly vips?: { readonly needed: number; readonly bound?: number; readonly elsewhere: number }
-  /** With NAT: the real server routes its answers to a VIP. */
+  /** With NAT: true if the real server routes its responses to a VIP. */
   readonly usesGatewayVip?: boolean
   /** With NAT: the next hop of its default route, for each family. */
   readonly defaultGateways?: readonly string[]
@@ -34,9 +34,9 @@ export interface Observed {
   /** Sentences about the full file systems that its programs may need. */
   readonly fullDisks?: readonly string[]
 
-  /** One for each protocol. */
+  /** The results of the test requests, one for each protocol. */
   readonly requests?: readonly RequestResult[]
-  /** One through the VIP, and one for each real server that serves. */
+  /** The results of the database queries: one through the VIP, and one for each real server that serves. */
   readonly databases?: readonly DatabaseResult[]
 }
 
@@ -48,7 +48,7 @@ export interface CheckedVip {
   readonly ports: readonly string[]
 }
 
-/** The list must fit into the answer of an agent. */
+/** The maximum length of `checked`. The list must fit into the response of an agent. */
 export const maxChecked: number = 100
 
 export interface DatabaseResult {
@@ -58,9 +58,9 @@ export interface DatabaseResult {
   readonly port?: number
   readonly isReadOnly?: boolean
   readonly replication?: Replication
-  /** Of a primary that lists them. */
+  /** The replicas, if this is a primary that lists them. */
   readonly replicas?: readonly Downstream[]
-  /** Why both are absent. */
+  /** Why `replication` and `replicas` are absent. */
   readonly hidden?: Replication['reason']
 }
 
@@ -71,19 +71,19 @@ export interface FailingTracker {
   readonly hasTimedOut?: boolean
 }
 
-/** The connections to one service, through its VIP and to its real servers. */
+/** The result of the test connections to one service, through its VIP and to its real servers. */
 export interface RequestResult {
-  /** Absent if they have no result. */
+  /** Whether the service responds through its VIP. Absent if the connections have no result. */
   readonly answers?: boolean
-  /** Of several connections, the median. */
+  /** The response time. Of several connections, the median. */
   readonly seconds?: number
-  /** A datagram was neither refused nor answered, and needs no answer. */
+  /** True if a datagram was neither refused nor answered, and needs no response. */
   readonly isUnconfirmed?: boolean
-  /** Those with a result. */
+  /** The real servers that have a result. */
   readonly servers: readonly DirectResult[]
 }
 
-/** A request to a real server, past the director. */
+/** The result of a test request to a real server, bypassing the director. */
 export interface DirectResult {
   readonly address: string
   /** Older results may lack it. */

@@ -1,4 +1,4 @@
-/** The things of a cluster that can fail. lib/checks/shared/dependencies.ts says how they depend on each other. */
+/** The components of a cluster that can fail. lib/checks/shared/dependencies.ts says how they depend on each other. */
 export type Part =
   // Of each host
   | 'host' // it runs, and is connected to its network

@@ -6,13 +6,13 @@ export interface Source {
   readonly everybody: boolean
   /** What the checks do not see without it. Only for sources that some hosts close. */
   readonly why?: string
-  /** Who may read it then. */
+  /** Who may read the source on a host that closes it. */
   readonly who?: string
   /** The commands with which the checks read it through sudo. */
   readonly sudo?: readonly string[]
 }
 
-/** Calls of nft that spare it the rules of iptables. If sudo refuses them, the check asks for all rules. */
+/** The arguments of nft that skip the rules of iptables. If sudo refuses them, the check lists all rules. */
 export const nftShortcuts: readonly string[] = [
   '-j list chains',
   '-j list table inet filter',

@@ -15,7 +15,10 @@ export const thisHost = placeholder('host', 'this host')
 export const thisDirector = placeholder('host', 'this director')
 export const askingHost = placeholder('asker', 'this host')
 
-/** An address that `lvs-checks status` may know the name of. @param text the address with a port */
+/**
+ * Returns a placeholder for an address, which `lvs-checks status` replaces if it knows the name.
+ * @param text the address with a port
+ */
 export function hostAt(address: string, text = address): Phrase {
   return { parts: [{ of: 'address', text, address }] }
 }

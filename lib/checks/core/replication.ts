@@ -1,4 +1,4 @@
-/** How a replica of a database follows its primary. Plain JSON, without a word of the server. */
+/** The states of a database replica. Plain JSON, without any text from the server. */
 import { describeAge } from './days.ts'
 
 export const replicationStates = [
@@ -23,11 +23,11 @@ export const replicationReasons = [
 export interface Replication {
   readonly state: (typeof replicationStates)[number]
   readonly reason?: (typeof replicationReasons)[number] | undefined
-  /** It is proven to have had this state so long. With `behind`: the age of its data, without a delay on purpose. */
+  /** The proven duration of this state. With `behind`: the age of the data, minus an intended delay. */
   readonly seconds?: number | undefined
-  /** The number of the error in MySQL. Its text may quote a statement. */
+  /** The number of the error in MySQL. Its text is omitted, because it may quote a statement. */
   readonly code?: number | undefined
-  /** A paused node of Galera. It still receives all writes, but may apply them late. */
+  /** Set for a desynced Galera node. It still receives all writes, but may apply them late. */
   readonly isDesynced?: true | undefined
 }
 
@@ -38,11 +38,11 @@ export interface Downstream extends Replication {
 
 export const follows: Replication = { state: 'follows' }
 
-/** The seconds that each state may last. A switchover or a restart interrupts each replica. */
+/** The seconds that each state may last before it is a fault. A switchover or a restart interrupts each replica. */
 export const patience = { interrupted: 30, starting: 3_600, behind: 300 } as const
 /** Seconds after its start in which a replica may still catch up. */
 export const catchUpSeconds: number = 900
-/** After an idle time, the last transaction is old although nothing is missing. So a lag also needs so many bytes. */
+/** The minimum size of a lag. After an idle time, the last transaction is old although nothing is missing. */
 export const leastLagBytes: number = 16 * 2 ** 20
 export const maxReplicas: number = 50
 
@@ -50,7 +50,7 @@ export function isBroken({ state, seconds = 0 }: Replication): boolean {
   return state === 'stopped' || (state !== 'follows' && state !== 'unknown' && seconds >= patience[state])
 }
 
-/** These values of a finding show that the fault may end by itself. A backup pauses a replica, or holds it back with a lock. */
+/** The values of a finding that show that the fault may end by itself. A backup pauses a replica, or holds it back with a lock. */
 export interface Pause {
   readonly isPaused?: true
   readonly lag?: number | undefined
@@ -61,7 +61,7 @@ export function describePause({ state, reason, seconds }: Replication): Pause {
   return state === 'behind' ? { isPaused: true, lag: seconds } : {}
 }
 
-/** Follows the name of the replica. */
+/** Describes a replication fault, as the rest of a sentence that begins with the name of the replica. */
 export function describeReplication({ state, reason, seconds = 0, code, isDesynced }: Replication): string {
   if (isDesynced) return 'is desynced from its Galera cluster, so its data may be old'
   const age: string = describeAge(seconds)

@@ -6,24 +6,30 @@ import type { SettingKind } from './setting.ts'
 /** What a problem means for the clients of the services that it is about. */
 export type Impact = 'all fail' | 'some fail' | 'slow' | 'nothing yet' | 'unknown'
 
-/** A Basis says how a rule knows about harm to clients. The cluster weighs each problem by it. */
+/** How a rule knows about an impact on clients. The cluster model weighs each problem by it. */
 export type Basis =
   | 'observed' // a request, a log or the balancer itself shows the harm
   | 'inferred' // a setting or a state implies the harm
   | 'risk' // nobody is hurt until something else happens, such as a failover
   | 'lint' // a file or a setting has a flaw
 
-/** Where a problem lies among the things that depend on each other. Without this, it lies on whatever it is about. */
+/** The position of a problem in the dependency graph of the components. Without this, it lies on whatever it is about. */
 export interface Links {
-  /** It is a symptom: it shows that this part fails, but not why. Problems of the part and its dependencies explain it. */
+  /**
+   * Set for a symptom: the problem shows that this component fails, but not why.
+   * Problems of the component and its dependencies explain it.
+   */
   readonly shows?: Part
-  /** The parts that fail because of it; by default the one that it shows. An empty list: it cannot explain a symptom. */
+  /**
+   * The components that fail because of the problem; by default the one that it shows.
+   * With an empty list, it cannot explain a symptom.
+   */
   readonly breaks?: readonly Part[]
-  /** Problems and predictions that it explains although no dependency shows that, each as `RULE` or `RULE:VARIANT`. */
+  /** Problems and predictions that this problem explains although no dependency shows that, each as `RULE` or `RULE:VARIANT`. */
   readonly explains?: readonly string[]
 }
 
-/** What a problem has in common with those of other rules. The cluster asks for this, not for a list of ids. */
+/** A property that the problems of several rules share. The cluster model tests for these, not for lists of rule ids. */
 export type Trait =
   | 'silent host' // a host check gets no answer at all
   | 'absence' // a host passes through it while it shuts down and starts
@@ -53,18 +59,18 @@ export type Trait =
 /** A problem that a check can report, with what is known about its impact, its causes and its sources. */
 export interface Rule extends PluginRule, Links {
   readonly basis: Basis
-  /** Unless a finding knows better. Default: `nothing yet`. */
+  /** The impact on clients, unless a finding sets its own. Default: `nothing yet`. */
   readonly clients?: Impact
   /** From declareValues(). A rule needs that if other code reads its values. */
   readonly values?: object
   readonly traits?: readonly Trait[]
-  /** It finds fault with such settings of its host. Their changes then come first in an alarm. */
+  /** The kinds of host settings that the rule blames. Their changes then come first in an alarm. */
   readonly blames?: readonly SettingKind[]
-  /** Of all sysctls, it only blames those whose name contains this. */
+  /** Of all sysctls, the rule only blames those whose name contains this. */
   readonly sysctl?: string
   /** If only ipvsadm can have caused it: what was set by hand, such as `the weight`. */
   readonly setByHand?: string
-  /** These replace the links of the rule. */
+  /** For each variant, the links that replace those of the rule. */
   readonly variants?: Readonly<Record<string, Links>>
   /** Why it matters although keepalived itself does not report it, as a sentence for the docs. */
   readonly silence?: string
@@ -77,5 +83,5 @@ export type Rules = Readonly<Record<string, Rule>>
 /** The ids of all rules in these tables, which are listed by the name of their check. */
 export type RuleIdOf<Tables> = { [Check in keyof Tables]: keyof Tables[Check] & string }[keyof Tables]
 
-/** The start of each rule that means that the check could not find out. That says nothing about clients. */
+/** The common fields of each rule that means that the check could not find out. That says nothing about clients. */
 export const cannotTell = { state: 'UNKNOWN', basis: 'risk' } as const

@@ -23,7 +23,7 @@ export function formatService(service: Service): string {
   return `${service.protocol} ${formatEndpoint(service.address, service.port)}`
 }
 
-/** The key of a service as people write it: `192.0.2.10:80`, `192.0.2.10:53/udp`. That of a firewall mark stays. */
+/** Formats the key of a service as people write it: `192.0.2.10:80`, `192.0.2.10:53/udp`. That of a firewall mark is unchanged. */
 export function shortenKey(key: string): string {
   const [protocol = '', endpoint = ''] = key.split(' ')
   if (protocol === 'FWM') return key

@@ -23,25 +23,25 @@ export interface Setting {
   /** `lb_kind`, `MTU`. Several settings of a block may share it. */
   readonly name: string
   readonly value: string
-  /** Tells it from others with its name, also after a change of its value. A sentence calls a block by it. */
+  /** Distinguishes the setting from others with its name, also after a change of its value. The output names a block by it. */
   readonly label?: string | undefined
   readonly block?: readonly Setting[] | undefined
   readonly file?: string | undefined
   readonly line?: number | undefined
-  /** Each host has its own value, such as a priority. */
+  /** True if each host has its own value, such as a priority. */
   readonly isOwn?: boolean | undefined
-  /** It is an item of a list: another one with its name does not replace it. */
+  /** True for an item of a list: another setting with its name does not replace it. */
   readonly isItem?: boolean | undefined
-  /** Its place among those with its name matters. */
+  /** True if its position among the settings with its name matters. */
   readonly isOrdered?: boolean | undefined
-  /** Its absence proves nothing, because a kernel or a user may not see it. */
+  /** True if its absence proves nothing, because a kernel or a user may not see it. */
   readonly isOptional?: boolean | undefined
 }
 
 /** Stands for words that must not leave their host. */
 export const omission: string = '…'
 
-/** A value that only shows whether the rest of it differs. */
+/** Appends a checksum of the whole value to its visible part, so that a difference in the hidden part still shows. */
 export function withChecksum(shown: string, whole: string): string {
   return `${shown}§${makeChecksum(whole)}`
 }

@@ -1,10 +1,10 @@
 /**
- * The monitoring host sets this variable for each call by ssh. Older agents ignore it.
+ * The environment variable that the monitoring host sets for each call by ssh. Older agents ignore it.
  * With the value `sudo`, the check runs as root if its user may do that. With `user`, it does not.
  */
 export const sshVariable = 'LVS_CHECKS_SSH'
 
-/** The checks that the restricted key and the door run. */
+/** The checks that the restricted ssh key and the privileged helper run. */
 const agentChecks = [
   'check_lvs_cluster',
   'check_lvs_director',
@@ -20,5 +20,8 @@ export function isAgentCheck(name: string): name is AgentCheck {
   return agentChecks.some(each => each === name)
 }
 
-/** Further options of a call by ssh. An older agent ignores this variable, but it would refuse them on its command line. */
+/**
+ * The environment variable with further options of a call by ssh.
+ * An older agent ignores it, but would refuse these options on its command line.
+ */
 export const newerOptionsVariable = 'LVS_CHECKS_OPTIONS'

@@ -25,8 +25,8 @@ export function sudoersRule(user: string, path: string, argv: readonly string[])
 }
 
 /**
- * The command that sudo runs for a program. The user of a check cannot kill a process of root. But sudo passes SIGTERM on to
- * timeout(1), which then kills the program and its children. It also does so after a minute.
+ * Wraps a program in timeout(1), for sudo. The user of a check cannot kill a process of root.
+ * But sudo passes SIGTERM on to timeout(1), which then kills the program and its children. It also does so after a minute.
  */
 export function withTimeout(path: string, argv: readonly string[]): [string, ...string[]] {
   return ['/usr/bin/timeout', '-k', '0.1', ...(path.endsWith('/timeout') ? argv : ['60', path, ...argv])]

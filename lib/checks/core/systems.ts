@@ -25,7 +25,7 @@ export interface System {
   /** Values of ID and ID_LIKE in /etc/os-release, in lower case. */
   readonly ids: readonly string[]
   readonly installer: string
-  /** The ending of its packages, and the words of the installer that install such a file without a question. */
+  /** The package format, and the installer arguments that install such a file without a prompt. */
   readonly file: { readonly format: 'deb' | 'rpm'; readonly install: string }
   /** The package of each program. */
   readonly packages: Readonly<Record<Tool, string>>
@@ -35,7 +35,7 @@ export interface System {
     readonly program: string
     readonly unit: string
     readonly main: string
-    /** The folder for objects. Only Debian's main file includes it by default. */
+    /** The directory for object files. Only Debian's main file includes it by default. */
     readonly folder: string
     readonly socket: string
   }
@@ -43,7 +43,7 @@ export interface System {
   readonly syslog: string
 }
 
-/** The folders of two programs that set up the network on Debian. */
+/** The directories of two programs that set up the network on Debian. */
 export const networkFolders = { ifupdown: '/etc/network', netplan: '/etc/netplan' } as const
 
 /** The rules files of IPVS that the boot loads. Red Hat overwrites its file with the table when ipvsadm.service stops. */
@@ -125,7 +125,7 @@ export function listSystems(family?: Family): System[] {
   return (family === undefined ? families : [family]).map(each => systems[each])
 }
 
-/** The text for a host. If its family is unknown: `ssh (Debian) or sshd (Red Hat)`. */
+/** Returns the text for a host's distribution. If that is unknown: `ssh (Debian) or sshd (Red Hat)`. */
 export function writeFor(family: Family | undefined, write: BySystem): string {
   const possible: readonly System[] = listSystems(family)
   const texts = new Set<string>(possible.map(write))

@@ -1,13 +1,14 @@
 /**
- * People paste passwords with `/` and `@` without escaping them. So if no port follows the first colon, the login reaches to the
- * last `@`. nginx also allows a variable as the port, and `unix:PATH` as the host.
+ * Matches the login of a URL. People paste passwords with `/` and `@` without escaping them.
+ * So if no port follows the first colon, the login reaches to the last `@`.
+ * nginx also allows a variable as the port, and `unix:PATH` as the host.
  */
 const login: RegExp = /^((?:\w*:)?\/\/|(?!\w*:\/\/))(?:(?!unix:|\[)[^/:]*:(?!(?:\d{1,5}|\$\w+)\/).*|[^/]*)@/s
 
-/** In `app:123/x@shop`, either `app` or `shop` is the host. No user has an address as its name. */
+/** Matches an ambiguous URL: in `app:123/x@shop`, either `app` or `shop` is the host. No user has an address as its name. */
 const portOrPassword: RegExp = /^(?:(?:\w*:)?\/\/)?(?!\[|[\d.]+:)[^/:]*:(?:\d{1,5}|\$\w+)(\/.*)/s
 
-/** A path such as `/@vite/client` or `/users/@me` has no host after its `@`. */
+/** Matches an `@` that may precede a host. A path such as `/@vite/client` or `/users/@me` has no host after its `@`. */
 const beforeHost: RegExp = /[^/]@|@[\w-]*[.:[]/
 
 /** Removes `USER:PASSWORD@` from a URL. The scheme may be missing. Returns undefined if its port may be a part of a password. */

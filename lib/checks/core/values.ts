@@ -1,26 +1,26 @@
 /** The values of a problem: what was measured or found. Code may only read those that a rule declares. */
 import type { RuleIdOf } from './rule.ts'
 
-/** Those of a rule without a declaration. Only people read them, in the JSON. */
+/** The values of a rule without a declaration. Only people read them, in the JSON. */
 export type Values = Readonly<Record<string, string | number | boolean | undefined>>
 
-/** For the key `values` of a rule. Its judge can then write no other value, and other code can read these. */
+/** Declares the type of a rule's `values`. Its judge can then write no other value, and other code can read these. */
 export function declareValues<Own>(): Declaration<Own> {
   return {}
 }
 
 export interface Declaration<Own> {
-  /** Only its type exists. */
+  /** Never set. It only carries the type. */
   readonly own?: Own
 }
 
-/** Later steps add these to the problem of any rule. */
+/** The values that later steps may add to the problem of any rule. */
 interface AddedValues {
-  /** A director that serves a VIP itself: its role for this service. */
+  /** For a director that serves a VIP itself: its role for this service. */
   readonly role?: 'holder' | 'standby' | 'proxy' | 'unknown' | 'untested'
   /** The problem behind this one, in a few words. */
   readonly symptom?: string
-  /** How the other directors answer the same request. */
+  /** How the other directors respond to the same request. */
   readonly comparison?: string
   /** The directors that do not have this fault. */
   readonly witnesses?: string

@@ -11,7 +11,7 @@ import type { RulesFile } from '#probe/host/ipvs-rules.ts'
 import type { Manager } from '#probe/host/keepalived-manager.ts'
 import type { Failure, Outcome } from '#probe/outcome.ts'
 
-/** What was read, as plain JSON without passwords and scripts: the facts of an incident can become a test. */
+/** What check_ipvs_drift has read, as plain JSON without passwords and scripts. So the facts of an incident can become a test. */
 export interface DriftFacts {
   /** The path of keepalived.conf, or of the rules file. */
   readonly config: string
@@ -22,15 +22,15 @@ export interface DriftFacts {
   readonly table: Outcome<TableFacts>
   /** Addresses of this host, if a virtual server has ha_suspend. */
   readonly addresses?: Outcome<readonly string[]>
-  /** The table is empty, but this host is a standby whose script may fill it. */
+  /** Set if the table is empty, but this host is a standby whose notify script may fill it. */
   readonly standbyScript?: NotifyScript
-  /** The health checks that were repeated. */
+  /** The health checks that this check has run itself. */
   readonly health?: readonly HealthFact[]
-  /** Only if the table has virtual servers that are not configured. */
+  /** Another program that manages the table. Only if the table has virtual servers that are not configured. */
   readonly otherOwner?: OtherOwner
-  /** Only if a real server has nearly all connections, or weight 0 as configured. */
+  /** How the connections are spread. Only if a real server has nearly all of them, or weight 0 as configured. */
   readonly shares?: ShareFacts
-  /** Only with --counters, or with a lower limit for connections. */
+  /** The traffic counters. Only with --counters, or with a lower threshold for connections. */
   readonly load?: LoadFacts
 }
 
@@ -60,7 +60,7 @@ export interface ShareFacts {
 export interface ShareFact {
   /** As formatService() writes it. */
   readonly service: string
-  /** Those that have begun while the check waited. */
+  /** The connections that have begun while the check waited. */
   readonly fresh?: { readonly toBusy: number; readonly toOthers: number }
   /** With persistence, all addresses of one network count as one client. */
   readonly clients?: { readonly addresses: number; readonly networks: number }
@@ -78,36 +78,36 @@ export interface HealthFact {
   readonly port?: number | undefined
   /** The host that the health check connects to, if it is not the real server (connect_ip): `192.0.2.66:8088`. */
   readonly elsewhere?: string
-  /** The path of the health check names a role, such as `/primary`. Vault has its own statuses for a standby. */
+  /** Set if the path of the health check names a role, such as `/primary`. Vault has its own statuses for a standby. */
   readonly asksRole?: true | 'of Vault'
   readonly verdict: Verdict
-  /** The real server does not answer, but its host answers ARP: something drops the packets. */
+  /** Set if the real server does not respond, but its host answers ARP: something drops the packets. */
   readonly answersArp?: true
   readonly ignoresPing?: boolean
-  /** Its host has passed another health check in this run. */
+  /** Set if the host has passed another health check in this run. */
   readonly passesOthers?: true
-  /** New clients of the other director get answers from this host meanwhile. */
+  /** Set if new clients of the other director get responses from this host meanwhile. */
   readonly answersOthers?: true
   /**
-   * Seconds after which the second look had the same result, although keepalived should have changed the table by then.
-   * Absent: there was no second look.
+   * The seconds after which a second test had the same result, although keepalived should have changed the table by then.
+   * Absent if there was no second test.
    */
   readonly ignoredFor?: number
-  /** The second look was only at the table: the service has had its one connection. */
+  /** Set if the second test only read the table, because the service has had its one connection. */
   readonly isOnce?: true
-  /** The result contradicts the table, but a second look needs a deadline of so many seconds. */
+  /** Set if the result contradicts the table, but a second test needs a deadline of so many seconds. */
   readonly needs?: number
-  /** The health check fails, but this request succeeds. */
+  /** A request like that of a client, which succeeds although the health check fails. */
   readonly client?: ClientFact
 }
 
-/** The server answers the question for a role with another HTTP status than the expected one. */
+/** True if the server responds to a health check for a role with another HTTP status than the expected one. */
 export function hasOtherRole({ asksRole, verdict }: Pick<HealthFact, 'asksRole' | 'verdict'>): boolean {
   if (asksRole === undefined || verdict.result !== 'failed') return false
   return asksRole === 'of Vault' ? isVaultStandby(verdict.status) : verdict.status !== undefined
 }
 
-/** In what a health check can differ from the request of a client. */
+/** The ways in which a health check can differ from the request of a client. */
 export type CheckDifference =
   | 'address'
   | 'port'
@@ -126,7 +126,7 @@ export type CheckDifference =
 export interface ClientFact {
   readonly differences: readonly CheckDifference[]
   readonly port: number
-  /** It has only opened a connection. */
+  /** Set if the request has only opened a connection. */
   readonly isConnectionOnly?: true
 }
 
@@ -146,12 +146,12 @@ export interface ExpectedFacts {
   readonly hasClientCertificate?: true
   /** Only errors that may hide a virtual server or a real server. */
   readonly errors: readonly Diagnostic[]
-  /** Only if a rules file has problems, or if the check cannot read the one that the boot loads. */
+  /** The rules file of the boot. Only if it has problems, or if the check cannot read it. */
   readonly faultyRules?: Outcome<Pick<RulesFile, 'path' | 'problems' | 'losesService'>>
 }
 
 export interface TableFacts {
-  /** `/proc/30/net/ip_vs`, `ipvsadm -Sn`, the path of a file. */
+  /** Where the table was read: `/proc/30/net/ip_vs`, `ipvsadm -Sn`, or the path of a file. */
   readonly from: string
   readonly source: 'proc' | 'save' | 'list'
   /** Persistence timeouts are jiffies in `proc`, otherwise seconds. */
@@ -160,18 +160,18 @@ export interface TableFacts {
   readonly hz?: number
   /** The process of keepalived in whose network namespace the table was read. */
   readonly pid?: number
-  /** The words before ipvsadm that lead into this network namespace. None for that of the check. */
+  /** The command prefix that runs ipvsadm in this network namespace. None for the namespace of the check. */
   readonly enter?: readonly string[]
   /** The table was read from a file that somebody saved. */
   readonly saved?: true
   /** The kernel has no IPVS table, because ip_vs is not loaded. */
   readonly noModule?: true
-  /** These are only read if keepalived.conf sets them. */
+  /** The timeouts and the sync daemons are only read if keepalived.conf sets them. */
   readonly timeouts?: Timeouts
   readonly daemons?: readonly RunningDaemon[]
   /** Why ipvsadm has not shown the settings that /proc lacks. Absent if the check has not run it. */
   readonly unread?: Failure
 }
 
-/** The subject of a gap that a look at the whole cluster omits, because it has the result of check_lvs_director. */
+/** The subject of a gap that a snapshot of the whole cluster omits, because it has the result of check_lvs_director. */
 export const syncDaemonGap = 'the options of the sync daemon'

@@ -76,7 +76,7 @@ export async function gatherDrift(
   return { ...facts, expected: success({ ...expected.value, virtualServers }), ...more, load }
 }
 
-/** Looks for the owner of virtual servers that are not configured, and for the reason of uneven shares. */
+/** Looks for the owner of virtual servers that are not configured, and for the cause of unevenly spread connections. */
 async function examineTable(
   facts: DriftFacts,
   read: () => Promise<DriftFacts>,
@@ -103,7 +103,10 @@ async function examineTable(
   }
 }
 
-/** A saved table may be that of another host. It is that of a program here if it has the addresses of this program. */
+/**
+ * Looks for the owner of unconfigured virtual servers in a saved table.
+ * That table may be from another host, so a program here only counts if the table has its addresses.
+ */
 async function examineSavedTable(
   { expected, table }: DriftFacts,
   probes: Probes,
@@ -159,7 +162,10 @@ async function readBoth(options: DriftOptions, probes: Probes, deadline: Deadlin
   return { ...facts, addresses }
 }
 
-/** @param rules the file that --config names */
+/**
+ * Reads the facts without a keepalived.conf: the table is compared with a rules file, or judged alone.
+ * @param rules the file that --config names
+ */
 async function readOwnTable(
   rules: RulesText | undefined,
   options: DriftOptions,
@@ -185,7 +191,7 @@ async function readOwnTable(
   return nameSource({ config, expected: success(expected), table })
 }
 
-/** A rules file replaces keepalived.conf in all sentences. */
+/** Sets `config` to the rules file if there is one, so that all messages name it instead of keepalived.conf. */
 function nameSource(facts: DriftFacts): DriftFacts {
   const { origin, files: [file] = [] } = facts.expected.ok ? facts.expected.value : {}
   return origin === 'rules file' && file !== undefined ? { ...facts, config: file } : facts
@@ -209,7 +215,7 @@ async function locate(
   return locateConfig({ config, configId, pidFile }, probes)
 }
 
-/** True if a file is new, and the kernel is not yet as it configures. */
+/** True if a configuration file is new, and the kernel does not match it yet. */
 async function mayBeLoading(
   { expected, table, addresses }: DriftFacts,
   probes: Probes,

@@ -125,7 +125,7 @@ function select({ services, strays, inconsistentTimeouts, excess }: Drift, optio
   }
 }
 
-/** All problems in the order of the rules: outages come first. */
+/** Returns all problems of the table in the order of the rules: outages come first. */
 function judgeTable(
   { services, strays, inconsistentTimeouts }: Drift,
   table: TableFacts,
@@ -161,7 +161,7 @@ function judgeTable(
   return findings.toSorted((a, b) => rankOf(a) - rankOf(b))
 }
 
-/** Notes about the filters that match no virtual server, and the thresholds that no selected one can reach. */
+/** Returns notes about the filters that match no virtual server, and the thresholds that no selected one can reach. */
 function listNotes(all: Drift, selected: readonly ServiceDrift[], options: DriftOptions): string[] {
   // That is UNKNOWN already.
   if (selected.length === 0) return []

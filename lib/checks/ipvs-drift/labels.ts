@@ -6,7 +6,7 @@ import { limitsOf } from './load/thresholds.ts'
 import { metricsOf } from './metrics.ts'
 import { type DriftOptions, isSelected } from './options.ts'
 
-/** The perfdata labels of check_ipvs_drift: those that it would measure in an empty table. */
+/** Lists the perfdata labels of check_ipvs_drift: those that it would measure in an empty table. */
 export function listDriftLabels(options: DriftOptions, facts?: DriftFacts): string[] {
   const expected = facts?.expected.ok ? facts.expected.value : undefined
   const table = facts?.table.ok && !facts.table.value.noModule ? facts.table.value : undefined
@@ -35,7 +35,7 @@ function namesServers(options: DriftOptions): boolean {
   return options['per-service'] || options['per-real-server'] || kinds.some(kind => limitsOf(kind, options))
 }
 
-/** Without sorry_server_inhibit, a healthy table lacks the sorry server. */
+/** Removes the sorry server, which a healthy table only has with sorry_server_inhibit. */
 function asHealthy(drift: ServiceDrift): ServiceDrift {
   const { expected } = drift
   return expected.sorry?.real.inhibitOnFailure

@@ -6,8 +6,8 @@ import { nameService } from './names.ts'
 import { type DriftOptions, driftOptions } from './options.ts'
 
 /**
- * The totals, and with --per-service the values of each virtual server.
- * @param globals the number of differences in the settings of the whole of IPVS
+ * Returns the totals, and with --per-service the values of each virtual server.
+ * @param globals the number of differences in the global settings of IPVS
  */
 export function metricsOf(
   { services, strays }: Pick<Drift, 'services' | 'strays'>,
@@ -38,7 +38,7 @@ export function metricsOf(
   ]
 }
 
-/** The share of real servers that are up, have weight 0 as configured, or are standbys. */
+/** Returns the metric for the share of real servers that are up, have weight 0 as configured, or are standbys. */
 export function shareOf(drift: ServiceDrift, thresholds: Thresholds): Metric {
   const { critical } = thresholds
   // The default of -w would alarm although the expected number of real servers is up.
@@ -57,7 +57,7 @@ export function countServers({ expected }: ServiceDrift): number {
   return expected.servers.length
 }
 
-/** A missing virtual server is one difference. */
+/** Counts the differences of a virtual server. A missing virtual server is one difference. */
 function countDifferences(drift: ServiceDrift): number {
   const { found, pairs, strays, sorry, sorryDifferences, differences } = drift
   if (found === undefined) return 1

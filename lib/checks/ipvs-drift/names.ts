@@ -1,3 +1,5 @@
+/** Formats the names of virtual servers and real servers for the findings of check_ipvs_drift. */
+
 import { count, type Phrase, plural, say } from '@lvs/plugin/text'
 import { formatEndpoint } from '#core/endpoint.ts'
 import type { About } from '#core/finding.ts'
@@ -27,7 +29,10 @@ export function nameServer(pair: ServerPair): Phrase {
   return hostAt(hostOf(pair), port === 0 ? undefined : formatEndpoint(hostOf(pair), port))
 }
 
-/** Each real server once. @param isHost by its address alone */
+/**
+ * Names each real server once.
+ * @param isHost by its address alone
+ */
 export function nameServers(pairs: readonly ServerPair[], isHost = false): Phrase[] {
   const distinct = new Map(pairs.map(pair => [isHost ? hostOf(pair) : pair.expected.name, pair]))
   return [...distinct.values()].map(pair => (isHost ? hostAt(hostOf(pair)) : nameServer(pair)))
@@ -43,7 +48,10 @@ export function placeOf({ file, line }: Mark): string {
   return line === 0 ? file : `${file}:${line}`
 }
 
-/** @param addresses of the real servers; none if a problem concerns the virtual servers as a whole */
+/**
+ * Returns the subjects of a problem of these virtual servers.
+ * @param addresses of the real servers; none if a problem concerns the virtual servers as a whole
+ */
 export function aboutServices(drifts: readonly ServiceDrift[], addresses: readonly string[] = []): About {
   const services = [...new Set(drifts)].map(({ expected }) => formatService(expected.service))
   return addresses.length === 0 ? { services } : { services, realServers: [...new Set(addresses)] }

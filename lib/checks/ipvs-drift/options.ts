@@ -51,7 +51,10 @@ export const serviceFilter: Kind<ServiceFilter> = {
   advise: address.advise,
 }
 
-/** As a range, `2` means "at most 2". That would stay OK while the real servers fail. */
+/**
+ * The option type for a range of real server counts.
+ * It refuses a plain number: as a range, `2` means "at most 2", which would stay OK while the real servers fail.
+ */
 function serverCount(example: string): Kind<Range> {
   const isNumber = (text: string): boolean => parseDecimal(text) !== undefined
   return {
@@ -66,7 +69,8 @@ function serverCount(example: string): Kind<Range> {
 }
 
 /**
- * The share of real servers that are up. A threshold without a lower limit, such as `75`, would stay OK while they fail.
+ * The option type for the share of real servers that are up.
+ * It refuses a threshold without a lower limit, such as `75`, which would stay OK while they fail.
  * `0` is valid: it alarms if any of them is down.
  */
 function serverShare(example: string): Kind<Range> {
@@ -241,7 +245,7 @@ export function isSelected(
   return (selected.length === 0 || isOneOf(selected)) && !isOneOf(ignore)
 }
 
-/** The settings of the whole of IPVS do not concern a check of single virtual servers. */
+/** True if the check is not limited to single virtual servers. Only then do the global settings of IPVS concern it. */
 export function isWholeTable(options: Pick<DriftOptions, 'virtual-server'>): boolean {
   return options['virtual-server'].length === 0
 }

@@ -1,3 +1,5 @@
+/** Builds the hints that bring the IPVS table back to its configuration, with ipvsadm or with a reload of keepalived. */
+
 import { quoteWord } from '@lvs/plugin/text'
 import {
   type Action,
@@ -23,7 +25,7 @@ import {
 } from './compare/compare.ts'
 import { isPossibleWeight } from './compare/differences.ts'
 
-/** The commands that give a real server all that keepalived has set. */
+/** Returns the commands that restore all settings that keepalived gave a real server. */
 export function restoreServer({ drift, pair: { expected, found, status } }: ServerInService): Steps {
   const { service } = drift.expected
   const { name, real } = expected
@@ -43,7 +45,7 @@ function staysInUse({ expected, status }: ServerPair): boolean {
   return status === 'up' && expected.real.weight > 0
 }
 
-/** The commands that give a sorry server all that keepalived has set. */
+/** Returns the commands that restore all settings that keepalived gave a sorry server. */
 export function restoreSorry(drift: ServiceDrift): Steps {
   const { service, sorry: expected } = drift.expected
   const { sorry: found } = drift
@@ -55,18 +57,24 @@ export function restoreSorry(drift: ServiceDrift): Steps {
   return [putServer(found === undefined ? '-a' : '-e', service, name, settings)]
 }
 
-/** If more commands than these undo a change, a restart is shorter. */
+/** The maximum number of undo commands in a hint. With more, a restart is shorter. */
 export const commandLimit = 3
 
 export const reloadIfChanged: Action = adviseReload([])
 
-/** If the file has changed, a reload does the same as these commands, and cuts off the same clients. */
+/**
+ * Advises a reload in case the file has changed.
+ * The reload then does the same as these commands, and cuts off the same clients.
+ */
 export function adviseReload(commands: Steps, lead = 'If keepalived.conf has changed,'): Action {
   const cutsOff: string[] = listCutOff(commands.filter(each => each !== daemon.restart))
   return runAfter(lead, { ...daemon.reload, cutsOff })
 }
 
-/** For a whole virtual server. The edit that has added or removed it has often done the same with its VIP. */
+/**
+ * Advises a reload or an undo for a whole virtual server.
+ * The edit that has added or removed it has often done the same with its VIP.
+ */
 export function adviseReloadOrUndo(commands: Steps): Hint {
   return [
     adviseReload(commands, `${splitWarning} Otherwise, if keepalived.conf has changed,`),
@@ -74,19 +82,22 @@ export function adviseReloadOrUndo(commands: Steps): Hint {
   ]
 }
 
-/** A reload does not undo what somebody did with ipvsadm. */
+/** Returns the action that undoes a manual change with ipvsadm. A reload does not undo it. */
 export function undo(commands: Steps): Action {
   const cutsOff: string[] = listCutOff([daemon.restart, ...commands])
   const all = commands.length > commandLimit ? { ...daemon.restart, cutsOff } : commands
   return fix('If somebody used ipvsadm, undo it', all)
 }
 
-/** For a difference between keepalived.conf and the table of this host. */
+/** Returns the hint for a difference between keepalived.conf and the table of this host. */
 export function adviseUndo(...commands: Steps): Hint {
   return [adviseReload(commands), undo(commands)]
 }
 
-/** ipvsadm only changes the table of its own network namespace. */
+/**
+ * Prefixes each ipvsadm command of a finding so that it runs in the right network namespace. ipvsadm only changes the table
+ * of its own.
+ */
 export function enterNamespace(finding: Finding, enter: readonly string[] = []): Finding {
   if (enter.length === 0) return finding
   const program = `${enter.map(quoteWord).join(' ')} ipvsadm `

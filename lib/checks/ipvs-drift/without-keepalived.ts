@@ -1,4 +1,7 @@
-/** The judges advise for keepalived. This file fits their advice to a rules file, and to the table alone. */
+/**
+ * Rewrites the hints of findings for a table that keepalived does not manage: one from a rules file, or one that is judged
+ * alone.
+ */
 
 import { type Action, elsewhere, fix, inspect } from '#core/action.ts'
 import type { Finding } from '#findings.ts'
@@ -10,6 +13,7 @@ import { commandLimit } from './undo.ts'
 type ServiceIndex = ReadonlyMap<string, ServiceDrift>
 
 /**
+ * Replaces the hints of a finding if its virtual servers do not come from keepalived.conf.
  * @param rules the path of the rules file that the table was compared with
  * @param isFaulty ipvsadm may not load all of that file
  */
@@ -34,7 +38,10 @@ function adviseTable({ about }: Finding): Action[] {
     : [elsewhere(inspect(`Check the service on ${server}`)), askKeeper]
 }
 
-/** @param own those of the services that the finding is about */
+/**
+ * Returns the hints for a difference from a rules file.
+ * @param own those of the services that the finding is about
+ */
 function adviseRules(
   finding: Finding,
   own: readonly ServiceDrift[],

@@ -22,7 +22,7 @@ export interface PeerFacts {
   readonly reading: Outcome<ConfigReading>
   /** undefined if one of the two could not be compared. */
   readonly differences?: readonly Remark[]
-  /** Both are one file, read with one id. */
+  /** Set if both are one file, read with one id. */
   readonly same?: true
   /** Several ids that could be that of the other director. */
   readonly ids?: readonly string[]

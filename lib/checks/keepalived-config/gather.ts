@@ -71,7 +71,7 @@ export async function gatherConfig(
   }
 }
 
-/** The keepalived of this host knows nothing about a copy. */
+/** Locates keepalived.conf. For a copy, it ignores the keepalived of this host, which knows nothing about it. */
 async function locate(
   { config, 'config-id': configId, copy }: ConfigGiven,
   probes: Probes,

@@ -23,7 +23,7 @@ export type ConfigRuleId = keyof typeof rules
 
 export const report = makeReporter(rules)
 
-/** The state of a rule. Thresholds of `backup-age` only give a WARNING. */
+/** Returns the state of a rule. Thresholds of `backup-age` only give a WARNING. */
 export function stateOf(rule: ConfigRuleId): Level {
   const { state } = rules[rule]
   return state === 'range' ? 'WARNING' : state

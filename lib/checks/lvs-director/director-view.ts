@@ -32,7 +32,7 @@ export interface DirectorView {
   readonly options: DirectorOptions
   readonly expected: ExpectedFacts | undefined
   readonly keepalived: Keepalived | undefined
-  /** keepalived should run, but does not: the check could see all processes. */
+  /** True if keepalived should run, but does not, and the check could see all processes. */
   readonly absent: boolean
   /** Seconds since the start of keepalived. */
   readonly age: number | undefined
@@ -50,12 +50,12 @@ export interface InstanceView {
   readonly role: VipRole
   /** Interfaces that do not exist, are down or have no carrier, so that the instance is in FAULT state. */
   readonly downInterfaces: readonly string[]
-  /** Its interface, or one of its sync group, has lost IPv6. */
+  /** Set if its interface, or one of its sync group, has lost IPv6. */
   readonly withoutIpv6: Ipv6Loss | undefined
   readonly log: InstanceLog | undefined
   /** Its tracked scripts that have failed and not succeeded since. */
   readonly failedScripts: readonly LogError[]
-  /** Those of them that fail on purpose, because this host is not the leader of its database. */
+  /** The failed scripts that fail on purpose, because this host is not the leader of its database. */
   readonly leaderScripts: readonly LogError[]
   /** Its role according to the log, if its VIPs must show it by now. */
   readonly lastRole: LastRole | undefined
@@ -98,12 +98,15 @@ export function viewDirector(facts: LocalFacts, options: DirectorOptions): Direc
   }
 }
 
-/** A script that hangs says nothing about the role of its database. */
+/**
+ * True if a script of --leader-script has failed without a timeout.
+ * A script that hangs says nothing about the role of its database.
+ */
 function isOnPurpose({ subject = '', logged }: LogError, options: DirectorOptions): boolean {
   return options['leader-script'].includes(subject) && !/timed/.test(`${logged}`)
 }
 
-/** An instance, and those of its sync group: if one of them is in FAULT state, all are. */
+/** Returns an instance and the others of its sync group. If one of them is in FAULT state, all are. */
 function membersOf(instance: ExpectedInstance, expected: ExpectedFacts | undefined): ExpectedInstance[] {
   const group = expected?.groups?.find(({ members }) => members.includes(instance.name))
   if (expected === undefined || group === undefined) return [instance]
@@ -123,7 +126,10 @@ function findDown(instances: readonly ExpectedInstance[], network: NetworkFacts 
   return [...new Set(found.flatMap(name => name ?? []))]
 }
 
-/** The check reads addresses before the log: the VIPs may not show a change of role that has just happened. */
+/**
+ * The seconds after which the VIPs must show a logged change of role.
+ * The check reads the addresses before the log, so they may not show one that has just happened.
+ */
 const settling = 10
 
 function findLastRole({ now, keepalived }: LocalFacts, log: InstanceLog | undefined): LastRole | undefined {
@@ -132,7 +138,7 @@ function findLastRole({ now, keepalived }: LocalFacts, log: InstanceLog | undefi
   return seconds > settling ? { role: log.last.to, seconds } : undefined
 }
 
-/** keepalived has not put the instance into FAULT state: it has its VIPs, or is BACKUP according to the log. */
+/** True if the instance is not in FAULT state: it has its VIPs, or is BACKUP according to the log. */
 export function isWorking({ role, lastRole }: InstanceView): boolean {
   return lastRole === undefined ? role === 'MASTER' : lastRole.role === role
 }
@@ -141,14 +147,14 @@ export function namesOf(instances: readonly InstanceView[]): string[] {
   return instances.map(({ expected }) => expected.name)
 }
 
-/** A problem of whole instances concerns all their VIPs. */
+/** Returns the subjects of a problem of whole instances, which include all their VIPs. */
 export function aboutInstances(instances: readonly InstanceView[]): About {
   return joinAbout(
     instances.map(({ expected }) => ({ instances: [expected.name], vips: addressesOf(expected.vips) })),
   )
 }
 
-/** The kernel has no IPVS, although virtual servers are configured. */
+/** True if the kernel has no IPVS, although virtual servers are configured. */
 export function isWithoutModule({ facts, expected }: DirectorView): boolean {
   return facts.ipvs?.ok === true && facts.ipvs.value.noModule && (expected?.virtualServers ?? 0) > 0
 }
@@ -190,7 +196,7 @@ export function allowForChange<const Facts extends { readonly values?: Values; r
   ]
 }
 
-/** Without VRRP, every director serves. */
+/** True if this director has a VIP, or the given one. Without VRRP, it is always true, because every director serves. */
 export function holdsVips({ network, instances }: DirectorView, vip?: string): boolean {
   if (instances.length === 0 || network === undefined) return true
   return network.holdings.some(({ address, quiet }) => !quiet && (vip === undefined || vip === address))
@@ -202,12 +208,15 @@ export function findAwaitedScript({ keepalived, instances }: DirectorView): Noti
   return isStandby ? findScript(instances.map(({ expected }) => expected)) : undefined
 }
 
-/** Another director may send clients to this host, so it needs the VIPs as standby too. */
+/**
+ * True if this director is a real server too.
+ * Another director may then send clients to it, so it needs the VIPs as standby too.
+ */
 export function isRealServer({ network }: DirectorView): boolean {
   return network?.localServers?.some(address => !isOfLoopback(address)) === true
 }
 
-/** Clients do not notice the problems of a standby. */
+/** Returns the impact if this director has VIPs, and otherwise none. Clients do not notice the problems of a standby. */
 export function ifServing(view: DirectorView, impact: Impact): Impact {
   return holdsVips(view) ? impact : 'nothing yet'
 }
@@ -218,7 +227,7 @@ export function listVips({ expected }: DirectorView, family: 4 | 6): string[] | 
   return own.length === 0 ? undefined : own
 }
 
-/** The address is in a network of this interface, or that is unknown. */
+/** True if the address is in a network of this interface, or if that is unknown. */
 export function isInNetworkOf(link: string | undefined, address: string, { network }: DirectorView): boolean {
   const own = network?.interfaces.find(({ name }) => name === link)?.addresses
   return own?.some(each => isInSubnet(address, each.address, each.prefix)) ?? true

@@ -15,7 +15,10 @@ import type { Ipv6Loss, ListedServer, MisplacedVip, OffLink, PathFacts, VmacSett
 import type { OwnVips, SenderFacts, StoppedProgram, StuckInstance, VipElsewhere } from './roles/facts.ts'
 import type { RunningFacts } from './running/facts.ts'
 
-/** Plain JSON without passwords and arguments of scripts, so the facts of an incident can become a test. */
+/**
+ * What check_lvs_director has read, as plain JSON without passwords and arguments of scripts.
+ * So the facts of an incident can become a test.
+ */
 export interface DirectorFacts {
   readonly local?: LocalFacts
   readonly remote?: RemoteFacts
@@ -30,7 +33,7 @@ export interface LocalFacts {
   readonly config: string
   readonly expected: Outcome<ExpectedFacts>
   readonly keepalived: Outcome<KeepalivedReading>
-  /** With --no-keepalived, unless one runs. */
+  /** Set with --no-keepalived, unless a keepalived runs. */
   readonly needsNoKeepalived?: true
   /** undefined for a plain keepalived.service. */
   readonly manager?: Manager
@@ -43,16 +46,19 @@ export interface LocalFacts {
   /** Other keepaliveds in the same network namespace; undefined without one. */
   readonly rivals?: SecondKeepalivedFacts
   readonly network: Outcome<NetworkFacts>
-  /** Only without VRRP, and if IPVS is in the network namespace of the check. */
+  /** The VIPs of a director without VRRP. Only if IPVS is in the network namespace of the check. */
   readonly ownVips?: OwnVips
   /** undefined if the configuration has no virtual server. */
   readonly ipvs?: Outcome<IpvsFacts>
   /** The sync daemons that run; undefined if the configuration has none. */
   readonly syncDaemons?: Outcome<readonly SyncRole[]>
   readonly settings: SettingsFacts
-  /** undefined if IPVS is in another network namespace. Without virtual servers: if VRRP is. */
+  /** The firewall rules. undefined if IPVS is in another network namespace; without virtual servers, if VRRP is. */
   readonly packetFilter?: PacketFilterFacts
-  /** undefined without a table in this network namespace. Without virtual servers, it only has the settings for ARP. */
+  /**
+   * The path to the real servers. undefined without a table in this network namespace.
+   * Without virtual servers, it only has the settings for ARP.
+   */
   readonly path?: PathFacts
   readonly vmacs?: readonly VmacSettings[]
   /** undefined with --no-log. */
@@ -73,27 +79,30 @@ export interface LocalFacts {
 /** What keepalived.conf configures. */
 export interface ExpectedFacts {
   readonly configId: string
-  /** Some lines begin with @ID. */
+  /** True if some lines begin with @ID. */
   readonly conditional: boolean
   /** The main or included file that was changed last, in milliseconds since the epoch. */
   readonly newest: { readonly path: string; readonly modified: number } | undefined
   readonly instances: readonly ExpectedInstance[]
-  /** vrrp_sync_group: their instances change their role together. */
+  /** The vrrp_sync_group blocks. Their instances change their role together. */
   readonly groups?: readonly ExpectedGroup[]
   /** The TCP timeout of lvs_timeouts. */
   readonly idleSeconds?: number
   readonly syncDaemon: (SyncDaemon & { readonly id: number | undefined }) | undefined
-  /** No instance becomes MASTER before that: seconds after the start of keepalived, and of the host. */
+  /** The delays before any instance becomes MASTER: seconds after the start of keepalived, and of the host. */
   readonly delays?: GlobalModel['delays']
   readonly netNamespace: string | undefined
   readonly ipvsNamespace: string | undefined
-  /** keepalived runs scripts when a role changes. */
+  /** True if keepalived runs scripts when a role changes. */
   readonly notifies?: boolean
   /** An included file is a link to /dev/null. */
   readonly includesNull?: true
   /** Number of virtual_server blocks that keepalived accepts. */
   readonly virtualServers: number
-  /** If it has none: the number of those that a rules file or another program provides. The other keys then describe these. */
+  /**
+   * If keepalived.conf has no virtual server: the number of those that a rules file or another program provides.
+   * The other keys then describe these.
+   */
   readonly otherServers?: number
   /** The rules file that the boot loads for them. */
   readonly rulesFile?: string
@@ -103,7 +112,7 @@ export interface ExpectedFacts {
     readonly seconds: number
     readonly services?: readonly string[]
   }[]
-  /** Only if the check may read the packet filter. */
+  /** The balanced services. Only if the check may read the firewall. */
   readonly services?: readonly BalancedService[]
   readonly realServers?: readonly ListedServer[]
   /** Number of real servers with NAT, by the family of their virtual servers. */
@@ -164,7 +173,7 @@ export interface NetworkFacts {
   readonly localServers?: readonly string[]
   /** VIPs outside all networks of this host: a router brings their packets. */
   readonly routed?: readonly string[]
-  /** Those of all its interfaces, without virtual MACs. */
+  /** The MAC addresses of all interfaces, without virtual MACs. */
   readonly macs?: readonly string[]
   readonly bonded?: readonly BondedLink[]
   readonly misplaced?: readonly MisplacedVip[]
@@ -178,7 +187,7 @@ export interface HeldVip {
   /** undefined in another network namespace. */
   readonly interface: string | undefined
   readonly prefix: number | undefined
-  /** On lo or on a dummy interface, where a real server has its VIPs. */
+  /** True on lo or on a dummy interface, where a real server has its VIPs. */
   readonly quiet: boolean
   readonly dadFailed: boolean
 }
@@ -192,7 +201,7 @@ export interface InterfaceFacts {
 }
 
 export interface SecondKeepalivedFacts {
-  /** How the keepalived was started that the check looks at. */
+  /** How the keepalived that the check examines was started. */
   readonly own: Launch
   readonly others: readonly SecondKeepalived[]
 }

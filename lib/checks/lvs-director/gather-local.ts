@@ -47,7 +47,7 @@ import { askSenders } from './roles/gather/senders.ts'
 import { addRunning, renameVmacs } from './running/gather.ts'
 import { countServers } from './words.ts'
 
-/** Milliseconds until keepalived has ended. */
+/** The milliseconds that keepalived needs to end. */
 const settling = 1_000
 
 /**

@@ -84,7 +84,10 @@ function listNotes({ options, expected, facts }: DirectorView): string[] {
   ]
 }
 
-/** `VI_1 MASTER, VI_2 BACKUP, keepalived is running, 3 virtual servers`: true whatever the problems are. */
+/**
+ * Returns a summary that is true whatever the problems are:
+ * `VI_1 MASTER, VI_2 BACKUP, keepalived is running, 3 virtual servers`.
+ */
 function summarize(view: DirectorView): string {
   const { keepalived, facts, options } = view
   const shown = summarizeRoles(view)
@@ -109,7 +112,8 @@ function describeSettings(view: DirectorView): string[] {
 const rules: Rules = directorRules
 
 /**
- * One cause, one statement: its effects on this director become evidence below it. The log has its own order of causes.
+ * Makes the effects of a problem on this director evidence below it, so that one cause is one finding.
+ * The log has its own order of causes.
  * @param apart rules with a state from --state, which evidence would lose
  */
 function joinEffects(findings: readonly Finding[], apart: readonly string[]): readonly Finding[] {
@@ -138,7 +142,7 @@ function doesExplain(cause: Finding, effect: Finding): boolean {
   return listLocalParts(other.shows).some(part => own.breaks?.includes(part))
 }
 
-/** A part, and those of this director that it certainly depends on. */
+/** Returns a component, and those of this director that it certainly depends on. */
 function listLocalParts(part: Part): Part[] {
   const local = (dependencies[part] ?? []).filter(
     ({ at, isUncertain }) => at !== 'each real server' && !isUncertain,
@@ -146,7 +150,10 @@ function listLocalParts(part: Part): Part[] {
   return [part, ...local.flatMap(({ on }) => listLocalParts(on))]
 }
 
-/** Evidence must not hide a problem of other VIPs, services or real servers. */
+/**
+ * True if the cause concerns all subjects of the effect.
+ * Evidence must not hide a problem of other VIPs, services or real servers.
+ */
 function covers(cause: About = {}, effect: About = {}): boolean {
   return (['instances', 'vips', 'services', 'realServers'] as const).every(
     key => cause[key] === undefined || new Set(effect[key]).isSubsetOf(new Set(cause[key])),

@@ -203,7 +203,7 @@ export function validateDirector(options: DirectorOptions): string | undefined {
   return twice === undefined ? undefined : `--role: ${twice} is given twice`
 }
 
-/** With -H, the check reads nothing on the director itself. */
+/** Refuses the options for the director itself. With -H, the check reads nothing there. */
 function validateRemote(options: DirectorOptions): string | undefined {
   const [local] =
     Object.entries<Option>(directorOptions).find(

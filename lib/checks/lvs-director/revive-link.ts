@@ -1,14 +1,23 @@
-/** keepalived takes the VIPs back as soon as an interface works. But the kernel does not restore the routes and IPv6 addresses. */
+/**
+ * Builds the hints that bring an interface back while keepalived is stopped. keepalived takes the VIPs back as soon as an
+ * interface works, but the kernel does not restore its routes and IPv6 addresses.
+ */
 
 import { type Action, daemon, fix, runAfter } from '#core/action.ts'
 import { type DirectorView, isWorking } from './director-view.ts'
 
-/** No instance has a VIP or could take one, so a stop of keepalived cuts off nobody. A container may lack a command for it. */
+/**
+ * True if no instance has a VIP or could take one, so that stopping keepalived cuts off nobody.
+ * False in a container, which may lack a command for it.
+ */
 export function canStopSafely({ instances, facts }: DirectorView): boolean {
   return !facts.manager?.isContainer && instances.every(each => each.role === 'BACKUP' && !isWorking(each))
 }
 
-/** @param lost what the interface has lost: `the routes of eth0` */
+/**
+ * Returns the actions that stop keepalived, repair an interface, and start keepalived again.
+ * @param lost what the interface has lost: `the routes of eth0`
+ */
 export function reviveWhileStopped(command: string, lost: string): [revive: Action, restore: Action] {
   return [
     fix('Keep the VIPs away during the repair', [daemon.planned('stop'), command]),

@@ -1,3 +1,5 @@
+/** Formats names, sentences and `ip addr` commands for the findings of check_lvs_director. */
+
 import { joinWords, type Phrase, plural, quoteWord, say } from '@lvs/plugin/text'
 import { type Command, cutting, daemon, joinCommands, repeatFor } from '#core/action.ts'
 import { addressesOf, familyOf, fullLength } from '#core/address.ts'
@@ -53,7 +55,8 @@ export function removalCommand(held: readonly HeldVip[]): Command {
 }
 
 /**
- * Adds VIPs as keepalived does. With another lifetime, this host would use an IPv6 VIP for its own connections.
+ * Returns the command that adds VIPs as keepalived does.
+ * With another lifetime, this host would use an IPv6 VIP for its own connections.
  * @param usual the interface of the instance
  */
 export function additionCommand(vips: readonly ExpectedVip[], usual: string | undefined): Command {
@@ -73,7 +76,7 @@ export function repeatForVips<Vip extends Pick<ExpectedVip, 'address' | 'prefix'
   return joinCommands(alike.map(same => repeatFor(same.map(format), word => write(same[0], word))))
 }
 
-/** The virtual servers that this director should have, whoever provides them. */
+/** Counts the virtual servers that this director should have, whoever provides them. */
 export function countServers(expected: ExpectedFacts | undefined): number {
   return (expected?.virtualServers ?? 0) + (expected?.otherServers ?? 0)
 }

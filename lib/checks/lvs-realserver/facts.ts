@@ -25,7 +25,10 @@ import type { TargetFacts } from '#vip-ping/facts.ts'
 import type { HttpAttempt, TcpAttempt } from '#vip-service/facts.ts'
 import type { PathFacts } from './path/facts.ts'
 
-/** Everything the check has read, as plain JSON: the facts of an incident are a fixture. They contain no password. */
+/**
+ * Everything the check has read, as plain JSON, so that the facts of an incident can be a test fixture.
+ * They contain no password.
+ */
 export type RealServerFacts =
   | { readonly local: LocalFacts; readonly remote?: undefined }
   | { readonly remote: RemoteFacts; readonly local?: undefined }
@@ -39,19 +42,19 @@ export interface Target {
   readonly rip: string | undefined
   /** The port that must be open here; undefined if neither file nor options name one. */
   readonly service: ServicePort | undefined
-  /** With TUN, unless it is IPIP. Options do not name it, so without `rip` it is unknown. */
+  /** The tunnel type with TUN, unless it is IPIP. Options do not name it, so without `rip` it is unknown. */
   readonly tunnel?: Tunnel
-  /** The TCP port of its health check, if that is another one. */
+  /** The TCP port of the health check, if it differs from that of the service. */
   readonly checkPort?: number
   /** The VIP and its port are missing, but a port such as 8080 for 80 is open: a redirect may be lost. */
   readonly similarPort?: number
-  /** Only if this host would not serve the clients without it. */
+  /** The firewall redirect of the service. Set only if this host would not serve the clients without it. */
   readonly redirect?: Redirect
 }
 
-/** Where a rule of the packet filter sends the clients of a service. */
+/** Where a firewall rule sends the clients of a service. */
 export interface Redirect {
-  /** `iptables -t nat PREROUTING`. undefined: the check has only seen signs of a rule. */
+  /** The chain of the rule: `iptables -t nat PREROUTING`. undefined if the check has only seen signs of a rule. */
   readonly chain?: string
   /** undefined: any address of this host. */
   readonly address?: string
@@ -61,9 +64,12 @@ export interface Redirect {
   readonly isElsewhere?: true
 }
 
-/** A VIP or a port seems to be missing, but rules that the check has not read may redirect the clients. */
+/**
+ * Signs of an unknown redirect: a VIP or a port seems to be missing, but rules that the check has not read may redirect the
+ * clients.
+ */
 export interface RedirectDoubt {
-  /** Packets for addresses that this host lacks, which it has dropped just now. */
+  /** The number of packets for addresses that this host lacks, which it has just dropped. */
   readonly dropped?: number
   /** Closed ports, each with an open one to which a rule may lead. */
   readonly otherPorts: Readonly<Record<number, number>>
@@ -79,6 +85,7 @@ export function servedAddress({ method, vip, rip }: Target): string | undefined 
   return method === 'NAT' ? rip : vip
 }
 
+/** What this real server should serve, according to the options or keepalived.conf. */
 export interface Expected {
   readonly targets: readonly Target[]
   /** Where the default route of a real server behind NAT may lead: the VIPs of all VRRP instances. */
@@ -87,16 +94,16 @@ export interface Expected {
   readonly vipPorts?: Readonly<Record<string, number>>
   /** Firewall marks whose VIPs neither the file nor the options name. */
   readonly marks: readonly number[]
-  /** There are more services than the check looks at. */
+  /** There are more services than the check examines. */
   readonly excess: boolean
   /**
    * IPv6 VIPs whose services have as many real servers as an IPv4 service of this host, but none with an address of this
    * host: perhaps it has lost that address.
    */
   readonly likely?: readonly string[]
-  /** If this host is a director too, it only needs these VIPs as MASTER. */
+  /** VIPs that this host only needs as MASTER, if it is a director too. */
   readonly unshared?: readonly string[]
-  /** Those of them whose real server is meant to be the director: it is on the loopback, or has notify_down. */
+  /** The `unshared` VIPs whose real server is meant to be the director: it is on the loopback, or has notify_down. */
   readonly ofDirector?: readonly string[]
   /** The file has no virtual server, but this host is a standby whose script may add some. */
   readonly standbyScript?: NotifyScript
@@ -104,7 +111,7 @@ export interface Expected {
   readonly directors?: readonly string[]
 }
 
-/** Read on the real server itself. A fact that this call does not need is missing. */
+/** The facts that are read on the real server itself. A fact that this run does not need is missing. */
 export interface LocalFacts {
   /** Where the VIPs and ports come from: `the options`, or the path of keepalived.conf. */
   readonly from: string
@@ -131,7 +138,7 @@ export interface LocalFacts {
     readonly 4?: Outcome<readonly DefaultRoute[]>
     readonly 6?: Outcome<readonly DefaultRoute[]>
   }
-  /** Only for a family whose default route does not lead to the directors. */
+  /** Other return paths to the directors. Set only for a family whose default route does not lead to them. */
   readonly waysBack?: { readonly 4?: ReturnPath; readonly 6?: ReturnPath }
   readonly path?: PathFacts
   /** What the counters of the kernel show since earlier runs. */
@@ -140,11 +147,11 @@ export interface LocalFacts {
   readonly firewall: FirewallFacts
   /** Addresses of directors, as far as this host knows them: their health checks must pass. */
   readonly directors?: readonly string[]
-  /** The hosts that have lately used each address of this host, if they are few. */
+  /** The hosts that have recently used each address of this host, if they are few. */
   readonly clients?: Readonly<Record<string, readonly string[]>>
-  /** What a connection came to where the packet filter sends clients: `192.0.2.30:8080`. */
+  /** The result of a test connection to each endpoint to which the firewall redirects clients, such as `192.0.2.30:8080`. */
   readonly redirects?: Readonly<Record<string, PortAnswer>>
-  /** Only if a setting seems to stop clients. */
+  /** New client connections that work. Collected only if a setting seems to block clients. */
   readonly connected?: readonly Connected[]
   /** The IPVS table of this host, if it is a director too. */
   readonly director?: OwnTableFacts
@@ -160,21 +167,24 @@ export interface LocalFacts {
   readonly ownNamespace?: string
 }
 
-/** How answers can return through the directors without a default route to them. */
+/** How responses can return through the directors without a default route to them. */
 export interface ReturnPath {
-  /** It leads to the directors: for the network of the clients, or in a table that a routing rule selects. */
+  /** A route that leads to the directors: for the network of the clients, or in a table that a routing rule selects. */
   readonly route?: TableRoute
   /** The directors also translate the address of the client. undefined if no connection can show that. */
   readonly usesSnat?: boolean
-  /** The default route leads to the active director. Its health checks come from its own address. */
+  /** Set if the default route leads to the active director. Its health checks come from its own address. */
   readonly director?: 'own address' | 'other address'
-  /** There is no default route, but hosts of other networks have used this host lately. */
+  /** There is no default route, but hosts of other networks have used this host recently. */
   readonly hasLostClients?: boolean
 }
 
 export interface OwnVip {
   readonly address: string
-  /** `with a script`: keepalived runs it when the VIP arrives. `unknown`: the addresses or keepalived.conf are unreadable. */
+  /**
+   * The role of this host for the VIP. `standby with a script`: keepalived runs the script when the VIP arrives.
+   * `unknown`: the addresses or keepalived.conf are unreadable.
+   */
   readonly role: 'holder' | 'standby' | 'standby with a script' | 'other namespace' | 'unknown'
 }
 
@@ -183,11 +193,11 @@ export const waitingSeconds = 2
 
 export interface SocketFacts {
   readonly from: 'ss' | 'netstat' | '/proc/net'
-  /** Those on expected ports. `waiting` counts connections that waited during `waitingSeconds`. */
+  /** The sockets on expected ports. `waiting` counts connections that waited during `waitingSeconds`. */
   readonly sockets: readonly Socket[]
-  /** What connections from this host came to, for TCP ports without a visible socket: `192.0.2.10:80`. */
+  /** The results of test connections from this host, for TCP ports without a visible socket. A key looks like `192.0.2.10:80`. */
   readonly asked: Readonly<Record<string, PortAnswer>>
-  /** Who listens on a port that has a problem. */
+  /** The programs that listen on a port that has a problem. */
   readonly programs?: readonly ListeningProgram[]
   /** Services of systemd that may explain a port without a socket. */
   readonly units?: readonly Unit[]
@@ -197,34 +207,35 @@ export interface SocketFacts {
 
 export type PortAnswer = 'answers' | 'refuses' | 'no answer'
 
+/** The IPVS table of a real server that is also a director. */
 export interface OwnTableFacts {
   /** Expected VIPs that the table of this host balances, or would balance if keepalived ran. */
   readonly vips: readonly string[]
-  /** Those of them that it may balance to another host than the active director has chosen. */
+  /** Those of `vips` that this host may balance to another host than the active director has chosen. */
   readonly shared: readonly string[]
-  /** It balances firewall marks, whose VIPs are unknown. */
+  /** The table balances firewall marks, whose VIPs are unknown. */
   readonly marks: boolean
   /** net.ipv4.vs.backup_only. Absent without a table. */
   readonly backupOnly?: Outcome<number>
   /** backup_only has no effect without a sync daemon in the role of the backup. */
   readonly lacksBackupDaemon?: true
-  /** It is the active director of some virtual server. */
+  /** This host is the active director of some virtual server. */
   readonly isActive?: true
   readonly loop?: Loop
   /** Missing VIPs whose active director is not a real server in the table of this host. */
   readonly unlisted?: readonly string[]
 }
 
-/** Requests for a VIP that a standby has sent on, and that have got no answer. */
+/** A forwarding loop: requests for a VIP that a standby has forwarded, and that have got no response. */
 export interface Loop {
   readonly vips: readonly string[]
-  /** It gets them, and sends them back. */
+  /** The director that receives the requests and sends them back. */
   readonly director: string
   readonly mac?: string
   readonly connections: number
 }
 
-/** Read from the monitoring host. */
+/** The facts that are collected from the monitoring host. */
 export interface RemoteFacts {
   readonly ping?: TargetFacts
   readonly ports: readonly TcpAttempt[]
@@ -233,7 +244,7 @@ export interface RemoteFacts {
   readonly own?: OwnAddress
 }
 
-/** Empty if they cannot be read: the topic `interfaces` reports that. */
+/** Returns the interfaces, or an empty list if they cannot be read. The topic `interfaces` reports that error. */
 export function interfacesOf({ interfaces }: Pick<LocalFacts, 'interfaces'>): readonly Interface[] {
   return interfaces.ok ? interfaces.value : []
 }

@@ -29,7 +29,7 @@ import { gatherTunnels } from './tunnel/gather.ts'
 import { readLocalRoutes } from './vips/gather.ts'
 import { listVips } from './vips/vip-state.ts'
 
-/** Both the packet filter and the path of packets need the output of these commands. */
+/** True for the commands whose output is shared, because both the firewall part and the path part of the check need it. */
 export function isAskedTwice(line: string): boolean {
   return ['tc qdisc show', 'ss -Hton state syn-recv', 'ip tcp_metrics show'].includes(line)
 }

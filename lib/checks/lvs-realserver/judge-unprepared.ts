@@ -10,7 +10,7 @@ import { report as reportService } from './service/rules.ts'
 import { report as reportVip } from './vips/rules.ts'
 import { nameVips } from './words.ts'
 
-/** The findings for a host that is to become a real server, but lacks these VIPs and listens on none of these ports. */
+/** Returns the findings for a host that is to become a real server, but lacks these VIPs and listens on none of these ports. */
 export function judgeUnprepared(vips: readonly string[], ports: readonly ServicePort[]): Finding[] {
   const findings: Finding[] = vips.length > 0 ? [reportMissingVips(vips)] : []
   if (ports.length > 0) {

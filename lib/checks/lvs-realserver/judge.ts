@@ -1,3 +1,8 @@
+/**
+ * Turns the facts of check_lvs_realserver into its result: runs the judge of each topic, and builds the first line, details
+ * and metrics.
+ */
+
 import { countMetric, group, type Metric, metricsOf, state } from '@lvs/plugin'
 import { count, formatPhrase, joinPhrases, joinWords, type Phrase, say, withVerb } from '@lvs/plugin/text'
 import { addressesOf, familyOf } from '#core/address.ts'
@@ -117,14 +122,15 @@ function judgeLocal(facts: LocalFacts, options: RealServerOptions): Finding {
   })
 }
 
+/** The input of `summarize`: the facts, and what the judges have concluded from them. */
 interface Judged {
   readonly facts: LocalFacts
   readonly targets: readonly Target[]
-  /** Those that belong on this host. */
+  /** The VIPs that belong on this host. */
   readonly vips: readonly Vip[]
   readonly ports: readonly Listening[]
   readonly load: readonly Metric[]
-  /** undefined without NAT. */
+  /** True if a route leads to a VIP of the directors; undefined without NAT. */
   readonly usesGatewayVip?: boolean | undefined
   /** Words for the first line if all is well, and details for -v. */
   readonly notes: { readonly words: readonly string[]; readonly details: readonly string[] }
@@ -220,7 +226,7 @@ function describeLocations(vips: readonly Vip[]): Phrase[] {
   )
 }
 
-/** Words for a good result, if the check knows that no interface shows a VIP. */
+/** Returns the text for an OK result if the check knows that no interface answers ARP or NDP for a VIP. */
 function describeQuiet(vips: readonly Vip[], facts: LocalFacts): string[] {
   const names = [...new Set(vips.flatMap(({ address }) => facts.facing[address] ?? []))]
   // An active director does answer.

@@ -23,11 +23,10 @@ import { checkConfigId, checkFamily, checkOrder, configOptionsFor } from '#share
 import { firewallOption } from '#shared/packet-filter/option.ts'
 import { path, statusTexts } from '#vip-service/option-types.ts'
 
-/** Value kinds that only check_lvs_realserver has. */
-
+/** The protocols that -p accepts after a port. */
 const protocols: Readonly<Record<string, Protocol>> = { tcp: 'TCP', udp: 'UDP', sctp: 'SCTP' }
 
-/** `80`, `53/udp`, `9899/sctp`. */
+/** The option value for a port with an optional protocol: `80`, `53/udp`, `9899/sctp`. */
 export const servicePort: Kind<ServicePort> = {
   placeholder: 'PORT[/PROTOCOL]',
   expected: 'a port from 1 to 65535 such as 80 (TCP), 53/udp or 9899/sctp',
@@ -40,7 +39,7 @@ export const servicePort: Kind<ServicePort> = {
   },
 }
 
-/** `192.0.2.10:80`, `[2001:db8::10]:443`, `192.0.2.10:53/udp`. */
+/** The option value for a VIP with a port: `192.0.2.10:80`, `[2001:db8::10]:443`, `192.0.2.10:53/udp`. */
 const vipWithPort: Kind<ServicePort & { readonly vip: string }> = {
   placeholder: 'VIP:PORT',
   expected: 'an address with a port such as 192.0.2.10:80, [2001:db8::10]:443 or 192.0.2.10:53/udp',
@@ -146,7 +145,7 @@ const localOptions = {
   }),
 } as const
 
-/** Options for a page, which only the monitoring host asks for. */
+/** Options for the HTTP request of -u, which only the monitoring host sends. */
 const pageOptions = {
   vhost: single(host, {
     help: 'Name for the Host header, SNI and the certificate. Default: the value of -H.',
@@ -196,6 +195,7 @@ export const realServerOptions = {
 
 export type RealServerOptions = Given<typeof realServerOptions>
 
+/** The options that have no effect in some combinations, with the condition for each. */
 export const realServerIdle: readonly Idle<RealServerOptions>[] = [
   { options: ['packets'], when: 'without -H', applies: ({ hostname }) => hostname === undefined },
   { options: ['no-verify'], when: 'without -S', applies: ({ ssl }) => !ssl },
@@ -217,7 +217,7 @@ export const realServerIdle: readonly Idle<RealServerOptions>[] = [
   },
 ]
 
-/** Contradictions between options, in one sentence. */
+/** Returns one sentence about options that contradict each other, or undefined if they are valid. */
 export function validateRealServer(options: RealServerOptions): string | undefined {
   return options.hostname === undefined ? validateLocal(options) : validateRemote(options)
 }

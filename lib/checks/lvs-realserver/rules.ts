@@ -17,7 +17,7 @@ import { tunnelRules } from './tunnel/rules.ts'
 import { scriptRules } from './vip-script/rules.ts'
 import { vipRules } from './vips/rules.ts'
 
-/** The rules of a call without -H. */
+/** The rules of a run without -H. */
 const localRules = {
   ...interfaceRules,
   ...vipRules,

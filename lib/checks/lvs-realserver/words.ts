@@ -1,3 +1,5 @@
+/** Helpers for the findings of check_lvs_realserver: texts, commands, and the affected VIPs and services. */
+
 import { joinWords, plural, quoteWord } from '@lvs/plugin/text'
 import type { About } from '#core/finding.ts'
 import type { Impact } from '#core/rule.ts'
@@ -9,15 +11,18 @@ export function nameVips(vips: readonly string[]): string {
   return `${plural(vips.length, 'VIP', 'VIPs')} ${joinWords(vips)}`
 }
 
-/** The kernel looks for duplicates of an address, and makes its local route, only when the address is added. */
+/**
+ * Returns the command that deletes an address and adds it again.
+ * Only when an address is added does the kernel look for duplicates and create its local route.
+ */
 export function addAgain(address: string, prefix: number, link: string): string {
   const place = `${address}/${prefix} dev ${quoteWord(link)}`
   return `ip address del ${place} && ip address add ${place}`
 }
 
 /**
- * The VIPs and services of these targets. A list is missing if the check cannot know it: behind NAT the port of the VIP may
- * differ, and --vip names only some VIPs.
+ * Returns the VIPs and services of these targets.
+ * A list is missing if the check cannot know it: behind NAT the port of the VIP may differ, and --vip names only some VIPs.
  */
 export function aboutTargets(targets: readonly Target[]): About {
   const vips = targets.map(({ method, vip, rip }) =>
@@ -33,7 +38,10 @@ function ifComplete(names: readonly (string | undefined)[]): string[] | undefine
   return names.length > 0 && names.every(name => name !== undefined) ? [...new Set(names)] : undefined
 }
 
-/** @param checksPass false: the health checks fail too, so the directors send the clients to other real servers */
+/**
+ * Returns the impact of a problem on clients.
+ * If `checksPass` is false, the health checks fail too, so the directors send the clients to other real servers.
+ */
 export function impactOf(checksPass: boolean | undefined): Impact {
   return checksPass === false ? 'nothing yet' : 'some fail'
 }

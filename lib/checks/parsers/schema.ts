@@ -1,4 +1,7 @@
-/** For documents that one host writes and another reads. A schema gives the type, the keys that may be sent, and the limits. */
+/**
+ * Helpers for the zod schemas of documents that one host writes and another reads.
+ * A schema gives the type, the keys that may be sent, and the limits.
+ */
 
 import * as z from 'zod'
 
@@ -10,13 +13,16 @@ type Frozen<Value> = Value extends object ? { readonly [Key in keyof Value]: Fro
 /** The values of a schema, read-only at every depth. */
 export type TypeOf<Schema extends z.ZodType> = Frozen<z.output<Schema>>
 
-/** To compile a schema costs as much as reading about so many items. */
+/** The number of items after which the item schema is compiled. Compiling costs about as much as parsing so many items. */
 const manyItems = 200
 
-/** The item schema of each list(), by the input of its pipe. A refined copy of the list has the same input. */
+/** Maps the input schema of each `list` to its item schema. A refined copy of the list has the same input. */
 export const itemsOfLists = new WeakMap<z.core.$ZodType, z.ZodType>()
 
-/** Stops at the first invalid item. z.array() would keep an error for each, and a short answer can unpack to millions. */
+/**
+ * Returns a schema for an array of at most `max` items that stops at the first invalid one. z.array() would keep an error
+ * for each, and a short compressed response can expand to millions of items.
+ */
 export function list<Item extends z.ZodType>(item: Item, max: number) {
   let count = 0
   let reader: Item = item

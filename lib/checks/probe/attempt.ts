@@ -9,7 +9,10 @@ export function attempt<T>(work: () => T): T | undefined {
   }
 }
 
-/** The text of a file of the system, or undefined if it is unreadable. It has no size limit, so no user may choose the path. */
+/**
+ * Returns the text of a system file, or undefined if it is unreadable.
+ * There is no size limit, so the path must not come from a user.
+ */
 export function readSystemFile(path: string): string | undefined {
   return attempt(() => readFileSync(path, 'utf8'))
 }

@@ -1,4 +1,7 @@
-/** Behind the door, no ordinary user may lead a check to a closed source: not by a process, and not by a file. */
+/**
+ * Stops the privileged helper from following a file that an ordinary user can change.
+ * Such a user must not be able to lead a check to a protected source, neither by a process nor by a file.
+ */
 
 import { quoteWord } from '@lvs/plugin/text'
 import { fix, type Hint } from '#core/action.ts'
@@ -6,7 +9,7 @@ import { isOpenToAll } from './files/closed-files.ts'
 import { type Failure, failure } from './outcome.ts'
 import type { Probes } from './probes.ts'
 
-/** Why the door withholds a source. `fault` is set if root can end that by giving a file to root. */
+/** Why the privileged helper withholds a source. `fault` is set if root can fix that by making a file its own. */
 export type Distrust = Failure & { readonly fault?: Failure }
 
 export function refuseSight(reason: string, hint?: Hint): Failure {
@@ -20,7 +23,10 @@ export function explainChangeable(path: string): Failure {
   ])
 }
 
-/** Call it after reading a file or folder that names other sources. */
+/**
+ * In the privileged helper, returns a failure unless only root can change the path.
+ * Call it after reading a file or directory that names other sources.
+ */
 export async function findDistrust(path: string, probes: Probes): Promise<Distrust | undefined> {
   if (probes.door === undefined) return undefined
   // describeFile() removes `..` before it follows links, and so would describe another file.
@@ -32,7 +38,10 @@ export async function findDistrust(path: string, probes: Probes): Promise<Distru
   return { ...refuseSight(fault.text, fault.hint), fault }
 }
 
-/** With distrust, these probes only see what each user sees, and they run no program but those of systemd. */
+/**
+ * Restricts the probes of the privileged helper if `distrust` is set.
+ * They then read only what every user can read, and run only journalctl and systemctl.
+ */
 export function limitSight(probes: Probes, distrust: Failure | undefined): Probes {
   if (probes.door === undefined || distrust === undefined) return probes
   return {

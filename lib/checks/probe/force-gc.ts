@@ -1,11 +1,14 @@
 /**
- * V8 lets 100 MB of garbage pile up, which a hostile server produces within a second. So probes report how much they have left
- * behind. A usual check stays below the first step, and costs nothing.
+ * Forces garbage collections to limit the memory of a check.
+ * V8 lets 100 MB of garbage pile up, which a hostile server produces within a second.
+ * So probes report how much garbage they have left.
  */
+
+/** Bytes of reported garbage between two minor collections. A usual check stays below the first step, and costs nothing. */
 const step = 2_000_000
-/** A full collection takes 10 ms or more. It runs if the process has grown by so many bytes. */
+/** A full collection runs if the process has grown by this many bytes. It takes 10 ms or more. */
 const growth = 2_000_000
-/** Above this size, it also runs after so many steps. */
+/** Above `bytes` of resident memory, a full collection also runs after every `steps` minor ones. */
 const tight = { bytes: 120_000_000, steps: 10 }
 
 let steps = 0
@@ -31,7 +34,7 @@ export function countGarbage(bytes: number): void {
   collect()
 }
 
-/** For the end of some work that has left tens of megabytes behind. */
+/** Runs a full collection. Call it after work that has left tens of megabytes of garbage. */
 export function collectGarbage(): void {
   collect ??= exposeCollector()
   collect()
@@ -42,7 +45,7 @@ function exposeCollector(): NodeJS.GCFunction {
   return process.getBuiltinModule('node:vm').runInNewContext('gc')
 }
 
-/** Frees a part that a socket has read. Parts that had to wait would stay until a full collection. */
+/** Frees a buffer that a socket has read. Buffers that had to wait would otherwise stay until a full collection. */
 export function release({ buffer, length }: Buffer): void {
   if (length > 4096 && buffer instanceof ArrayBuffer && length === buffer.byteLength) buffer.transfer(0)
 }

@@ -1,3 +1,5 @@
+/** Records gaps: things that a check could not check. */
+
 import type { Gap } from '@lvs/plugin'
 import { fix } from '#core/action.ts'
 import { type Failure, failure } from './outcome.ts'
@@ -9,8 +11,8 @@ type Topic = string | Pick<Gap, 'kind' | 'subject'>
 export type Noting = Pick<Probes, 'noteGap'>
 
 /**
- * Notes that a reader has not read or understood its source. The result of the check shows that, even if the caller
- * continues without this source (ADR 0019).
+ * Records that a source could not be read or understood, and returns the failure.
+ * The result of the check shows the gap, even if the caller continues without this source (ADR 0019).
  */
 export function noteGap(topic: Topic, problem: Failure, probes: Noting): Failure {
   const { kind, subject } = typeof topic === 'string' ? { kind: undefined, subject: topic } : topic
@@ -18,7 +20,7 @@ export function noteGap(topic: Topic, problem: Failure, probes: Noting): Failure
   return problem
 }
 
-/** The same for something that the check must watch for a few seconds. */
+/** Records a gap for something that the check must watch for a few seconds, when no time is left for a second snapshot. */
 export function noteHaste(topic: Topic, probes: Noting): void {
   noteGap(topic, failure('timeout', 'no time was left to check again', [fix('Use a larger -t')]), probes)
 }

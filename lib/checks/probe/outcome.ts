@@ -2,12 +2,11 @@ import type { Hint } from '#core/action.ts'
 import type { ConnectionFacts } from './net/connection-facts.ts'
 
 /**
- * Why a probe has no answer. A failure is data: the judge of the check decides what it means.
- *
- * timeout: no answer before the deadline. denied: this user is not allowed to ask. missing: no such file or program.
- * unresolved: the name has no address. refused: the peer refused. unreachable: a router or this host reports that there
- * is no route. closed: the peer closed the connection too early. malformed: the answer is invalid. untrusted: the TLS
- * certificate cannot be trusted. over-limit: the answer exceeds a limit of our reader, so it may be valid.
+ * Why a probe has no result. A failure is data: the check decides what it means. timeout: no response before the deadline.
+ * denied: this user lacks the permission. missing: no such file or program. unresolved: the name has no address. refused:
+ * the peer refused. unreachable: a router or this host reports that there is no route. closed: the peer closed the
+ * connection too early. malformed: the response is invalid. untrusted: the TLS certificate cannot be trusted. over-limit:
+ * the response exceeds a limit of the check, so it may be valid.
  */
 export type FailureKind = (typeof failureKinds)[number]
 
@@ -33,9 +32,9 @@ export interface Failure {
   readonly hint?: Hint
   /** The connection, if the failure came after it was open. */
   readonly connection?: ConnectionFacts
-  /** If this host has not sent any packet: the error of the system, such as `EINVAL`. */
+  /** The error code of the system, such as `EINVAL`, if this host has not sent any packet. */
   readonly code?: string
-  /** For callers that describe these failures in their own words. */
+  /** A more precise cause, for callers that describe these failures in their own words. */
   readonly cause?:
     | 'own-drops'
     | 'no-own-route'
@@ -61,17 +60,20 @@ export function failure(kind: FailureKind, text: string, hint?: Hint, connection
   }
 }
 
-/** The value, for callers that treat a failure like a missing answer. */
+/** Returns the value of a successful outcome, or undefined for a failure. */
 export function valueIfOk<T>(outcome: Outcome<T> | undefined): T | undefined {
   return outcome?.ok ? outcome.value : undefined
 }
 
-/** @param what the subject with its verb: `the headers exceed` */
+/** Returns an `over-limit` failure. `what` is the subject with its verb, such as `the headers exceed`. */
 export function overLimit(what: string, limit: string, connection?: ConnectionFacts): Failure {
   return failure('over-limit', `${what} the check's limit of ${limit}`, undefined, connection)
 }
 
-/** True if the peer is at fault. The other failures mean that this host could not ask, or not read the answer: UNKNOWN. */
+/**
+ * True if the peer is at fault.
+ * The other failures mean that this host could not send the request or read the response, which is UNKNOWN.
+ */
 export function isPeersFault(kind: FailureKind): boolean {
   return !['denied', 'missing', 'unresolved', 'over-limit'].includes(kind)
 }

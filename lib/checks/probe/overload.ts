@@ -1,4 +1,7 @@
-/** A probe that had no fair chance proves nothing about its server. */
+/**
+ * Keeps an overloaded host from blaming a server.
+ * If the check itself got too little CPU time, a timeout proves nothing about the server.
+ */
 
 import type { Deadline } from '@lvs/plugin'
 import { isStarved, overload, readLostTime, starvedMs } from '@lvs/plugin/runner'
@@ -8,20 +11,23 @@ import type { TcpReply } from './net/tcp.ts'
 import { failure, type Outcome, success } from './outcome.ts'
 import type { CommandResult } from './programs/command.ts'
 
-/** Milliseconds that a server must have had: at least, and at most if the deadline has ended the wait. */
+/**
+ * Milliseconds that a server must have had before a timeout counts. `least` always applies.
+ * If the deadline has ended the wait, half of the timeout applies, but at most `most`.
+ */
 const fairMs = { least: 2_000, most: 5_000 }
 
-/** Milliseconds of one probe. */
+/** How the overload of this host has affected one probe. `lost` is in milliseconds. */
 interface Times {
   readonly lost: number
-  /** The server had too little time. */
+  /** True if the server had too little time. */
   readonly isShort: boolean
 }
 
 interface Doubts<T> {
-  /** The probe runs a program, which this host may have starved while the check was waiting for it. */
+  /** Set if the probe runs a program, which this host may have starved while the check was waiting for it. */
   readonly isProgram?: true
-  /** Whether a lack of time can explain this answer. */
+  /** True if a lack of time can explain this result. */
   isDoubtful(answer: T, times: Times): boolean
 }
 
@@ -46,8 +52,9 @@ export const doubts: {
 }
 
 /**
- * On an overloaded host, a timeout becomes a failure of this host, and response times lose the time that it has taken.
- * A refusal or a wrong answer stays what it is, and so does a silence that has lasted long enough.
+ * Runs a probe and corrects its result if this host is overloaded: a timeout becomes a failure of this host, and the lost
+ * time is subtracted from the response time.
+ * A refusal, a wrong response, and a silence that has lasted long enough stay as they are.
  */
 export async function askFairly<T extends object>(
   deadline: Deadline,

@@ -10,12 +10,15 @@ export async function pause(milliseconds: number, deadline: Deadline): Promise<v
   clearTimeout(timer)
 }
 
-/** Lets this process read what has arrived, before it continues. */
+/** Yields to the event loop, so that this process reads what has arrived before it continues. */
 export function handleEvents(): Promise<void> {
   return new Promise(resolve => setImmediate(resolve))
 }
 
-/** The value of a promise that ends with the deadline; undefined if it takes longer than so many milliseconds. */
+/**
+ * Returns the value of the promise, or undefined if it takes longer than `milliseconds`.
+ * The promise itself must end with the deadline.
+ */
 export function waitAtMost<T>(milliseconds: number, promise: Promise<T>): Promise<T | undefined> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(resolve, milliseconds, undefined)
@@ -24,8 +27,8 @@ export function waitAtMost<T>(milliseconds: number, promise: Promise<T>): Promis
 }
 
 /**
- * Waits for some work, until this process has had nothing to do for so many milliseconds. On a busy host that takes longer, but
- * at most a third of the remaining time. Returns whether the work has ended.
+ * Waits for `work` until this process has been idle for `ms` milliseconds.
+ * On a busy host that takes longer, but at most a third of the remaining time. Returns whether the work has ended.
  */
 export async function waitUntilIdle(
   ms: number,

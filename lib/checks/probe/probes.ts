@@ -19,15 +19,15 @@ import type { CommandOutcome } from './programs/command.ts'
 import type { Reader } from './programs/keepalived-version.ts'
 import type { ThisHost } from './this-host.ts'
 
-/** Everything that a check can ask the outside world. Tests replace it. */
+/** All I/O that a check can do: network requests, commands and files. Tests replace it. */
 export interface Probes {
   /** Runs the system's ping for one target. */
   ping(request: PingRequest, deadline: Deadline): Promise<Outcome<PingReply>>
   /** Opens a TCP connection, with TLS if requested, sends and receives. */
   tcp(request: TcpRequest, deadline: Deadline): Promise<Outcome<TcpReply>>
-  /** Sends one UDP datagram as a health check does, and returns the first answer. */
+  /** Sends one UDP datagram as a health check does, and returns the first response. */
   udp(request: UdpRequest, deadline: Deadline): Promise<Outcome<Buffer>>
-  /** Repeats a UDP datagram as a client does, and also sees answers from other addresses. */
+  /** Repeats a UDP datagram as a client does, and also sees responses from other addresses. */
   udpExchange(request: ExchangeRequest, deadline: Deadline): Promise<Outcome<ExchangeReply>>
   /** The addresses of a name, from the resolver of this host. */
   resolve(host: string, family: 4 | 6 | undefined, deadline: Deadline): Promise<Outcome<string[]>>
@@ -44,7 +44,7 @@ export interface Probes {
   readFileStart(path: string, bytes: number): Promise<Outcome<Buffer>>
   /** The last bytes of a regular file of any length. */
   readFileEnd(path: string, bytes: number, end?: number): Promise<Outcome<FileEnd>>
-  /** The sorted names in a folder. More than `limit` names are a failure of kind `malformed`. */
+  /** The sorted names in a directory. More than `limit` names are a failure of kind `malformed`. */
   listFolder(path: string, limit: number): Promise<Outcome<readonly string[]>>
   /**
    * keepalived.conf with its included files. `configId` is -i of keepalived: by default this host's name up to the first dot.
@@ -63,54 +63,61 @@ export interface Probes {
   readSysctls?(links: readonly string[], usesIpv6: boolean): Promise<ReadonlyMap<string, string>>
   /** Type, permissions and age of a file. */
   describeFile(path: string): Promise<Outcome<FileFacts>>
-  /** The free space of the file system of a file or folder. */
+  /** The free space of the file system of a file or directory. */
   describeSpace(path: string): Promise<Outcome<Space>>
   /** Whether a program reads from a local socket such as /dev/log. Sends nothing. */
   hasReader(path: string, deadline: Deadline): Promise<Outcome<boolean>>
   /** The statistics of HAProxy on this host, as CSV. */
   statistics(place: Statistics, deadline: Deadline): Promise<Outcome<string>>
-  /** Whether a regular expression matches. It gets so many milliseconds. */
+  /** Tests a regular expression, with a time limit of `ms` milliseconds. */
   match(pattern: RegExp, text: string, ms: number): Promise<Outcome<boolean>>
-  /** Use it through openStored(). */
+  /** The state directory. Use it through `openStored`. */
   readonly store: Store
-  /** Lets root read the stores of the monitoring systems. Their users can write anything there. */
+  /** The state directories of the monitoring systems, for root to read. Their users can write anything there. */
   storesOfMonitoring(): Promise<readonly Store[]>
-  /** The distribution of this host, and the user of its agent. Only hints ask for it. */
+  /** The distribution of this host, and the user of its agent. Only hints need it. */
   thisHost(): Promise<ThisHost>
   /** An environment variable of this process; `missing` if it is not set. */
   environment(name: string): Outcome<string>
-  /** Only behind the door, where a check sees what root sees (ADR 0008). */
+  /** Only set in the privileged helper, where a check can read what root can (ADR 0008). */
   readonly door?: {
-    /** Call it after reading a file that names other sources. If another user than root may change it, the door closes. */
+    /**
+     * Call it after reading a file that names other sources.
+     * If a user other than root may change the file, the helper refuses the call.
+     */
     demandRoot(path: string): void
     /** Whether the program of a process is set-user-ID, or may be. */
     isSetUserId(pid: number): Promise<boolean>
-    /** The outputs of three runs of a glance, at the same time. Empty if that fails. */
+    /** Runs a quick ARP or neighbour probe three times in parallel, and returns the outputs. Empty if that fails. */
     runThrice(words: readonly string[], deadline: Deadline): Promise<string[]>
-    /** Lets the keeper kill this process when the caller of a check with this -t has given up. */
+    /** Lets the helper's supervisor kill this process when the caller of a check with this -t has given up. */
     killAfter(seconds: number): void
   }
-  /** Why a check runs without the door that its user has. `denied`: the door is not meant for this call. */
+  /** Why a check runs without the privileged helper, although its user has one. `denied`: the helper is not meant for this call. */
   readonly whyNoDoor?: Failure
-  /** The runtime adds this for each check. The door has withheld a source, because it distrusts a file. */
+  /** Records that the privileged helper has withheld a source because it distrusts a file. The runtime adds this for each check. */
   noteDistrust?(problem: Failure): void
   /** Runs a line of the shell as root on another host, with the login of the administrator. Only `lvs-checks setup` adds this. */
   runAsAdmin?(address: string, line: string, deadline: Deadline): Promise<CommandOutcome>
   /**
-   * Runs ssh like `command`, but on a connection that stays open. Only serve adds this.
-   * @param argv its last word is the remote command
-   * @param mayStay this command may stay too, and gets an open stdin for that
+   * Runs ssh like `command`, but on a connection that stays open. Only `serve` adds this.
+   * The last word of `argv` is the remote command.
+   * With `mayStay`, that command may keep running too, and gets an open stdin for that.
    */
   runKeptSsh?(argv: readonly string[], mayStay: boolean, deadline: Deadline): Promise<CommandOutcome>
-  /** Checks that run together get the same result for a moment. share.ts adds this. */
+  /** Lets checks that run together reuse one result of `read` for a moment. share.ts adds this. */
   share?<T>(name: string, read: () => Promise<T>): Promise<T>
   /**
-   * Whether the directors have shown that the neighbour entry of this host for a VIP is wrong. An ARP request would correct it
-   * only here, and so hide from the next run what routers still do. A look at a cluster adds this.
+   * True if the directors have shown that this host's neighbour entry for a VIP is wrong.
+   * An ARP request would correct it only here, and so hide from the next run what routers still do.
+   * The snapshot of a cluster adds this.
    */
   isKnownStale?(address: string): Promise<boolean>
-  /** The runtime adds this for each check. Readers call it through gaps.ts. */
+  /** Records something that could not be checked. The runtime adds this for each check. Call it through gaps.ts. */
   noteGap?(gap: Gap): void
-  /** An agent adds this for its settings, because the facts of a check only have some of the rules. */
+  /**
+   * Records the firewall rules that a check has read.
+   * An agent adds this for its settings, because the facts of a check only have some of the rules.
+   */
   noteFirewall?(reading: Outcome<FirewallReading>): void
 }

@@ -1,20 +1,28 @@
+/** Lets checks that run together share the output of commands and the parsed keepalived.conf, so that each is read only once. */
+
 import type { Deadline } from '@lvs/plugin'
 import type { KeptConfigs } from './files/config-files.ts'
 import type { Probes } from './probes.ts'
 
-/** These programs only read this host. */
+/** Programs that only read the state of this host. */
 const reading = ['ip', 'ss', 'tc', 'nft', 'netstat', 'iptables-save', 'ip6tables-save']
 
-/** Each check of a host needs the rules of the packet filter, often with sudo. No check waits for them to change. */
+/**
+ * Matches the commands that list the firewall rules.
+ * They run only once: each check of a host needs the rules, often with sudo, and no check waits for them to change.
+ */
 const filterCommand =
   /^(?:sudo .*\/)?(?:nft -j list |ip6?tables\S*(?:-save$| --version$)|tc (?:qdisc|filter) show)/
 
-/** Milliseconds. A check that looks at the processes again waits longer than this. */
+/** Milliseconds for which a result is shared. A check that lists the processes a second time waits longer than this. */
 const momentMs = 900
 
 type Share = NonNullable<Probes['share']>
 
-/** Runs a program through `share`. A timeout is not shared, because it comes from the deadline of another caller. */
+/**
+ * Returns probes that run commands through the `Share` that `findShare` picks.
+ * A timeout is not shared, because it comes from the deadline of another caller.
+ */
 function throughShare(probes: Probes, findShare: (words: readonly string[]) => Share | undefined): Probes {
   const command: Probes['command'] = async (program, argv, deadline) => {
     let isOwn: boolean = false
@@ -29,7 +37,10 @@ function throughShare(probes: Probes, findShare: (words: readonly string[]) => S
   return { ...probes, command }
 }
 
-/** Callers with the same name get the same result while it is being read, and for so many milliseconds after its start. */
+/**
+ * Returns a cache.
+ * Callers with the same name get the same result while it is being read, and for `keptMs` milliseconds after its start.
+ */
 function makeShare(keptMs: number, now: () => number = () => 0): Share {
   const readings = new Map<string, { readonly until: number; value: Promise<unknown>; isDone: boolean }>()
   return <T>(name: string, read: () => Promise<T>): Promise<T> => {
@@ -42,9 +53,9 @@ function makeShare(keptMs: number, now: () => number = () => 0): Share {
 }
 
 /**
- * Programs cost most of the time of a check, and checks often ask the same question at the same time. They share a program
- * while it runs, so a second look still gets a new answer.
- * @param isKept whether a command line runs only once: later callers get the first answer too
+ * Returns probes whose callers share a read-only program while it runs, so a later call still gets new output.
+ * Programs cost most of the time of a check, and checks often run the same one at the same time.
+ * If `isKept` is true for a command line, it runs only once, and later callers get the first output too.
  */
 export function shareCommands(probes: Probes, isKept: (line: string) => boolean): Probes {
   const [once, whileRunning] = [makeShare(Number.POSITIVE_INFINITY), makeShare(0)]
@@ -55,8 +66,8 @@ export function shareCommands(probes: Probes, isKept: (line: string) => boolean)
 }
 
 /**
- * Probes for several checks that run together. They share programs, the packet filter and the list of processes. keepalived.conf is only read and
- * parsed again if it has changed.
+ * Returns probes for several checks that run together. They share programs, the firewall rules and the list of processes.
+ * keepalived.conf is only read and parsed again if it has changed.
  */
 export function shareSources(probes: Probes, deadline: Deadline): Probes {
   const configs: KeptConfigs = new Map()
@@ -67,7 +78,7 @@ export function shareSources(probes: Probes, deadline: Deadline): Probes {
   }
 }
 
-/** A first look at a source. It may be that of another check, a moment ago. */
+/** Reads a source for the first snapshot of a check. The result may be the one that another check got a moment ago. */
 export function readShared<T>(
   name: string,
   read: () => Promise<T>,
@@ -76,7 +87,10 @@ export function readShared<T>(
   return probes.share?.(name, read) ?? read()
 }
 
-/** Probes for a first look at this host: the output of a program may be that of another check, a moment ago. */
+/**
+ * Returns probes for the first snapshot of this host.
+ * The output of a program may be the one that another check got a moment ago.
+ */
 export function forFirstReading(probes: Probes): Probes {
   return throughShare(probes, () => probes.share)
 }

@@ -11,9 +11,8 @@ const kinds: Readonly<Record<string, FailureKind>> = {
 }
 
 /**
- * The failure of a system call: `cannot read '/etc/x': permission denied`.
- * @param action `cannot read '/etc/x'`
- * @param grant writes the hint if this user lacks a permission
+ * Converts the error of a system call to a failure such as `cannot read '/etc/x': permission denied`.
+ * `action` is the part before the colon. `grant` returns the hint for a missing permission.
  */
 export function explainSystemError(action: string, error: unknown, grant?: () => Hint): Failure {
   const kind = kinds[codeOf(error)] ?? 'malformed'

@@ -12,15 +12,16 @@ export interface ThisHost {
   readonly user: string
 }
 
-/** Reads files, so call it only when a hint needs it. */
+/** Returns the distribution and the agent's user of this host. It reads files, so call it only when a hint needs it. */
 export function describeThisHost(): ThisHost {
   const family: Family | undefined = findFamily()
   return { family, user: findAgentUser() ?? systems[family ?? 'debian'].nrpe.user }
 }
 
 /**
- * Some relatives of Red Hat do not name it, but they have its installer.
- * @param root the root folder of the host, without the last slash
+ * Returns the family of the distribution.
+ * Some relatives of Red Hat do not name it in os-release, but they have its installer.
+ * `root` is the root directory of the host, without the last slash.
  */
 export function findFamily(root = ''): Family | undefined {
   return (

@@ -1,4 +1,7 @@
-/** Lets only so many run at once. The others wait in the order in which they came, but the urgent ones first. */
+/**
+ * A semaphore that limits how many tasks run at once.
+ * The others wait in the order in which they came, but the urgent ones first.
+ */
 export class Turns {
   running = 0
   readonly most: number
@@ -13,14 +16,14 @@ export class Turns {
     return this.#urgent.size + this.#others.size
   }
 
-  /** Takes a turn if one is free. */
+  /** Takes a slot if one is free. */
   take(): boolean {
     if (this.running === this.most) return false
     this.running++
     return true
   }
 
-  /** Takes a turn as soon as one is free. Returns false if that takes longer than `ms`. */
+  /** Takes a slot as soon as one is free. Returns false if that takes longer than `ms`. */
   wait(ms?: number, isUrgent: boolean = false): Promise<boolean> {
     if (this.take()) return Promise.resolve(true)
     const { promise, resolve } = Promise.withResolvers<boolean>()
@@ -35,7 +38,7 @@ export class Turns {
     return promise
   }
 
-  /** Does some work in its turn. */
+  /** Runs `work` as soon as a slot is free. */
   async run<T>(work: () => Promise<T>): Promise<T> {
     if (!this.take()) await this.wait()
     try {

@@ -11,7 +11,7 @@ import {
   parseHost,
 } from '#core/endpoint.ts'
 
-/** What to write instead of a URL, a login, a list, or an address with its prefix length. */
+/** Suggests what to write if an option got a URL, a login, a list, or an address with its prefix length instead of a host. */
 export function adviseHost(text: string, parse: Kind<unknown>['parse']): string | undefined {
   if (/^[./]|\.conf$/.test(text)) return 'use --config for a file'
   const { host = '', port } = guessHost(text) ?? {}
@@ -32,7 +32,7 @@ function parsePlainAddress(text: string): string | undefined {
   return text.includes('%') ? undefined : parseAddress(text)?.text
 }
 
-/** An address, without a zone, in its canonical form. Not a name: its address may change. */
+/** An address without a zone, in its canonical form. A host name is not accepted, because its address may change. */
 export const address: Kind<string> = {
   placeholder: 'ADDRESS',
   expected: 'an address such as 192.0.2.10 or 2001:db8::10',

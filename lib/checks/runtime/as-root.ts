@@ -2,7 +2,7 @@ import type { Signal } from '@lvs/plugin'
 import { type Result, startDeadline } from '@lvs/plugin/runner'
 import { runSudo } from '#probe/programs/sudo.ts'
 
-/** More than the longest -t: the check keeps its own time limit. */
+/** The timeout for the run under sudo. It exceeds the longest -t, because the check enforces its own time limit. */
 const seconds = 3_700
 
 /** Starts this check again with sudo. Returns undefined if this user may not do that, or does not need to. */
@@ -14,7 +14,8 @@ export async function runAsRoot(
   if (process.getuid?.() === 0 || !process.getBuiltinModule('node:sea').isSea()) return undefined
   using deadline = startDeadline(seconds, signal)
   const run = await runSudo(['-n', process.execPath, check, ...words], deadline, 'the agent')
-  // `unsaved` hides no fault: the next run only asks sudo again. After a failure, the check runs without root, and names its gaps.
+  // `unsaved` can be ignored: the next run only queries sudo again.
+  // After a failure, the check runs without root, and reports its gaps.
   if (!run.ok || run.value.stdout === '') return undefined
   const exitCode = ([0, 1, 2, 3] as const).find(each => each === run.value.exitCode)
   return exitCode === undefined ? undefined : { exitCode, stdout: run.value.stdout }

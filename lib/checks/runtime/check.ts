@@ -1,3 +1,5 @@
+/** The types of a check and its modes: those of the generic plugin framework, bound to the probes and rules of this project. */
+
 import type { Given, Check as PluginCheck, Mode as PluginMode, Table } from '@lvs/plugin'
 import type { Call as PluginCall, Surroundings as PluginSurroundings } from '@lvs/plugin/runner'
 import type { FindingOf } from '#core/finding.ts'
@@ -5,25 +7,25 @@ import type { SourceId } from '#core/permissions.ts'
 import type { Rules } from '#core/rule.ts'
 import type { Probes } from '#probe/probes.ts'
 
-/** A mode of a check that asks our probes. */
+/** A mode of a check that uses the probes of this project. */
 export interface Mode<T extends Table, Facts> extends PluginMode<T, Facts, Probes> {
   judge(facts: Facts, options: Given<T>): FindingOf
-  /** With -H, the mode only asks that host from outside. This clause says what it leaves out, and how to check that. */
+  /** A clause that says what the mode leaves out with -H, when it only probes that host from outside, and how to check that. */
   readonly hostCheckLimit?: string
   /** True if this call mostly waits for the network. `lvs-checks serve` gives all other calls a thread of their own. */
   isLight?(options: Given<T>): boolean
-  /** True if this call gets its turn in `lvs-checks serve` before the others that wait. */
+  /** True if `lvs-checks serve` runs this call before the others that are waiting. */
   isUrgent?(options: Given<T>): boolean
-  /** Keeps a part of the verdict for the next run, and returns the rest. */
+  /** Saves a part of the result for the next run, and returns the rest. */
   store?(finding: FindingOf, options: Given<T>, probes: Probes, now: number): Promise<FindingOf>
 }
 
-/** A mode without its types. */
+/** A mode whose option and fact types are erased. */
 export type AnyMode = Mode<Table, unknown>
 
 export interface Check extends PluginCheck {
   readonly rules: Rules
-  /** The sources of rules that do not name their own. */
+  /** The data sources of those rules that do not name their own. */
   readonly reads?: readonly SourceId[]
   readonly modes: readonly [AnyMode, ...AnyMode[]]
 }

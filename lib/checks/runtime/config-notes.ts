@@ -1,4 +1,7 @@
-/** Notes about the keepalived.conf from which a check has taken its VIPs and servers. */
+/**
+ * Adds notes about the keepalived.conf from which a check has taken its VIPs and servers: what was dropped from it, and
+ * whether the version of keepalived was assumed.
+ */
 
 import type { FindingOf } from '#core/finding.ts'
 import { dependsOnVersion, describeDropped } from '#parsers/keepalived/dropped.ts'

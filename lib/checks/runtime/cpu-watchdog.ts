@@ -3,29 +3,38 @@ import { type Deadline, remaining } from '@lvs/plugin'
 import { graceMs, isStarved } from '@lvs/plugin/runner'
 import type { Probes } from '#probe/probes.ts'
 
-/** Watches a check that has a process for itself. */
+/** Stops a check that computes past its deadline. Only for a check that has its own process. */
 export interface Watchdog {
   readonly probes: Probes
-  /** The code after `await resume()` is watched, until it waits for the world again. */
+  /** The code after `await resume()` is watched, until it waits for I/O again. */
   resume(): Promise<void>
 }
 
-/** Even a quadratic algorithm is done with so few bytes at once. */
+/** A check that has read fewer bytes is not watched. Even a quadratic algorithm finishes so few bytes at once. */
 const harmlessBytes = 16_384
-/** Behind the door, the caller has a time limit of its own, and the keeper kills the check. So a usual look needs no thread. */
+/**
+ * The same limit in the privileged helper. There, the caller has its own time limit, and the supervisor kills the check.
+ * So a usual snapshot needs no watchdog thread.
+ */
 const harmlessBehindDoor = 262_144
-/** Each look costs a thread, and a whole cluster has thousands of connections. Their answers have limits of their own. */
+/**
+ * The code after further connections is not watched.
+ * Each watch costs a thread, and a whole cluster has thousands of connections. Their responses have their own limits.
+ */
 const watchedConnections = 200
-/** A check that has lost so much time ends at its deadline. Judging what it knows would take many seconds. */
+/**
+ * A check that has lost this much time to an overloaded host ends at its deadline.
+ * Evaluating what it has collected would take many seconds.
+ */
 const hopeless = { ms: 20_000, share: 0.9 }
 const connectingProbes: readonly string[] = ['tcp', 'udp', 'udpExchange', 'http']
 
 /**
- * Ends a check that computes beyond its deadline. No timer fires while JavaScript runs, but node:vm can stop a script from another
- * thread. So all code that follows the answer of a probe runs inside such a script. The thread exists only meanwhile, and
+ * Ends a check that computes beyond its deadline.
+ * No timer fires while JavaScript runs, but node:vm can stop a script from another thread.
+ * So all code that follows the result of a probe runs inside such a script. The thread exists only during that time, and
  * only after the check has read keepalived.conf or many bytes, or on an overloaded host.
- * @param isSlow the process has started slowly
- * @param giveUp must end the process: all its promises are lost
+ * `isSlow` means that the process has started slowly. `giveUp` must end the process, because all its promises are lost.
  */
 export function watchComputing(
   probes: Probes,
@@ -54,7 +63,7 @@ export function watchComputing(
         isFarFromLimit ??= readFileLimit() >= ampleFiles
         if (!isFarFromLimit && !hasSpareFiles()) return
         isWatched = true
-        // After the deadline, the check still has to judge what it knows.
+        // After the deadline, the check still has to evaluate what it has collected.
         if (!runPromises(Math.max(remaining(deadline), graceMs) + graceMs)) giveUp()
         isWatched = false
       }),
@@ -105,7 +114,7 @@ function runPromises(ms: number): boolean {
   }
 }
 
-/** No check opens so many files at once. */
+/** With a limit on open files of at least this value, free descriptors need not be tested. No check opens so many files at once. */
 const ampleFiles = 16_384
 
 function readFileLimit(): number {
@@ -116,7 +125,10 @@ function readFileLimit(): number {
   }
 }
 
-/** The thread needs some file descriptors, and Node aborts without them. The check must keep some too. */
+/**
+ * True if 16 more files can be opened. The watchdog thread needs some file descriptors, and Node aborts without them.
+ * The check must keep some too.
+ */
 function hasSpareFiles(): boolean {
   const opened: number[] = []
   try {

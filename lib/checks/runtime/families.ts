@@ -1,7 +1,7 @@
 import type { Idle } from '@lvs/plugin'
 import { type CommonValues, families } from '@lvs/plugin/runner'
 
-/** For a check that reads only this host. */
+/** Declares that -4 and -6 have no effect, for a check that reads only this host. */
 export const familyIdle: Idle<CommonValues> = {
   options: families,
   when: 'here: the check always looks at both families',

@@ -4,7 +4,7 @@ import { fix } from '#core/action.ts'
 import { failure, type Outcome, valueIfOk } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 
-/** The files of --extra-opts, as the probes of a check read them. */
+/** Gives access to the files of --extra-opts through the probes of a check. */
 export function openIniFiles(probes: Probes): IniFiles {
   return {
     readVariable: name => valueIfOk(probes.environment(name)) ?? '',
@@ -13,7 +13,10 @@ export function openIniFiles(probes: Probes): IniFiles {
   }
 }
 
-/** A rule of sudo may allow one fixed command line. Its user must not be able to add options through the file. */
+/**
+ * Reads an options file. Under sudo, it refuses a file that the calling user may change: a sudo rule may allow one fixed
+ * command line, and its user must not be able to add options through the file.
+ */
 async function readTrusted(file: string, maxBytes: number, probes: Probes): Promise<Outcome<Buffer>> {
   const caller = Number(valueIfOk(probes.environment('SUDO_UID')) ?? '')
   if (caller === 0 || process.geteuid?.() !== 0) {

@@ -17,7 +17,7 @@ export function main(start: (signal: AbortSignal) => Promise<Result> | Result): 
   return runGuarded(controller, () => start(controller.signal), Number.POSITIVE_INFINITY)
 }
 
-/** Runs a check with the words of this process: in the executable, or from its source with `node plugins/check_x.ts`. */
+/** Runs a check with the arguments of this process: in the executable, or from its source with `node plugins/check_x.ts`. */
 export function mainOf(check: Check): Promise<never> {
   const newer = process.env[sshVariable] && process.env[newerOptionsVariable]
   const words = [...process.argv.slice(2), ...(newer ? splitWords(newer) : [])]
@@ -32,8 +32,8 @@ export function mainOf(check: Check): Promise<never> {
 }
 
 /**
- * Runs a check behind the door if this user has one, and otherwise in this process.
- * @param unanswered from forwardCall(). The door is not asked again then
+ * Runs a check in the privileged helper if this user has one, and otherwise in this process.
+ * `unanswered` is a failed call of `forwardCall`; the helper is then not called again.
  */
 export async function runWithBestSight(
   check: Check,
@@ -48,12 +48,12 @@ export async function runWithBestSight(
   return (await import('./door/call.ts')).runBehindDoor(check, words, signal, surroundings)
 }
 
-/** The surroundings of a check that has this process for itself. */
+/** Returns the environment for a check that has this process to itself. */
 export function ownProcess(): Surroundings {
   return describeProcess(programService, world)
 }
 
-/** Runs a process whose programs and connections end with it. */
+/** Runs the work of a process, and makes sure that its child programs and connections end with it. */
 function runGuarded(
   controller: { abort(): void },
   start: () => Promise<Result> | Result,

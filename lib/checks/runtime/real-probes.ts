@@ -4,8 +4,8 @@ import { askFairly, doubts } from '#probe/overload.ts'
 import type { Probes } from '#probe/probes.ts'
 
 /**
- * The real probes. Each is loaded when it is first asked: start-up is what our users pay for, and a check uses
- * one or two of them.
+ * The probes that do real I/O. Each is loaded at its first use, because start-up time is the main cost for users, and a
+ * check uses only one or two of them.
  */
 export const world: Probes = {
   ping: makePing(),

@@ -1,4 +1,4 @@
-/** What our checks pass to the plugin library. */
+/** The settings and hooks that the checks of this project pass to the plugin library. */
 
 import type { Finding, Table } from '@lvs/plugin'
 import { listGiven, type Suite, tableOf, takesValue } from '@lvs/plugin/runner'
@@ -11,7 +11,7 @@ import { supervise } from './supervise.ts'
 import { synonyms } from './synonyms.ts'
 import { describeTarget } from './target.ts'
 
-/** Adds to a result what its reader should know about the call. */
+/** Adds notes about the command line to a result, such as a file name that was taken for a host name. */
 function annotate(call: Call, finding: Finding): Finding {
   const notes = [
     ...(finding.state === 'UNKNOWN' ? describeFileAsHost(call) : []),
@@ -21,7 +21,7 @@ function annotate(call: Call, finding: Finding): Finding {
   return { ...addHostCheckLimit(call, finding), notes }
 }
 
-/** `keepalived.conf` is a valid host name. */
+/** Returns a note if the host name looks like a configuration file. `keepalived.conf` is a valid host name. */
 function describeFileAsHost({ values: { hostname }, mode }: Call): string[] {
   const word: string = `${hostname}`
   return Object.hasOwn(mode.options, 'config') && word.endsWith('.conf')
@@ -29,15 +29,18 @@ function describeFileAsHost({ values: { hostname }, mode }: Call): string[] {
     : []
 }
 
-/** The OK of a host check says what it has left out. A cluster does not get this sentence, because it checks the rest too. */
+/**
+ * Appends to the OK of a check with -H what it has left out.
+ * A cluster check does not get this sentence, because it checks the rest too.
+ */
 function addHostCheckLimit({ mode, values }: Call, finding: Finding): Finding {
   if (!mode.hostCheckLimit || values.hostname === undefined || finding.state !== 'OK') return finding
   return { ...finding, text: say`${finding.text}. Host check only: ${mode.hostCheckLimit}` }
 }
 
 /**
- * Names the lookalikes in values that are valid as they are, such as `-s “ok”`. They may be meant, so they only count if
- * the result is not OK, or if a pattern that never matches makes it OK.
+ * Returns notes about lookalike characters in values that are valid as they are, such as `-s “ok”`.
+ * They may be intended, so they are only reported if the result is not OK, or if a pattern that never matches makes it OK.
  */
 function describePasted(call: Call, { state }: Finding): string[] {
   const allCount: boolean = state !== 'OK' || call.values['invert-regex'] === true

@@ -11,7 +11,7 @@ import { watchComputing } from './cpu-watchdog.ts'
 /** The result of one of our checks before it is rendered. */
 export interface Examined extends PluginExamined {
   readonly finding: FindingOf
-  /** The finding that an agent sends, if that has a further problem. */
+  /** The finding that an agent sends instead, if it contains an additional problem. */
   readonly forCluster?: FindingOf
 }
 
@@ -61,7 +61,7 @@ export function supervise({
       return mode.store?.(finding, values, probes, deadline.today()) ?? finding
     },
     async conclude(examined: Examined): Promise<Examined> {
-      // The caller may give up at the time limit, so the result must be out a second before.
+      // The caller may give up at the time limit, so the result must be printed a second earlier.
       if (exit) await waitForClosing(signal.aborted ? 0 : remaining(deadline) - 1_000)
       if (whyNoDoor === undefined) return examined
       const { addDoorFailure } = await import('./door/result.ts')

@@ -1,4 +1,7 @@
-/** Words for the same thing. In each line, the names of our options come first, the best one before the others. */
+/**
+ * Groups of words that a user may type for the same option.
+ * In each line, the real option names come first, the best one before the others.
+ */
 export const synonyms: readonly string[] = [
   'hostname virtual-server vip host target server node',
   'IP-address hostname virtual-server vip ip ip-address address addr',

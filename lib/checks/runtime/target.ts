@@ -2,7 +2,7 @@ import { listGiven } from '@lvs/plugin/runner'
 import { shorten } from '@lvs/plugin/text'
 import type { Call } from './check.ts'
 
-/** These options tell one call of a check from the others. */
+/** The options that distinguish one call of a check from the others. */
 const targetOptions = [
   'IP-address',
   'hostname',
@@ -21,7 +21,7 @@ const targetOptions = [
   'extra-opts',
 ]
 
-/** What a call checks, without passwords and queries: `192.0.2.10 80 /health`. */
+/** Describes the target of a call, without passwords and query strings: `192.0.2.10 80 /health`. */
 export function describeTarget(call: Call): string {
   // A section stands for its options, which may be secret.
   const given = listGiven({ ...call, fileWords: [] })

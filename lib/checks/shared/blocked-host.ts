@@ -1,6 +1,9 @@
 import { type Action, fix } from '#core/action.ts'
 
-/** MySQL and MariaDB block an address after too many connections without a login, such as health checks. */
+/**
+ * True if the error says that MySQL or MariaDB has blocked the address.
+ * They do so after too many connections without a login, such as health checks.
+ */
 export function isBlocked(error: string): boolean {
   return /is blocked|\berror 1129\b/.test(error)
 }

@@ -23,7 +23,7 @@ export const keepalivedVersion: Kind<string> = {
   parse: value => /^(?:v|\d:)?(\d{1,3}\.\d{1,3}(?:\.\d{1,3})?)(?:-[\w.+~]+)?$/.exec(value)?.[1],
 }
 
-/** The runtime applies this option to each keepalived.conf that the check reads. */
+/** Defines `--keepalived-version`. The runtime applies it to each keepalived.conf that the check reads. */
 export function keepalivedVersionOption(section: string): Single<string> {
   return single(keepalivedVersion, {
     help: 'Read keepalived.conf as this version of keepalived does. Default: the installed one, or for a copy the newest.',
@@ -78,7 +78,7 @@ export const noKeepalivedOption = (section: string) =>
     since: '0.13.0',
   })
 
-/** The usage error if an address contradicts -4 or -6. Host names pass. */
+/** Returns a usage error if an address contradicts -4 or -6. Host names pass. */
 export function checkFamily(
   option: string,
   hosts: readonly string[],
@@ -89,7 +89,7 @@ export function checkFamily(
   return other && `${option}: ${other} is not an IPv${family} address, but -${family} is given`
 }
 
-/** The usage error if CRITICAL would come before WARNING. @param kind `up` for --up-warning; undefined for -w */
+/** Returns a usage error if CRITICAL would trigger before WARNING. `kind` is `up` for --up-warning, and undefined for -w. */
 export function checkOrder(
   warning: Range | undefined,
   critical: Range | undefined,

@@ -1,11 +1,11 @@
-/** A setting only implies that clients fail. Clients that have connected during the check outrank it. */
+/** Downgrades findings that infer from a setting that clients fail, if clients did connect during the check. */
 
 import { count, joinWords } from '@lvs/plugin/text'
 import { sumOf } from '#core/lists.ts'
 import type { Impact, Rules } from '#core/rule.ts'
 import type { Finding } from '#findings.ts'
 
-/** Connections from other hosts that have begun during the check, and have got an answer. Plain JSON. */
+/** Connections from other hosts that began during the check, and got a response. Plain JSON. */
 export interface Connected {
   /** As formatService() writes them. A service with a firewall mark has two names. */
   readonly services: readonly string[]
@@ -18,18 +18,21 @@ export interface Connected {
   readonly connections: number
 }
 
-/** Milliseconds between two looks. An older connection may have begun before the fault. */
+/**
+ * Milliseconds between the two snapshots of the connections.
+ * Only new connections count, because an older one may have begun before the fault.
+ */
 export const watchingTime: number = 1_500
 
-/** The kernel may skip an old connection while it lists them, and then this one seems to be new. */
+/** The minimum number of new connections. The kernel may skip an old connection while it lists them, which then seems to be new. */
 const enough: number = 3
 
-/** The case of each rule whose claim connections can contradict. */
+/** The name of the rule case that applies if connections contradict a finding. */
 export const ifClientsConnect = 'if clients connect'
 
 /** How connections contradict a problem. */
 export interface Contradiction {
-  /** Each of these things that the problem is about needs a connection. */
+  /** The kind of subject of the problem. Each of its subjects of this kind needs a connection. */
   readonly of: 'services' | 'vips' | 'realServers'
   /** Only connections with this forwarding method count. */
   readonly method?: string
@@ -38,8 +41,9 @@ export interface Contradiction {
 }
 
 /**
- * Replaces each claim that connections contradict. Other clients may take another way, so most problems remain a WARNING.
- * @param findContradiction undefined for a problem that no connection can contradict
+ * Replaces each finding that client connections contradict.
+ * Other clients may take another path, so most problems remain a WARNING.
+ * `findContradiction` returns undefined for a problem that no connection can contradict.
  */
 export function believeClients(
   findings: readonly Finding[],
@@ -69,7 +73,7 @@ export function believeClients(
   })
 }
 
-/** Empty unless there is one for each subject of the problem. */
+/** Returns the connections that contradict a problem. Returns none unless each subject of the problem has one. */
 function selectWitnesses(
   { about = {} }: Finding,
   { of, method }: Contradiction,
@@ -91,7 +95,7 @@ function selectWitnesses(
     : []
 }
 
-/** The words for a rule of the packet filter, in both checks that read it. */
+/** Describes how connections contradict a finding about a firewall rule, for both checks that read the firewall. */
 export function contradictFilter({ values }: Finding): Contradiction {
   const rule: string = values?.filterRule === undefined ? '' : ` (${values.filterRule})`
   return { of: 'services', although: `the firewall seems to stop them${rule}` }

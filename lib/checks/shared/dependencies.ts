@@ -1,12 +1,23 @@
+/**
+ * The dependency graph between the parts of a cluster, such as service, VIP and pool.
+ * It is used to find which problem causes which.
+ */
+
 import type { Part } from '#core/part.ts'
 import type { Links, Rule } from '#core/rule.ts'
 
-/** A part that another one needs. */
+/** A part of the cluster that another part needs. */
 export interface Dependency {
   readonly on: Part
-  /** By default on the same host. `holder`: the director that has the VIP. `anywhere`: the part belongs to no single host. */
+  /**
+   * Where the needed part is; by default on the same host. `holder`: the VIP owner.
+   * `anywhere`: the part belongs to no single host.
+   */
   readonly at?: 'holder' | 'each director' | 'each real server' | 'anywhere'
-  /** `NAT`, `TUN`: only for real servers with this forwarding method. `local`: the holder is known, and serves the VIP itself. */
+  /**
+   * When the dependency applies. `NAT`, `TUN`: only for real servers with this forwarding method.
+   * `local`: the VIP owner is known, and serves the VIP itself.
+   */
   readonly if?: 'no director is MASTER' | 'behind NAT' | 'NAT' | 'TUN' | 'local' | 'owner is unseen'
   /** A problem there may be the cause, but it need not be. */
   readonly isUncertain?: true
@@ -30,12 +41,16 @@ const ownProgram: readonly Dependency[] = [
   { on: 'delivery', at: 'holder', if: 'local' },
 ]
 
-/** All directors use the same servers, so a standby is the witness for a holder whose agent is silent. */
+/**
+ * If the agent of the VIP owner does not respond, the pool of a standby stands in for it, because all directors use the same
+ * servers.
+ */
 const poolOfWitness: Dependency = { on: 'pool', at: 'each director', if: 'owner is unseen' }
 
 /**
- * What each part depends on. A part that a check observes directly is not listed as a dependency: its symptom passes the
- * failure on. So a wrong password explains a failing service only if two directors really answer for its VIP.
+ * What each part depends on.
+ * A part that a check observes directly is not listed as a dependency: its symptom passes the failure on.
+ * So a wrong password explains a failing service only if two directors really respond for its VIP.
  */
 export const dependencies: Readonly<Partial<Record<Part, readonly Dependency[]>>> = {
   service: [
@@ -90,7 +105,10 @@ export const dependencies: Readonly<Partial<Record<Part, readonly Dependency[]>>
   ],
 }
 
-/** The links of a problem. An unknown rule has none. */
+/**
+ * Returns the links of a rule or its variant: which part it shows, which parts it breaks, and which rules it explains.
+ * An unknown rule has none.
+ */
 export function linksOf(rule: Rule | undefined, variant: string | undefined): Links {
   const { variants = {} } = rule ?? {}
   const {
@@ -101,7 +119,7 @@ export function linksOf(rule: Rule | undefined, variant: string | undefined): Li
   return { shows, breaks, explains }
 }
 
-/** The rule names this problem as one that it explains. */
+/** True if `explains` of these links lists the rule of the problem, with or without its variant. */
 export function isNamed(
   { explains = [] }: Links,
   { rule = '', variant }: { rule?: string; variant?: string },

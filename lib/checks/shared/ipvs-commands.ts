@@ -1,4 +1,4 @@
-/** The commands of ipvsadm that hints print. They name every setting, because ipvsadm resets the others to its defaults. */
+/** Builds the ipvsadm commands that hints print. They name every setting, because ipvsadm resets the others to its defaults. */
 
 import { count, quoteWord } from '@lvs/plugin/text'
 import { type CuttingStep, cutting } from '#core/action.ts'
@@ -40,16 +40,16 @@ export function removeService({ service, servers }: TableService): CuttingStep {
   return cutting(`ipvsadm -D ${nameTarget(service)}`, addConnections(formatService(service), servers))
 }
 
-/** A count of 0 does not show that nobody needs it: a standby has no connections, and IPVS counts UDP as inactive. */
+/**
+ * Appends the number of active connections to a name, unless it is 0.
+ * A count of 0 does not show that the entry is unused: a standby has no connections, and IPVS counts UDP as inactive.
+ */
 function addConnections(name: string, servers: readonly TableServer[]): string {
   const open: number = sumOf(servers, each => each.active ?? 0)
   return open === 0 ? name : `${name} with ${count(open, 'connection')}`
 }
 
-/**
- * Adds (`-a`) or changes (`-e`) a real server.
- * @param name `192.0.2.11:80`
- */
+/** Builds the command that adds (`-a`) or changes (`-e`) a real server. `name` is its endpoint, such as `192.0.2.11:80`. */
 export function putServer(
   letter: '-a' | '-e',
   service: Service,
@@ -73,12 +73,12 @@ export function removeServer(service: Service, server: TableServer): CuttingStep
   return cutting(`ipvsadm -d ${nameTarget(service)} -r ${name}`, shown)
 }
 
-/** 0 leaves a timeout as it is. */
+/** Builds the command that sets the IPVS timeouts. 0 leaves a timeout as it is. */
 export function setTimeouts(timeouts: Partial<Timeouts>): string {
   return `ipvsadm --set ${timeoutNames.map(name => timeouts[name] ?? 0).join(' ')}`
 }
 
-/** @param running the role of the daemon that must stop first */
+/** Builds the command that starts a sync daemon. `running` is the role of a daemon that must be stopped first. */
 export function startDaemon(role: string, daemon: SyncDaemon, running?: string): string {
   const words = [`ipvsadm --start-daemon ${role} --mcast-interface ${quoteWord(daemon.interface)}`]
   if (daemon.id !== undefined) words.push(`--syncid ${daemon.id}`)

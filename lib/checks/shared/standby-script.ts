@@ -6,7 +6,10 @@ import type { Interface } from '#parsers/host/interface.ts'
 import { findScript, type NotifyScript } from '#parsers/keepalived/candidate.ts'
 import type { VrrpInstance } from '#parsers/keepalived/model.ts'
 
-/** undefined unless this host is the standby of all instances. As real server, it has the VIPs on another interface. */
+/**
+ * Returns the notify script if this host is the standby of all instances.
+ * If the host is also a real server, it has the VIPs on another interface, which does not count.
+ */
 export function findStandbyScript(
   instances: readonly VrrpInstance[],
   interfaces: readonly Interface[],
@@ -18,7 +21,7 @@ export function findStandbyScript(
   return instances.every(isStandby) ? findScript(instances) : undefined
 }
 
-/** @param seen what would be a problem on the MASTER */
+/** Reports as OK what a notify script may change at a failover. `seen` describes what would be a problem on the MASTER. */
 export function reportLeftToScript(seen: string, { keyword, program }: NotifyScript): Finding {
   return state('OK', `${seen} on this standby; not checked: whether ${keyword} ${program} changes that`)
 }

@@ -1,4 +1,4 @@
-/** What IPVS on a director knows, apart from its table. */
+/** The settings and connections of IPVS on a director, as input for a simulation. */
 export interface Kernel {
   /** The values in net.ipv4.vs that could be read. */
   readonly settings: Readonly<Record<string, number>>
@@ -22,11 +22,11 @@ export interface Load {
   readonly closed?: string
 }
 
-/** What the beginning of the list of connections shows. The kernel sorts it by a hash, so this is a fair sample. */
+/** Statistics from the beginning of the connection list. The kernel sorts the list by a hash, so this is a fair sample. */
 export interface Sample {
-  /** The sample is the whole list. */
+  /** True if the sample is the whole list. */
   readonly isWhole: boolean
-  /** Each established connection has a fingerprint in its `Load`. */
+  /** True if each established connection has a fingerprint in its `Load`. */
   readonly hasFingerprints: boolean
   /** The share of the established connections that are idle, from 0 to 1. */
   readonly idleShare: number
@@ -34,7 +34,7 @@ export interface Sample {
   readonly ended: number
   /** Copies of connections that have ended on another director. */
   readonly endedCopies: number
-  /** For each real server: the clients that persistence remembers, and the seconds until it forgets the last one. */
+  /** For each real server: the clients with a persistence entry, and the seconds until the last entry expires. */
   readonly remembered: readonly (readonly [address: string, clients: number, seconds: number])[]
   /** For each real server: its entries for UDP. In the table of a firewall mark, they look like connections that have ended. */
   readonly flows: readonly (readonly [address: string, entries: number])[]

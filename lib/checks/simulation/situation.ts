@@ -1,8 +1,10 @@
+/** The data model of a failover simulation: the state of all directors, and the events that can happen to one. */
+
 import type { Tracker } from '#parsers/keepalived/candidate.ts'
 import type { DescribedModel } from '#parsers/keepalived/configuration.ts'
 import type { Kernel } from './kernel.ts'
 
-/** A cluster at one moment: the start of each simulation, and its result. Plain JSON. */
+/** The state of a cluster at one moment: the input of each simulation, and its result. Plain JSON. */
 export interface Situation {
   readonly directors: readonly Director[]
 }
@@ -13,17 +15,17 @@ export interface Director {
   readonly model: DescribedModel
   /** Its own addresses. Empty if they are unknown, as with files alone. */
   readonly addresses: readonly string[]
-  /** `unknown`: its agent is silent, so it may or may not take part. */
+  /** The state of its keepalived. `unknown`: its agent does not respond, so it may or may not take part. */
   readonly keepalived: 'running' | 'stopped' | 'host down' | 'unknown'
-  /** By their names. An instance of a running keepalived is missing if its state is unknown. */
+  /** The VRRP instances by name. An instance of a running keepalived is missing if its state is unknown. */
   readonly instances: Readonly<Record<string, InstanceState>>
-  /** What fails on this director. A tracker that is in neither list succeeds. */
+  /** The trackers that fail on this director. A tracker that is neither here nor in `unseen` succeeds. */
   readonly failing: readonly Tracked[]
-  /** Trackers whose state nobody has seen. */
+  /** Trackers whose state is unknown. */
   readonly unseen: readonly Tracked[]
-  /** Directors whose adverts do not arrive here, for example because of the packet filter. */
+  /** Directors whose adverts do not arrive here, for example because of the firewall. */
   readonly deafTo?: readonly string[]
-  /** Its IPVS table. Absent: it was not read, so the configuration stands for it. */
+  /** Its IPVS table. Absent: it was not read, so the configuration is used instead. */
   readonly table?: readonly TableRow[]
   /** The settings and connections of IPVS. Absent: they were not read. */
   readonly kernel?: Kernel
@@ -43,18 +45,18 @@ export interface Link {
 
 export interface InstanceState {
   readonly role: 'MASTER' | 'BACKUP' | 'FAULT'
-  /** With all weights, if the log shows it. It outranks what `failing` implies. */
+  /** The effective priority with all weights, if the log shows it. It takes precedence over what `failing` implies. */
   readonly priority?: number
 }
 
-/** A tracker of a director. The interface of an instance is one too. */
+/** Identifies a tracker of a director. The interface of an instance is a tracker too. */
 export type Tracked = Pick<Tracker, 'kind' | 'name'>
 
 /** A virtual server in the kernel. */
 export interface TableRow {
   readonly key: string
   readonly scheduler: string
-  /** Its sorry server answers, in an entry that looks like that of a real server. Absent before 0.12.0. */
+  /** True if its sorry server is active, in an entry that looks like that of a real server. Absent before 0.12.0. */
   readonly hasSorryTwin?: true
   readonly servers: readonly (readonly [
     address: string,
@@ -68,16 +70,16 @@ export interface TableRow {
 /** Something that happens to one director. */
 export type Event = { readonly director: string } & (
   | { readonly kind: 'dies' }
-  /** keepalived shuts down cleanly. With `delay`, a script stops it so long after the service has failed. */
+  /** keepalived shuts down cleanly. With `delay`, a script stops it that long after the service has failed. */
   | { readonly kind: 'stops'; readonly delay?: Seconds }
   /** keepalived starts with its model, and its trackers succeed unless they are in `failing`. */
   | { readonly kind: 'starts' }
   | { readonly kind: 'fails' | 'recovers'; readonly tracker: Tracked }
-  /** keepalived accepts this configuration. reload/ knows whether it would. */
+  /** keepalived reloads and accepts this configuration. The code in reload/ decides whether it would. */
   | { readonly kind: 'reloads'; readonly model: DescribedModel }
 )
 
-/** The least and the most of a time that depends on chance, such as the moment of the last advert. */
+/** The minimum and maximum of a duration that depends on chance, such as the moment of the last advert. */
 export interface Seconds {
   readonly least: number
   readonly most: number

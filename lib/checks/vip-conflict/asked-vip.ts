@@ -1,3 +1,5 @@
+/** Combines the ARP or neighbour discovery replies for one VIP with the hosts that they came from. */
+
 import { joinWords } from '@lvs/plugin/text'
 import { groupAlike } from '#core/group-alike.ts'
 import { isAnsweredTwice, macsOf, type Round } from '#parsers/arp/round.ts'
@@ -5,7 +7,7 @@ import { type ConflictFacts, instanceOf, type VipFacts, type VipPlace } from './
 import { findOwner, listForeign, type MacOwner, mergeRouters } from './mac-owner.ts'
 import type { ConflictOptions } from './options.ts'
 
-/** A VIP that the check asked for, and the hosts that answered. */
+/** A VIP that the check has probed, and the hosts that responded. */
 export interface AskedVip {
   /** The VIPs that its findings name: `192.0.2.10`, `192.0.2.10 and 2001:db8::10` */
   readonly names: string
@@ -16,7 +18,7 @@ export interface AskedVip {
   /** The last round of requests. */
   readonly round: Round
   readonly owners: readonly MacOwner[]
-  /** Those that are virtual routers of other VIPs. */
+  /** The owners that are virtual routers of other VIPs. */
   readonly foreign: readonly MacOwner[]
   readonly facts: ConflictFacts
   readonly options: ConflictOptions
@@ -26,7 +28,7 @@ export function nameVips(vips: readonly string[]): string {
   return joinWords(vips, 4)
 }
 
-/** Undefined if the check could not ask for it. */
+/** Identifies the hosts that responded for a VIP. Returns undefined if the check could not probe it. */
 export function describeAnswers(
   vip: VipFacts,
   facts: ConflictFacts,
@@ -36,11 +38,11 @@ export function describeAnswers(
   const round = vip.rounds?.at(-1)
   if (round === undefined || !vip.place.ok) return undefined
   const all = macsOf(round).map(mac => findOwner(mac, facts))
-  // A director can answer with two of its MACs.
+  // A director can respond with two of its MACs.
   const owners = groupAlike(all, ({ kind, name }) => `${kind} ${name}`).map(([first]) => first)
   const own = instanceOf(vip.vip, facts.instances)?.vrid
   const ofFamily = vip.family === 4 ? '00:00:5e:00:01:' : '00:00:5e:00:02:'
-  /** The virtual router of the VIP comes first, and the order does not depend on the time of the answers. */
+  /** Sort key: the virtual router of the VIP comes first, and the order does not depend on the timing of the responses. */
   const rank = ({ vrid, mac, name }: MacOwner) =>
     `${vrid !== undefined && vrid === own ? 0 : 1}${mac.startsWith(ofFamily) ? 0 : 1}${name}`
   return {

@@ -10,7 +10,7 @@ import { conflictRules } from './rules.ts'
 function listConflictLabels(options: ConflictOptions, facts?: ConflictFacts): readonly string[] {
   const vips = listLabelledVips(options, facts)
   return vips.flatMap(vip => {
-    // ndisc6 does not show the time of an answer.
+    // ndisc6 does not show the time of a response.
     const labels = familyOf(vip) === 4 ? ['holders', 'replies', 'time'] : ['holders', 'replies']
     return vips.length === 1 ? labels : labels.map(label => `${vip}_${label}`)
   })
@@ -19,7 +19,7 @@ function listConflictLabels(options: ConflictOptions, facts?: ConflictFacts): re
 function listLabelledVips(options: ConflictOptions, facts: ConflictFacts | undefined): readonly string[] {
   if (options.config === undefined && !options['no-keepalived']) return listVips(options, [])
   const { vips = [], instances = [] } = facts ?? {}
-  // Without VRRP, the check only asks for the VIPs that are on an interface.
+  // Without VRRP, the check only probes the VIPs that are on an interface.
   return instances.length === 0 ? vips.map(({ vip }) => vip) : listVips(options, instances.flatMap(allVipsOf))
 }
 

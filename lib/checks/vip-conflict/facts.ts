@@ -3,42 +3,45 @@ import type { Round } from '#parsers/arp/round.ts'
 import type { Neighbour } from '#parsers/host/neighbour.ts'
 import type { Failure, Outcome } from '#probe/outcome.ts'
 
-/** What the check has read and heard, as plain JSON and without passwords: an incident's facts can become a fixture. */
+/**
+ * What the check has read and received.
+ * It is plain JSON without passwords, so that the facts of an incident can become a test fixture.
+ */
 export interface ConflictFacts {
-  /** Why the check asked for no VIP at all. */
+  /** Why the check probed no VIP at all. */
   readonly problem?: Failure
   readonly vips: readonly VipFacts[]
-  /** VIPs outside the networks of this director for which no host on its link has answered. They are not in `vips`. */
+  /** VIPs outside the networks of this director for which no host on its link has responded. They are not in `vips`. */
   readonly routed?: readonly RoutedVip[]
   /** The instances of --config, if none of them has a VIP. */
   readonly withoutVips?: readonly string[]
   /** On a director without VRRP: its VIPs that are not on an interface in their network. They are not in `vips`. */
   readonly withoutVrrp?: readonly string[]
-  /** The directors, and the real servers that answered. */
+  /** The directors, and the real servers that responded. */
   readonly hosts: readonly HostFacts[]
   /** --config is the file of this host, so it is a director. */
   readonly isDirector?: true
   /** The MACs of this host. */
   readonly ownMacs: readonly string[]
-  /** Other addresses of the MACs that answered, according to this host's neighbour table. */
+  /** Other addresses of the MACs that responded, according to this host's neighbour table. */
   readonly otherAddresses: readonly Neighbour[]
   /** The VRRP instances of --config. */
   readonly instances: readonly InstanceFacts[]
-  /** Those of each --neighbour. */
+  /** The VRRP instances of each --neighbour. */
   readonly otherClusters: readonly {
     readonly file: string
     readonly instances: Outcome<readonly InstanceFacts[]>
   }[]
   /** Why the check could not read --peer. */
   readonly peerProblem?: Failure
-  /** What --listen heard on each interface. */
+  /** The adverts that --listen received on each interface. */
   readonly adverts?: readonly AdvertFacts[]
 }
 
 export interface RoutedVip {
   readonly vip: string
   readonly held: boolean
-  /** The interface on which the check has asked for it. Absent if it has sent no request. */
+  /** The interface on which the check has probed the VIP. Absent if it has sent no request. */
   readonly askedOn?: string
 }
 
@@ -52,18 +55,18 @@ export interface VipFacts {
   readonly rounds?: readonly Round[]
   /** Why the check could not send requests. */
   readonly problem?: Failure
-  /** What the kernel found out instead: it looked for the VIP because of a ping. */
+  /** The fallback result: a ping made the kernel resolve the VIP. */
   readonly byKernel?: { readonly answered: boolean; readonly entry?: Neighbour }
-  /** The program is missing, because the setup could not install it. */
+  /** True if the program for the requests is missing because the setup could not install it. */
   readonly isExcused?: boolean
 }
 
-/** Where the requests for a VIP leave this host. */
+/** The interface through which the requests for a VIP leave this host, and the state of the VIP there. */
 export interface VipPlace {
   readonly interface: string
   /** False if the interface is down. */
   readonly running: boolean
-  /** This host holds the VIP, and answers for it. */
+  /** This host holds the VIP, and responds for it. */
   readonly held: boolean
   /** The VIP is on a loopback or in a local route of this host, as on a real server. */
   readonly onLoopback: boolean
@@ -75,10 +78,10 @@ export interface HostFacts {
   readonly role: 'director' | 'realserver'
   readonly name: string
   readonly address?: string
-  /** Empty if its address did not answer. */
+  /** Empty if its address did not respond. */
   readonly macs: readonly string[]
   readonly isThisHost: boolean
-  /** Of a unicast peer in keepalived.conf: the interfaces on which this host has found its MACs. */
+  /** For a unicast peer in keepalived.conf: the interfaces on which this host has found its MACs. */
   readonly seenOn?: readonly string[]
 }
 

@@ -7,7 +7,7 @@ import type { Probes } from '#probe/probes.ts'
 import type { InstanceFacts } from './facts.ts'
 import type { ConflictOptions } from './options.ts'
 
-/** What all requests need. */
+/** The options, probes and host facts that all ARP and neighbour discovery requests need. */
 export interface RequestContext {
   readonly options: ConflictOptions
   readonly probes: Probes
@@ -16,7 +16,7 @@ export interface RequestContext {
   readonly interfaces: Outcome<readonly Interface[]>
   /** This host's neighbour table before the first request. */
   readonly neighbours: readonly Neighbour[]
-  /** By VIP: the interface on which a host answers for it, although the route of this host leads elsewhere. */
+  /** By VIP: the interface on which a host responds for it, although the route of this host leads elsewhere. */
   readonly links?: ReadonlyMap<string, string>
   /** Undefined if all VIPs are IPv6. */
   readonly arping?: Outcome<Arping>

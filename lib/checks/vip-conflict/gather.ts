@@ -70,7 +70,7 @@ export async function gatherConflict(
     .filter(({ vip }) => !routed.some(each => each.vip === vip))
     .map(each => onLink.find(({ vip }) => vip === each.vip) ?? each)
   const links = new Map(onLink.map(({ vip, place }) => [vip, place.value.interface]))
-  // Right before the first request: an answer corrects a wrong entry, and a VIP may move at any time.
+  // Read the table right before the first request: a response corrects a wrong entry, and a VIP may move at any time.
   const table = await readNeighbours(probes, deadline)
   const context: RequestContext = {
     ...beforeRequests,
@@ -110,7 +110,10 @@ function isSilent({ rounds = [], byKernel, problem }: VipFacts): boolean {
   return problem === undefined && rounds.every(({ replies }) => replies === 0)
 }
 
-/** Silence proves nothing, because the namespace of the check may have no link to the network of the VIPs. */
+/**
+ * Builds the failure for silent VIPs if keepalived uses another network namespace.
+ * The silence proves nothing, because the namespace of the check may have no link to the network of the VIPs.
+ */
 function explainNamespace(namespace: string, { config = '' }: ConflictOptions): Failure {
   const text = `no VIP answers here, but keepalived uses the network namespace ${quote(namespace)}`
   const command = `ip netns exec ${quoteWord(namespace)} check_vip_conflict --config ${quoteWord(config)}`
@@ -120,7 +123,10 @@ function explainNamespace(namespace: string, { config = '' }: ConflictOptions): 
   ])
 }
 
-/** Only a director knows whether ARP or a router brings it the packets for a VIP. */
+/**
+ * Builds the failure for a copied configuration without VRRP.
+ * Only a director knows whether ARP or a router brings it the packets for a VIP.
+ */
 function explainCopy({ config = '' }: ConflictOptions): Failure {
   return failure('missing', `${quote(config)} uses no VRRP, so several directors may have its VIPs`, [
     fix('If only one host may answer for a VIP, use -H VIP'),
@@ -128,7 +134,7 @@ function explainCopy({ config = '' }: ConflictOptions): Failure {
   ])
 }
 
-/** Why the check cannot ask for these VIPs; undefined if it can. */
+/** Returns why the check cannot probe these VIPs, or undefined if it can. */
 function explainVips(options: ConflictOptions, vips: readonly string[]): Failure | undefined {
   const { config = '', count, timeout } = options
   if (vips.length === 0) {

@@ -19,7 +19,10 @@ export function judgeConflict(facts: ConflictFacts, options: ConflictOptions): F
   return { ...judgeHolders(facts, options), unchecked: listUnheard(facts) }
 }
 
-/** A real server does not hear its own ARP answers. On a director with the VIP on lo, other checks cover them. */
+/**
+ * Returns a gap if this host has a VIP on a loopback, because a real server does not receive its own ARP replies.
+ * On a director with the VIP on lo, other checks cover them.
+ */
 function listUnheard(facts: ConflictFacts): Gap[] | undefined {
   const own = facts.vips.find(
     ({ family, place }) => family === 4 && place.ok && place.value.onLoopback && !place.value.held,
@@ -60,7 +63,10 @@ function judgeHolders(facts: ConflictFacts, options: ConflictOptions): Finding {
   return group(isFine && asked.length === total ? describeHolders(asked) : subject, findings, { metrics })
 }
 
-/** VIPs whose problems have the same facts get one finding: the first is judged again, with the names of all. */
+/**
+ * Reports the problems of all VIPs.
+ * VIPs whose problems have the same facts share one finding: the first is evaluated again, with the names of all.
+ */
 function judgeVips(facts: ConflictFacts, options: ConflictOptions): Finding[] {
   const judge = (vip: VipFacts, vips: readonly string[]) => {
     const asked = describeAnswers(vip, facts, options, vips)
@@ -85,7 +91,7 @@ function judgeVips(facts: ConflictFacts, options: ConflictOptions): Finding[] {
   })
 }
 
-/** Only the agents of all directors together know who has them. */
+/** Builds the OK results for VIPs of another network. Only the agents of all directors together know who has them. */
 function describeRouted(routed: readonly RoutedVip[]): Finding[] {
   return groupAlike(routed, ({ held, askedOn }) => `${held} ${askedOn}`).map(same => {
     const [{ held, askedOn }] = same
@@ -113,7 +119,7 @@ function describeWithoutVrrp(vips: readonly string[]): Finding {
   return state('OK', text, { details })
 }
 
-/** A VIP without problems. */
+/** Builds the OK result for a VIP without problems. */
 function describeHolder({ vip, place, round, owners, facts }: AskedVip): Finding {
   const [owner, ...others] = owners
   const requests = round.sent === undefined ? '' : ` to ${count(round.sent, 'request')}`
@@ -133,7 +139,7 @@ function describeHolder({ vip, place, round, owners, facts }: AskedVip): Finding
   })
 }
 
-/** All VIPs, if none has a problem. */
+/** Summarizes all VIPs, if none has a problem. */
 function describeHolders(asked: readonly AskedVip[]): Phrase {
   const [only] = asked
   if (only !== undefined && asked.length === 1) return describeHolder(only).text

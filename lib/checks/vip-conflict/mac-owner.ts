@@ -1,3 +1,5 @@
+/** Identifies the director, real server or virtual router behind a MAC that responded for a VIP. */
+
 import { clean, listSome, type Phrase, say } from '@lvs/plugin/text'
 import type { About } from '#core/finding.ts'
 import { groupAlike } from '#core/group-alike.ts'
@@ -9,13 +11,13 @@ import { type ConflictFacts, instanceOf, instancesOf } from './facts.ts'
 export interface MacOwner {
   readonly mac: string
   readonly kind: 'director' | 'realserver' | 'virtual' | 'this-host' | 'unknown'
-  /** `lvs1`, `virtual router 51 of VI_1`; the MAC itself for an unknown host. */
+  /** Such as `lvs1` or `virtual router 51 of VI_1`; the MAC itself for an unknown host. */
   readonly name: string
-  /** `lvs1 (00:00:5e:00:53:01)` */
+  /** The name with the MAC, for output: `lvs1 (00:00:5e:00:53:01)` */
   readonly shown: Phrase
   /** Its own address, if the check knows one. */
   readonly address?: string
-  /** Of a virtual router: with use_vmac a VIP has the MAC of its VRRP instance, whichever director is MASTER. */
+  /** The VRID, for a virtual router. With use_vmac, a VIP has the MAC of its VRRP instance, whichever director is MASTER. */
   readonly vrid?: number
 }
 
@@ -53,19 +55,22 @@ export function isRealServer({ kind }: MacOwner): boolean {
   return kind === 'realserver'
 }
 
-/** `A and B`, `A, B, C, D and 3 more`. */
+/** Joins the names of hosts: `A and B`, `A, B, C, D and 3 more`. */
 export function listOwners(owners: readonly MacOwner[]): Phrase {
   const shown = owners.map(each => each.shown)
   return listPhrases(shown, 4)
 }
 
-/** The MACs, as a value of a finding. A host with proxy ARP can have any number of them. */
+/** Lists up to 10 MACs, as a value of a finding. A host with proxy ARP can have any number of them. */
 export function listMacs(owners: readonly MacOwner[]): string {
   const macs = owners.map(({ mac }) => mac)
   return listSome(macs, 10)
 }
 
-/** The real servers among these hosts. `--realserver NAME=MAC` gives one no address. */
+/**
+ * Returns the real servers among these hosts, as the subject of a finding.
+ * One from `--realserver NAME=MAC` has no address, and is left out.
+ */
 export function aboutRealServers(owners: readonly MacOwner[]): About {
   const realServers = owners.filter(isRealServer).flatMap(({ address }) => address ?? [])
   return realServers.length === 0 ? {} : { realServers }
@@ -80,7 +85,7 @@ export function directorAt(address: string, { hosts }: ConflictFacts): string | 
   )?.name
 }
 
-/** True if the check knows directors besides this host. A director has another MAC in each network. */
+/** True if the check knows directors besides this host on this interface. A director has another MAC in each network. */
 export function knowsDirectors({ hosts }: ConflictFacts, device: string): boolean {
   return hosts.some(
     ({ role, isThisHost, seenOn }) =>
@@ -98,8 +103,9 @@ export function directorsWithoutMac({ hosts }: ConflictFacts): string[] {
 }
 
 /**
- * Virtual routers that should not answer for the VIP. If its own answers too, the others of the same keepalived.conf may
- * answer: keepalived sets arp_ignore only for IPv4, so the vmac interfaces of a host answer for each other.
+ * Returns the virtual routers that should not respond for the VIP.
+ * If its own responds too, the others of the same keepalived.conf may respond:
+ * keepalived sets arp_ignore only for IPv4, so the vmac interfaces of a host respond for each other.
  */
 export function listForeign(vip: string, owners: readonly MacOwner[], facts: ConflictFacts): MacOwner[] {
   const own = instanceOf(vip, facts.instances)?.vrid
@@ -109,7 +115,7 @@ export function listForeign(vip: string, owners: readonly MacOwner[], facts: Con
   return routers.filter(({ vrid }) => vrid !== undefined && !allowed.includes(vrid))
 }
 
-/** One for each host: the virtual routers of one keepalived.conf count as one, and so do those with the same VRID. */
+/** Keeps one owner for each host. The virtual routers of one keepalived.conf count as one, and so do those with the same VRID. */
 export function mergeRouters(owners: readonly MacOwner[], { instances }: ConflictFacts): MacOwner[] {
   const ours = new Set(instances.map(({ vrid }) => vrid))
   const keyOf = ({ vrid, mac }: MacOwner) => (vrid !== undefined && ours.has(vrid) ? 'ours' : (vrid ?? mac))

@@ -129,12 +129,12 @@ export const conflictOptions = {
 
 export type ConflictOptions = Given<typeof conflictOptions>
 
-/** The check finds VIPs itself. */
+/** True if the check finds the VIPs itself, in keepalived.conf or in the IPVS table. */
 function hasOwnVips(options: ConflictOptions): boolean {
   return options.config !== undefined || options['no-keepalived']
 }
 
-/** True if the check certainly asks for no VIP of this family. */
+/** True if the check certainly probes no VIP of this family. */
 function lacksFamily(options: ConflictOptions, family: 4 | 6): boolean {
   if (!hasOwnVips(options)) return options.hostname.every(each => familyOf(each) !== family)
   return (chosenFamily(options) ?? family) !== family
@@ -171,7 +171,7 @@ function validateNames({ director, realserver, owner, config }: ConflictOptions)
   return `--owner: the director ${owner} is unknown, use --director ${owner}=ADDRESS too`
 }
 
-/** Without this the check would be UNKNOWN in each run. */
+/** Returns a usage error if -t is too short for the requests or for --listen. The check would otherwise be UNKNOWN in each run. */
 function validateTime({ hostname, count: requests, listen, timeout }: ConflictOptions): string | undefined {
   const { enough, needed } = planRound(hostname.length, requests, timeout)
   if (!enough) {

@@ -1,6 +1,8 @@
+/** Computes how long the requests for all VIPs take, and limits how many run at once. */
+
 import { Turns } from '#probe/turns.ts'
 
-/** How many VIPs the check asks for at the same time. */
+/** The maximum number of VIPs that are probed at the same time. */
 const sideBySide = 100
 
 /** Requests for each VIP, unless --count is given. */
@@ -14,7 +16,7 @@ export function secondsOf(count: number): number {
   return count + overhead
 }
 
-/** Whether a timeout is long enough to ask once for all VIPs, and the shortest one that is. All times in seconds. */
+/** Returns whether a timeout is long enough to probe all VIPs once, and the shortest one that is. All times are in seconds. */
 export function planRound(vips: number, count: number, timeout: number): { enough: boolean; needed: number } {
   const waves = Math.max(1, Math.ceil(vips / sideBySide))
   const least = waves * secondsOf(count)

@@ -18,7 +18,7 @@ export type ConflictRule = keyof typeof conflictRules
 
 export const report = makeReporter(conflictRules)
 
-/** Reports a probe that has failed. @param subject what could not be done, with a colon */
+/** Reports a probe that has failed. `subject` says what could not be done, and ends with a colon. */
 export function reportFailure(
   rule: ConflictRule,
   subject: string,

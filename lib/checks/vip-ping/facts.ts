@@ -4,19 +4,19 @@ import type { OwnAddress } from '#probe/host/own-address.ts'
 import type { PingReply } from '#probe/net/ping.ts'
 import type { Failure, Outcome } from '#probe/outcome.ts'
 
-/** The answer of one target. */
+/** The ping result of one target. */
 export interface TargetFacts {
   readonly target: string
   readonly answer: Outcome<PingReply>
   /** The target is a VIP that this host has itself: the ping did not leave this host. */
   readonly own?: OwnAddress
-  /** Where the packets for the target go first. Only if it has not answered. */
+  /** The first hop of the packets for the target. Only set if the target has not responded. */
   readonly firstHop?: FirstHop
 }
 
-/** The answers of all targets, in the order of the command line and then of keepalived.conf. */
+/** The results of all targets, in the order of the command line and then of keepalived.conf. */
 export interface PingFacts {
-  /** Why the targets are unknown, or too many: no packet was sent then. */
+  /** Why no packet was sent: the targets are unknown, or too many. */
   readonly problem?: Failure
   readonly targets: readonly TargetFacts[]
 }

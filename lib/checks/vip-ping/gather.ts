@@ -41,10 +41,13 @@ export async function gatherPing(
   return { targets: await examineSilent(await markOwn(await pinged, options, probes, deadline), look) }
 }
 
-/** A fault of this host concerns all targets, so a few of them show it. */
+/**
+ * The maximum number of silent targets whose first hop is inspected.
+ * A fault of this host concerns all targets, so a few of them show it.
+ */
 const maxInspected = 5
 
-/** Looks at the own path of this host to targets that do not answer. */
+/** Inspects the route and the neighbour entry of this host for targets that do not respond. */
 async function examineSilent(
   targets: readonly TargetFacts[],
   look: FindFirstHop,
@@ -80,8 +83,8 @@ async function markOwn(
 }
 
 /**
- * The targets of the command line, then the VIPs of keepalived.conf, without repetition. A file
- * without a VIP is a failure, because a check of nothing would always be OK.
+ * Lists the targets of the command line, then the VIPs of keepalived.conf, without repetition.
+ * A file without a VIP is a failure, because a check of nothing would always be OK.
  */
 export async function listTargets(
   options: Pick<PingOptions, 'hostname' | 'config' | 'config-id' | 'use-ipv4' | 'use-ipv6'>,

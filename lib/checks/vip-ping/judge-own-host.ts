@@ -1,3 +1,8 @@
+/**
+ * Detects when a result says nothing about the cluster, because the checking host has the VIP itself, or because its own
+ * route, router, neighbour entry or firewall is at fault.
+ */
+
 import { type Extras, metricsOf } from '@lvs/plugin'
 import { joinWords, quoteWord, say } from '@lvs/plugin/text'
 import { ipFor, neighbourRemoval } from '#advice/kernel.ts'
@@ -15,8 +20,8 @@ import { addressOf, type TargetFacts } from './facts.ts'
 import { report } from './rules.ts'
 
 /**
- * This host has the VIPs that it asked for: the answers do not show what clients get.
- * @param effect completes the sentence: `the ping did not leave it`
+ * Reports that this host has the VIPs that it has probed, so that the responses do not show what clients get.
+ * `effect` completes the sentence: `the ping did not leave it`.
  */
 export function reportAskedItself(
   own: readonly OwnAddress[],
@@ -33,9 +38,9 @@ export function reportAskedItself(
 }
 
 /**
- * Replaces the OK of a host check that has asked a VIP of its own host. Only a VIP on a loopback is certain enough for
- * UNKNOWN, which would mark the host as down.
- * @param command checks this host itself
+ * Replaces the OK of a host check that has probed a VIP of its own host.
+ * Only a VIP on a loopback is certain enough for UNKNOWN, which would mark the host as down.
+ * `command` is the command that checks this host itself.
  */
 export function judgeAskedVip(verdict: Finding, own: OwnAddress | undefined, command: string): Finding {
   if (own === undefined || verdict.state !== 'OK') return verdict
@@ -47,13 +52,13 @@ export function judgeAskedVip(verdict: Finding, own: OwnAddress | undefined, com
   return own.quiet ? itself : { ...itself, state: 'OK', advice: true, clients: 'nothing yet' }
 }
 
-/** A fault of the host that asks. */
+/** A fault of the host that runs the check. */
 export interface OwnFault {
   readonly text: string
   readonly hint: readonly Action[]
 }
 
-/** Why the packets of this host never reach the VIP, whatever the cluster does. undefined without a proof. */
+/** Returns why the packets of this host never reach the VIP, whatever the cluster does. Returns undefined without a proof. */
 export function blameOwnHost(hop: FirstHop | undefined): OwnFault | undefined {
   if (hop === undefined) return undefined
   const { address, lack, route, neighbour, ownLink } = hop
@@ -87,12 +92,12 @@ export function blameOwnHost(hop: FirstHop | undefined): OwnFault | undefined {
   return { text, hint: [fix('Remove the entry', neighbourRemoval(neighbour.address, neighbour.device))] }
 }
 
-/** The address is on a link of this host, and no host there answers for it: no director has this VIP. */
+/** True if the address is on a link of this host, and no host there responds for it. Then no director has this VIP. */
 export function isUnclaimed(hop: FirstHop | undefined): boolean {
   return hop?.route !== undefined && hop.route.gateway === undefined && isUnanswered(hop.neighbour?.state)
 }
 
-/** What to look at on this host if its route or its neighbour entry is strange, but nothing proves it wrong. */
+/** Returns what to inspect on this host if its route or its neighbour entry is unusual, but nothing proves it wrong. */
 export function suspectOwnHost(hop: FirstHop | undefined): Action | undefined {
   if (hop?.ownLink !== undefined)
     return elsewhere(
@@ -104,7 +109,7 @@ export function suspectOwnHost(hop: FirstHop | undefined): Action | undefined {
   return elsewhere(inspect('Check the permanent neighbour entry of this host', command))
 }
 
-/** One statement for all targets behind the same wrong route, router or entry. */
+/** Reports faults of this host's network, with one finding for all targets behind the same wrong route, router or entry. */
 export function reportOwnNetwork(targets: readonly TargetFacts[]): Finding[] {
   const nameCause = ({ firstHop }: TargetFacts) =>
     `${firstHop?.lack} ${firstHop?.route?.gateway} ${firstHop?.route?.device} ${firstHop?.isHeld} ${firstHop?.macs}`
@@ -120,7 +125,7 @@ export function reportOwnNetwork(targets: readonly TargetFacts[]): Finding[] {
 
 export const checkBothDirectors = elsewhere(inspect('Run on both directors', 'check_lvs_director'))
 
-/** What to do about a VIP that does not answer. */
+/** Adds next steps to a finding about a VIP that does not respond, unless it already has some. */
 export function adviseNext(finding: Finding, targets: readonly TargetFacts[]): Finding {
   const isSilent = finding.rule === 'no-reply' || finding.rule === 'unreachable'
   if (!isSilent || finding.actions?.length !== 0) return finding

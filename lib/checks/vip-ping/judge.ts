@@ -36,7 +36,7 @@ export function judgePing({ problem, targets }: PingFacts, thresholds: PingOptio
   return only !== undefined && findings.length === 1 ? only : group(describeTargets(others), findings)
 }
 
-/** With -m, the best targets decide. Returns undefined if all targets count. */
+/** Applies -m: only the best targets decide the state. Returns undefined if all targets count. */
 function excuseSpare(
   asked: readonly Finding[],
   unasked: readonly Finding[],
@@ -51,7 +51,7 @@ function excuseSpare(
   return [...enough, state('OK', `the other targets do not count, because of -m ${needed}`, { children })]
 }
 
-/** `2 of 3 targets answer within 0.2 ms, loss at most 0 %` */
+/** Summarizes the targets: `2 of 3 targets answer within 0.2 ms, loss at most 0 %`. */
 function describeTargets(targets: readonly TargetFacts[]): string {
   const replies = targets.flatMap(({ answer }) =>
     answer.ok && answer.value.received > 0 ? answer.value : [],
@@ -64,9 +64,8 @@ function describeTargets(targets: readonly TargetFacts[]): string {
 }
 
 /**
- * The verdict on the pings of one target.
- * @param about has `host` if the target is a director or a real server, not a VIP
- * @param prefix of the labels in the performance data
+ * Evaluates the pings of one target. `about` has `host` if the target is a director or a real server, not a VIP.
+ * `prefix` goes before the labels in the performance data.
  */
 export function judgeTarget(
   { target, answer, firstHop }: TargetFacts,
@@ -101,7 +100,8 @@ export function judgeTarget(
 }
 
 /**
- * If no packet was answered, only the loss is known. A value that reaches its limit is too high, as in check_ping and check_icmp.
+ * Builds the metrics of one target. If no packet was answered, only the loss is known.
+ * A value that reaches its threshold is too high, as in check_ping and check_icmp.
  */
 function measureAnswer(
   reply: PingReply | undefined,
@@ -128,7 +128,7 @@ function lossOf({ sent, received }: PingReply): number | undefined {
   return sent === 0 ? undefined : (100 * (sent - received)) / sent
 }
 
-/** No packet was answered. If a router has reported why, the target is unreachable. */
+/** Reports a target that answered no packet. If a router has reported why, the target is unreachable. */
 function judgeSilence(subject: Phrase, reply: PingReply, hop: FirstHop | undefined, facts: Facts): Finding {
   const { answersArp, movedTo, neighbour } = hop ?? {}
   const { sent, notices } = reply
@@ -182,7 +182,7 @@ const ruleOf: Partial<Record<FailureKind, keyof typeof pingRules>> = {
   timeout: 'ping-hung',
 }
 
-/** Ping could not do its work. That proves nothing about the target. */
+/** Reports that ping could not do its work. That proves nothing about the target. */
 function judgeFailure(
   name: Phrase,
   target: string,

@@ -2,7 +2,7 @@ import { integer, type Kind } from '@lvs/plugin'
 import { parseDecimal } from '@lvs/plugin/text'
 import { parseAddress } from '#core/address.ts'
 
-/** The limits of one state. */
+/** The thresholds of one state, WARNING or CRITICAL. */
 export interface PingLimits {
   /** Milliseconds. */
   readonly rta: number
@@ -17,8 +17,9 @@ const maxRta = 3_600_000
 export const usualLimits = { warning: { rta: 200, loss: 40 }, critical: { rta: 500, loss: 80 } } as const
 
 /**
- * `RTA,PL%` or `RTA:PL%` as in check_ping. The time is in ms unless it ends in `us` or `s`. As in check_icmp, `100` and `20%` keep the
- * other default, or the part of an earlier value. A loss above 100 % is never reached.
+ * Returns the option type for `RTA,PL%` or `RTA:PL%`, as in check_ping. The time is in ms unless it ends in `us` or `s`.
+ * As in check_icmp, `100` and `20%` keep the other default, or the part of an earlier value.
+ * A loss above 100 % is never reached.
  */
 export function limits(usual: PingLimits): Kind<PingLimits> {
   return {
@@ -44,7 +45,7 @@ export function limits(usual: PingLimits): Kind<PingLimits> {
   }
 }
 
-/** The oldest syntax of check_ping: `HOST 20 60 100 500 [PACKETS]` means `-w 100,20% -c 500,60%`. */
+/** Parses the oldest syntax of check_ping: `HOST 20 60 100 500 [PACKETS]` means `-w 100,20% -c 500,60%`. */
 export function readPlainThresholds(numbers: readonly string[]): Record<string, string> | undefined {
   const [warningLoss, criticalLoss, warningRta, criticalRta, packets, surplus] = numbers
   if (criticalRta === undefined || surplus !== undefined) return undefined
@@ -81,7 +82,7 @@ export const source: Kind<string> = {
 
 export const dataBytes: Kind<number> = integer(16, 65_507, 'BYTES', 'a number of data bytes')
 
-/** -s is the size in ping, but the source in check_icmp. */
+/** The value of -s, which is the size in ping, but the source in check_icmp. */
 export const sizeOrSource: Kind<number | string> = {
   ...dataBytes,
   expected: `${dataBytes.expected}, or ${source.expected}`,

@@ -166,7 +166,7 @@ function validatePackets({ packets, number, size, bytes, source }: PingOptions):
     : undefined
 }
 
-/** -c may be stricter than the default of -w. */
+/** Returns a usage error if -w is looser than -c. -c may be stricter than the default of -w. */
 function validateThresholds({ warning, critical }: PingOptions): string | undefined {
   const isLooser = (part: 'rta' | 'loss') =>
     warning[part] > critical[part] && warning[part] !== usualLimits.warning[part]
@@ -176,7 +176,7 @@ function validateThresholds({ warning, critical }: PingOptions): string | undefi
   return undefined
 }
 
-/** If the deadline is too short for the packets, the check would always be UNKNOWN. */
+/** Returns a usage error if -t is too short for the packets. The check would otherwise always be UNKNOWN. */
 function validateTime(options: PingOptions): string | undefined {
   const targets = withoutRepeats(options.hostname).length
   const { interval, critical, timeout } = options

@@ -1,3 +1,5 @@
+/** Computes how long the pings of check_vip_ping take, and whether the timeout is long enough. */
+
 import type { PingLimits } from './option-types.ts'
 
 /** Packets to each target, unless -p or -n is given. */
@@ -5,7 +7,10 @@ export const usualPackets = 5
 /** How many targets are pinged at the same time: more would flood the network, fewer would take too long. */
 export const sideBySide = 50
 
-/** A router sends three ARP requests, one a second, before it reports Destination Host Unreachable. */
+/**
+ * The seconds to wait for a router's error.
+ * It sends three ARP requests, one a second, before it reports Destination Host Unreachable.
+ */
 const routerPatience = 3
 /** The time to start ping and to read its summary. */
 const overhead = 0.3
@@ -24,8 +29,9 @@ export function packetsOf({ packets, number }: Pick<PingTimes, 'packets' | 'numb
 }
 
 /**
- * The time for one ping in whole seconds, as `ping -w` takes it. If the deadline allows it, the time is long enough for
- * the report of a router. `enough` is false if the deadline is too short, and `needed` is the shortest deadline.
+ * Plans the time for one ping in whole `seconds`, as `ping -w` takes it.
+ * If the deadline allows it, the time is long enough for the report of a router.
+ * `enough` is false if the deadline is too short, and `needed` is the shortest deadline.
  */
 export function planFor(
   options: PingTimes,
@@ -33,7 +39,7 @@ export function planFor(
 ): { enough: boolean; seconds: number; needed: number } {
   const waves = Math.max(1, Math.ceil(targets / sideBySide))
   const sending = (packetsOf(options) - 1) * options.interval
-  // Ping must wait as long as the critical round trip time, or a slow answer would count as lost.
+  // Ping must wait as long as the critical round trip time, or a slow reply would count as lost.
   const patience = options.critical.rta / 1000
   const least = Math.ceil(sending + Math.max(1, patience))
   const expected = Math.ceil(sending + Math.max(routerPatience, patience))

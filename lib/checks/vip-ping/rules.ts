@@ -2,7 +2,7 @@ import { makeReporter } from '#core/finding.ts'
 import { cannotTell, type Rules } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 
-/** Ping is not the service, so it explains no failing service. */
+/** What the rules about a VIP have in common. Ping is not the service, so they explain no failing service. */
 const ofVip = { basis: 'observed', shows: 'VIP', breaks: [] } as const
 
 /** What a ping of any host can show: check_lvs_realserver has these rules too, with its own links. */
@@ -68,7 +68,7 @@ export const pingRules = {
   },
 } as const satisfies Rules
 
-/** For check_lvs_director and check_lvs_realserver with -H. */
+/** The rule `asked-itself` for check_lvs_director and check_lvs_realserver with -H. */
 export const askedItselfAsHost = {
   ...pingRules['asked-itself'],
   cases: { 'if it is on a network interface, and so may be a second address of this host': 'advice' },

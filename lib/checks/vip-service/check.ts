@@ -13,8 +13,10 @@ import { rulesOfModes, serviceRules } from './rules.ts'
 import { type TcpGiven, tcpOptions, validateTcp, vipOf } from './tcp/options.ts'
 import { type UdpGiven, udpDeclined, udpOptions, validateUdp } from './udp/options.ts'
 
-/** Since 0.10.0, some options imply TLS or the page. Calls for earlier versions may have meant something else. */
-
+/**
+ * Returns notes about options that imply TLS or a page check.
+ * They do so since 0.10.0, and calls for earlier versions may have meant something else.
+ */
 export function describeImpliedHttp(options: HttpGiven, argv: readonly string[]): string[] {
   const notes: string[] = describeImpliedCheck(options)
   return argv.some(word => /^--ereg(?:=|$)/.test(word))
@@ -55,8 +57,6 @@ function findImplyingTls(options: TlsChoice): string | undefined {
   return `--${name}`
 }
 
-/** The perfdata labels of check_vip_service, for each protocol. */
-
 type Facts = ServiceFacts<Conversation>
 
 function listHttpLabels(options: HttpGiven, facts?: Facts): string[] {
@@ -90,8 +90,8 @@ function listCertificate({ certificate }: ServiceOptions): string[] {
 }
 
 /**
- * @param single the labels of the VIP if the check makes one connection
- * @param phases the further labels of the VIP, with any number of connections
+ * Lists the perfdata labels of check_vip_service. `single` are the labels of the VIP if the check makes one connection.
+ * `phases` are further labels of the VIP, with any number of connections.
  */
 function listLabels(
   { config, connections, realserver }: Pick<ServiceOptions, 'config' | 'connections' | 'realserver'>,

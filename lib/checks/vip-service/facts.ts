@@ -16,31 +16,32 @@ export interface AskedService {
   readonly model?: Model
 }
 
-/** The answers of a service: through its VIP, and directly from its real servers. */
+/** The responses of a service: through its VIP, and directly from its real servers. */
 export interface ServiceFacts<Attempt> {
   /** A file or variable of this host that could not be read: nothing was sent then. */
   readonly problem?: Failure
   readonly vip: readonly Attempt[]
   readonly realServers: readonly Attempt[]
-  /** The endpoints of further real servers that were not asked, because the others took too long. */
+  /** The endpoints of real servers that were not probed, because the others took too long. */
   readonly skipped?: readonly string[]
   /** Further connections through the VIP that only read the certificate: a real server may have another one. */
   readonly certificates?: readonly Attempt[]
   /** This host has the VIP itself: the connections did not leave it. */
   readonly own?: OwnVip
-  /** Where the packets for the VIP go first. Only if nothing at the VIP has answered. */
+  /** The first hop of the packets for the VIP. Only set if nothing at the VIP has responded. */
   readonly firstHop?: FirstHop
 }
 
 export interface OwnVip extends OwnAddress {
   /**
-   * What the IPVS of this host does with its own connections to the VIP. With `NAT` they reach a real server. With
-   * `direct` (DR, TUN) no answer can come back. With `marks` IPVS may not see them. `nothing`: a program on this host answers.
+   * What the IPVS of this host does with its own connections to the VIP. With `NAT` they reach a real server.
+   * With `direct` (DR, TUN) no response can come back. With `marks` IPVS may not see them.
+   * `nothing`: a program on this host responds.
    */
   readonly ipvs: 'nothing' | 'NAT' | 'direct' | 'marks'
 }
 
-/** What every attempt has. */
+/** The fields that every test request has, whatever its protocol. */
 export interface Conversation {
   /** `192.0.2.10:25` */
   readonly endpoint: string
@@ -51,7 +52,7 @@ export interface Conversation {
   readonly firstConnection?: ConnectionFacts
 }
 
-/** One conversation. Times in ms. */
+/** One test request over TCP. Times are in ms. */
 export interface TcpAttempt extends Conversation, Partial<Timed> {
   readonly received?: string
   readonly bytes?: number
@@ -72,13 +73,13 @@ interface Sought {
   readonly found: boolean
 }
 
-/** What was searched for in an answer, and whether it was found. */
+/** What was searched for in a response, and whether it was found. */
 export interface Searched {
   readonly headers: readonly Sought[]
   readonly strings: readonly Sought[]
   readonly notStrings: readonly Sought[]
   readonly pattern?: SoughtPattern
-  /** That of -R, if -r is given too. */
+  /** The pattern of -R, if -r is given too. */
   readonly secondPattern?: SoughtPattern
 }
 
@@ -94,14 +95,14 @@ export interface HttpAttempt extends Conversation, Partial<Timed> {
   readonly redirectProblem?: string
   readonly bodyBytes?: number
   readonly bodyCut?: boolean
-  /** It may be less than --max-body, because connections share the memory. */
+  /** How many bytes were searched. It may be less than --max-body, because connections share the memory. */
   readonly searchedBytes?: number
   /** The status line contained a text of -e before its secrets were hidden. */
   readonly isExpected?: boolean
   readonly decodeProblem?: string
   /** The page may be valid, but the check has no decoder for its Content-Encoding. */
   readonly lacksDecoder?: boolean
-  /** The answers break these rules of HTTP, but clients accept them. */
+  /** The rules of HTTP that the responses break, although clients accept them. */
   readonly flaws?: readonly Flaw[]
   readonly searched?: Searched
   /** The beginning of the body. */
@@ -111,7 +112,7 @@ export interface HttpAttempt extends Conversation, Partial<Timed> {
   readonly firstByteMs?: number
 }
 
-/** No connection was made: the packets stop somewhere on their way to the service and back. */
+/** True if no connection was made: the packets stop somewhere on their path to the service and back. */
 export function isUnheard({ trouble, connection, firstConnection }: Conversation): boolean {
   if (trouble === undefined || (connection ?? firstConnection) !== undefined) return false
   return ['timeout', 'refused', 'unreachable'].includes(trouble.kind)

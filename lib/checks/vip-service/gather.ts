@@ -12,20 +12,23 @@ import type { ServiceOptions } from './options.ts'
 import { listRealServers } from './real-servers/gather.ts'
 import { findOwnVip } from './vip/gather.ts'
 
-/** `total` is the number of all connections, which share the memory. */
+/** Sends one test request. `total` is the number of all connections, which share the memory. */
 export type Ask<Attempt> = (target: Target, deadline: Deadline, total: number) => Promise<Attempt>
 
-/** Real servers wait for their turn while so many connections are open. */
+/** Requests to real servers wait while this many connections are open. */
 export const maxAtOnce = 100
-/** So many of them never wait, however many connections go through the VIP. */
+/** This many real servers never wait, however many connections go through the VIP. */
 const minDirect = 8
 
-/** Together with the first connection, they reach each of up to four real servers. */
+/**
+ * The number of extra connections that only read the certificate.
+ * Together with the first connection, they reach each of up to four real servers.
+ */
 const sampledCertificates = 3
 
 /**
- * Asks through the VIP as often as --connections says, and each real server directly, at the same time.
- * @param readCertificate makes a TLS connection and asks for nothing
+ * Sends as many test requests through the VIP as --connections says, and one to each real server directly, at the same time.
+ * `readCertificate` makes a TLS connection without a request.
  */
 export async function askService<Attempt extends Conversation>(
   options: ServiceOptions,
@@ -68,7 +71,10 @@ export async function askService<Attempt extends Conversation>(
   }
 }
 
-/** Skips the servers whose turn comes in the second half of the time: even a healthy one might answer too late. */
+/**
+ * Probes the servers, `atOnce` at a time.
+ * It skips those whose turn comes in the second half of the time, because even a healthy one might respond too late.
+ */
 async function askInTurn<Attempt>(
   servers: readonly Endpoint[],
   atOnce: number,
@@ -90,10 +96,13 @@ async function askInTurn<Attempt>(
   return attempts
 }
 
-/** Milliseconds. The kernel repeats a lost packet after one second, so most healthy services have answered by then. */
+/**
+ * Milliseconds to wait before the first hop is inspected.
+ * The kernel repeats a lost packet after one second, so most healthy services have responded by then.
+ */
 const patience = 2_000
 
-/** Looks at the own path of this host if the VIP does not answer, even before the connections have used up all the time. */
+/** Inspects the first hop of this host if the VIP does not respond, even before the connections have used up all the time. */
 async function examineIfSilent(
   asked: Promise<readonly Conversation[]>,
   { host, family }: Target,

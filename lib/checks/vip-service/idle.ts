@@ -1,3 +1,5 @@
+/** Declares for each mode of check_vip_service when an option has no effect. */
+
 import type { Given, Idle } from '@lvs/plugin'
 import { idleOnMetrics } from '@lvs/plugin/runner'
 import type { HttpGiven } from './http/options.ts'
@@ -6,7 +8,7 @@ import type { ServiceOptions, serviceOptions } from './options.ts'
 import { type TcpGiven, usesLogin } from './tcp/options.ts'
 import { expectsAnswer, type UdpGiven } from './udp/options.ts'
 
-/** For all modes. */
+/** The options without effect that all modes share. */
 export const serviceIdle: readonly Idle<Given<typeof serviceOptions> & Partial<ServiceOptions>>[] = [
   idleOnMetrics('on-directors'),
   {

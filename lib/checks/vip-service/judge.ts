@@ -62,7 +62,7 @@ export function judgeUdpService(facts: UdpFacts, options: UdpGiven): Finding {
   return judgeService({ ...vipOf(options), protocol: 'UDP' }, facts, expected, judgeUdp)
 }
 
-/** Over UDP and TCP, a name server is two virtual servers. */
+/** Evaluates a name server. Over UDP and TCP, it is two virtual servers. */
 export function judgeDnsService(facts: DnsFacts, options: DnsGiven): Finding {
   const expected = { ...withoutTls(options), question: facts.question }
   const vip = nameServerOf(options)
@@ -88,7 +88,10 @@ function mentionTcp(finding: Finding): Finding {
 
 type Judge<Attempt, Options> = (attempt: Attempt, options: Options, about: About) => AttemptVerdict
 
-/** @param judgeCertificate for the connections that only read the certificate */
+/**
+ * Evaluates the test requests through the VIP and to the real servers, for any protocol.
+ * `judgeCertificate` evaluates the connections that only read the certificate.
+ */
 function judgeService<Attempt extends Conversation, Options extends ServiceOptions>(
   service: AskedService,
   facts: ServiceFacts<Attempt>,

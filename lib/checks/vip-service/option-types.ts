@@ -6,7 +6,7 @@ import type { TlsVersion } from '#probe/net/target.ts'
 import { adviseHost } from '#runtime/address-kinds.ts'
 import { compilePattern, matchesEverything, matchesNothing } from './http/posix-pattern.ts'
 
-/** A threshold for the time of an answer. */
+/** A threshold for the response time. */
 export function responseTime(example: string): Kind<Range> {
   return {
     ...range('seconds', example),
@@ -17,7 +17,7 @@ export function responseTime(example: string): Kind<Range> {
   }
 }
 
-/** A text that an answer must contain. Only an empty one can never trigger, and the runtime notes that for each pattern. */
+/** A text that a response must contain. Only an empty one can never trigger, and the runtime notes that for each pattern. */
 export function expectedText(example: string): Kind<string> {
   return { ...text('TEXT', example), whyNeverTriggers: () => undefined }
 }
@@ -55,7 +55,7 @@ export const tlsVersion: Kind<{ readonly min: TlsVersion; readonly max: TlsVersi
   },
 }
 
-/** Headers that the check sets itself, or that would change how the answer comes. */
+/** Headers that the check sets itself, or that would change how the response is transferred. */
 const reserved = new Set([
   'connection',
   'content-length',
@@ -162,7 +162,7 @@ export const method: Kind<string> = {
   placeholder: 'METHOD',
   expected: 'an HTTP method such as GET, HEAD or POST',
   example: 'HEAD',
-  // CONNECT would open a tunnel: there is no answer to judge.
+  // CONNECT would open a tunnel: there is no response to evaluate.
   parse: text =>
     /^[\w-]{1,20}$/.test(text) && text.toUpperCase() !== 'CONNECT' ? text.toUpperCase() : undefined,
   advise: text => (/^CONNECT/i.test(text) ? 'to test a proxy, use -u http://HOST/' : undefined),

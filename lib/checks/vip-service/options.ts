@@ -17,7 +17,7 @@ import { endpoint } from '#runtime/address-kinds.ts'
 import { checkConfigId, checkOrder, configOptionsFor } from '#shared/config-options.ts'
 import { certificateDays, responseTime, tlsVersion } from './option-types.ts'
 
-/** The options that both modes of check_vip_service have. */
+/** The options that all modes of check_vip_service have. */
 export const serviceOptions = {
   warning: single(responseTime('2'), {
     short: 'w',
@@ -64,7 +64,7 @@ export const serviceOptions = {
   }),
 } as const
 
-/** For a service that expects a proxy in front of it. */
+/** The options for the PROXY protocol, for a service that expects a proxy in front of it. */
 export const proxyOptions = {
   'haproxy-protocol': flag({
     help: 'Begin each connection with a header of the PROXY protocol, also to real servers and after redirects.',
@@ -107,7 +107,7 @@ export const tlsOptions = {
   }),
 } as const
 
-/** The letter of this option is -C in check_http and -D in check_tcp. */
+/** Defines --certificate. Its letter is -C in check_http and -D in check_tcp. */
 export function certificateOption(short: string) {
   return {
     certificate: single(certificateDays, {

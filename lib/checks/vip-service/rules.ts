@@ -36,7 +36,10 @@ export const rulesOfModes = {
 
 export const report = makeReporter(serviceRules)
 
-/** Otherwise clients still get their answer, as with a certificate that expires soon. */
+/**
+ * True if the rule means that clients get no usable response.
+ * With other rules they still get one, as with a certificate that expires soon.
+ */
 export function withholdsAnswer(rule: string | undefined): boolean {
   const rules: Rules = serviceRules
   return rules[rule ?? '']?.clients === 'all fail'

@@ -6,7 +6,7 @@ import { summarize } from './summarize.ts'
 
 const maxDrops = 20
 
-/** The senders whose multicast adverts this director would not receive. */
+/** Lists the senders whose multicast adverts the firewall of this director would drop. */
 export function describeAdvertFilter(facts: LocalFacts, options: DirectorOptions): AdvertFilter | undefined {
   const { firewall = 'not asked', senders = [] } = facts.packetFilter ?? {}
   if (firewall === 'not asked' || !firewall.ok) return undefined

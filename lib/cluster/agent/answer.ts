@@ -1,3 +1,5 @@
+/** Builds the response of an agent to the status request of the monitoring host. */
+
 import { type Probes, waitAtMost, waitUntilIdle } from '@lvs/checks/probe'
 import { version } from '@lvs/checks/runtime'
 import { exitCodes, type Gap } from '@lvs/plugin'
@@ -14,7 +16,10 @@ import { gatherOwnHost, headStart } from './own-host.ts'
 import { type Context, secondsLeft } from './run-check.ts'
 import { keepSent, type SettingsWatch, watchSettings } from './settings/watch.ts'
 
-/** The results of this host. It adds its settings and the output of each check, and a director its description and its own services. So one call is enough. */
+/**
+ * Runs the checks of this host and builds the response. The response also has the settings of the host and the output of
+ * each check, and on a director its description and the results of its own services. So one request is enough.
+ */
 export async function answerAll(options: ClusterOptions, caller: Context): Promise<Snapshot> {
   const gaps: Gap[] = []
   const own: Context = { ...caller, probes: { ...caller.probes, noteGap: gap => void gaps.push(gap) } }
@@ -22,7 +27,7 @@ export async function answerAll(options: ClusterOptions, caller: Context): Promi
   const context: Context = { ...own, probes: watch.probes }
   const { probes, deadline } = context
   const outputs: Output[] = [[versionCall, exitCodes.UNKNOWN, `${versionCall[0]} ${version}\n`]]
-  // The words of a request to a service may be secret.
+  // The arguments of check_vip_service may contain secrets.
   const onResult: Context['onResult'] = (words, { exitCode, stdout }) =>
     void (words[0] !== 'check_vip_service' && outputs.push([words, exitCode, stdout]))
   const gather = async (
@@ -42,7 +47,8 @@ export async function answerAll(options: ClusterOptions, caller: Context): Promi
   const isNrpe: boolean = probes.environment('NRPE_PROGRAMVERSION').ok
   const calls = isNrpe ? await findInNrpe(options.call, probes) : options.with
   if (calls.length > 0) await waitUntilIdle(headStart, running, deadline)
-  // The results must not be lost for an addition. The monitoring host asks for a missing one, and then sees the error.
+  // A failed extra part must not cost the results.
+  // The monitoring host requests a missing part separately, and then sees the error.
   const more = calls.map(call =>
     waitAtMost(secondsLeft(deadline) * 1000 + 100, answer(call)).catch(() => ({})),
   )
@@ -55,7 +61,10 @@ export async function answerAll(options: ClusterOptions, caller: Context): Promi
   return { ...snapshot, description: addSettings(sent, sections, isNrpe) }
 }
 
-/** The agent also saves files outside of its checks, but only the report of a check can carry a gap. */
+/**
+ * Adds a gap about the state directory to the first report, unless a report has one.
+ * The agent also saves files outside of its checks, but only the report of a check can carry a gap.
+ */
 function addStoreGap(snapshot: Snapshot, gaps: readonly Gap[]): Snapshot {
   const isOfStore = ({ kind }: Gap): boolean => kind === storeGap.kind
   const gap: Gap | undefined = gaps.find(isOfStore)
@@ -64,7 +73,10 @@ function addStoreGap(snapshot: Snapshot, gaps: readonly Gap[]): Snapshot {
   return { ...snapshot, reports: [{ ...first, unchecked: [...(first.unchecked ?? []), gap] }, ...others] }
 }
 
-/** NRPE takes no arguments. Its other commands only count if its files have the running call too. */
+/**
+ * Returns the extra calls (description and services) from the NRPE configuration, because NRPE takes no arguments.
+ * They only count if that configuration also defines the running call.
+ */
 async function findInNrpe(running: readonly string[], probes: Probes): Promise<string[]> {
   const { commands } = await readNrpe(probes)
   const callsOf = (name: keyof typeof agentCommands) => readAgentCalls(commands[agentCommands[name]])

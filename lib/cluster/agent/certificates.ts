@@ -12,7 +12,7 @@ import { summarize } from './summarize.ts'
 
 const untilExpired: Range = { start: 0, end: Number.POSITIVE_INFINITY, inside: false }
 
-/** What the facts of check_vip_service show about certificates. Its result only names the worst problem. */
+/** Extracts the certificates and their expiry from the facts of check_vip_service, whose result only names the worst problem. */
 export function summarizeCertificates(
   call: Call,
   facts: unknown,

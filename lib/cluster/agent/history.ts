@@ -1,3 +1,8 @@
+/**
+ * Extracts past events of a director (state transitions, reloads, removed real servers) from its log, for the response of
+ * its agent.
+ */
+
 import type { InstanceLog, LocalDirectorFacts as LocalFacts } from '@lvs/checks/facts'
 import {
   findReloads,
@@ -15,10 +20,13 @@ import { logNotes } from '#wire/write-answer.ts'
 import type { Context } from './run-check.ts'
 
 const maxEvents = 1_000
-/** Milliseconds. keepalived logs the same change of a real server once for each of its virtual servers. */
+/**
+ * Equal events within this many milliseconds count as one.
+ * keepalived logs the same change of a real server once for each of its virtual servers.
+ */
 const atOnce = 10_000
 
-/** What has happened on this director within so many seconds. */
+/** Returns the events on this director in the last `seconds`. */
 export async function readHistory(
   seconds: number,
   director: LocalFacts,
@@ -39,7 +47,7 @@ export async function readHistory(
   return { events, begins: begins !== undefined && begins > since ? begins : undefined }
 }
 
-/** What check_lvs_director knows without the log. */
+/** Returns the events that check_lvs_director knows without the log: the boot, and the last change of a configuration file. */
 function listKnown({ now, uptime, expected }: LocalFacts): LogEvent[] {
   const newest = valueIfOk(expected)?.newest
   return [
@@ -54,7 +62,7 @@ const reloads: Readonly<Record<Reload['kind'], string>> = {
   stop: logNotes.stop,
 }
 
-/** The events in a log. Causes come before their effects, because a log may be exact only to a second. */
+/** Returns the events in a log. Causes come before their effects, because a log may be exact only to a second. */
 export function listLogged(lines: readonly LogLine[]): LogEvent[] {
   const roles = findTransitions(lines).flatMap(({ time, instance, to, initial }) =>
     time === undefined || (initial && to === 'BACKUP')
@@ -93,10 +101,10 @@ function note(time: number | undefined, text: string): LogEvent[] {
   return time === undefined ? [] : [{ time, kind: 'note', subject: shorten(text, 300) }]
 }
 
-/** Of all instances together: the answer of an agent must stay short. */
+/** The maximum number of disruptions for all instances together. The response of an agent must stay short. */
 const maxUpsets = 200
 
-/** What the log of this director shows about an instance. undefined if the check cannot rely on the log. */
+/** Summarizes what the log of this director shows about an instance. Returns undefined if the check cannot rely on the log. */
 export function describePast(name: string, { log, now, keepalived }: LocalFacts): Past | undefined {
   if (log?.ok !== true || log.value.silence !== undefined || !log.value.knowsKeepalived) return undefined
   const { instances, completeSince } = log.value

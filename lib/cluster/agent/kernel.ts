@@ -1,4 +1,4 @@
-/** The settings and the connections of IPVS, for predictions. */
+/** Reads the settings, connections and counters of IPVS from the kernel, for the response of a director's agent. */
 
 import { type NoteSource, reportSource } from '@lvs/checks/balancers'
 import { formatEndpoint, formatService } from '@lvs/checks/core'
@@ -26,18 +26,24 @@ import { type Context, secondsLeft } from './run-check.ts'
 export interface Reading extends Pick<Kernel, 'settings' | 'sample'> {
   /** Why the list of connections is unknown. */
   readonly problem?: Failure
-  /** Only those of a whole list. */
+  /** The fingerprints of the connections. Only present if the whole list was read. */
   readonly prints?: readonly Print[]
-  /** Those that this director forwards, and the number of all entries that were read. */
+  /** The connections that this director forwards, and the number of all entries that were read. */
   readonly list?: { readonly connections: readonly Connection[]; readonly entries: number }
 }
 
-/** About 3,500 connections of IPv4. For each page of the file, the kernel walks through its list from the beginning. */
+/**
+ * How many bytes of the connection list are read: about 3,500 IPv4 connections.
+ * For each page of the file, the kernel walks through its list from the beginning.
+ */
 const sampleSize = 256 * 1024
 /** Longer than any line. */
 const maxLineLength = 256
 
-/** @param pid a process in another network namespace. /proc/sys only shows the settings of our own */
+/**
+ * Reads the IPVS sysctls and a sample of the connections.
+ * @param pid a process in another network namespace. /proc/sys only shows the settings of our own
+ */
 export async function readKernel(pid: number | undefined, probes: Probes): Promise<Reading> {
   const text = await readList(pid, probes)
   const settings: Record<string, number> = {}
@@ -60,7 +66,10 @@ function readList(pid: number | undefined, probes: Probes): Promise<Outcome<stri
   return readKernelFileStart(path, sampleSize, formats.connections, probes)
 }
 
-/** @param own what readKernel() has found in our own network namespace */
+/**
+ * Describes the settings and the load of IPVS, from the network namespace that has the table.
+ * @param own what readKernel() has found in our own network namespace
+ */
 export async function describeKernel(
   { table, expected }: DriftFacts,
   director: LocalFacts | undefined,
@@ -113,7 +122,7 @@ function listLoads(services: readonly TableService[], prints: readonly Print[]):
 }
 
 /**
- * What the clients of each real server have got.
+ * Follows the IPVS connections to find out how each real server has served its clients.
  * @param own what readKernel() has found in our own network namespace, and when
  */
 export async function gatherTraffic(
@@ -156,7 +165,7 @@ export async function gatherTraffic(
 const maxSeconds = 2
 
 /**
- * The traffic of each virtual server. No verdict needs it, so a failure only leaves it unknown.
+ * Reads the traffic counters of each virtual server. No verdict needs them, so a failure only leaves them unknown.
  * @param mayUseSudo a check of this run has --firewall
  */
 export async function gatherCounters(
@@ -182,7 +191,7 @@ export async function gatherCounters(
   })
 }
 
-/** In net.ipv4.vs. */
+/** The names of the sysctls in net.ipv4.vs that are read. */
 export const kernelSettings = [
   'expire_nodest_conn',
   'expire_quiescent_template',

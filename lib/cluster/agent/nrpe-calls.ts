@@ -1,3 +1,5 @@
+/** Finds out from the NRPE configuration which checks the agent of this host runs. A call is the command line of one check. */
+
 import { basename, join } from 'node:path'
 import { type ConfigLocation, listNames, locateConfig, type Probes, readTextFile } from '@lvs/checks/probe'
 import { splitWords } from '@lvs/plugin/text'
@@ -7,7 +9,7 @@ const fileLimit = 4_000_000
 const nameLimit = 200_000
 const mainFile = '/etc/nagios/nrpe.cfg'
 
-/** What a director runs if the agent has no commands of its own: Icinga 2 sends them with each call. */
+/** Returns the checks that a director runs if the agent has no commands of its own: Icinga 2 sends them with each request. */
 export function listCallsOfDirector(config: string): string[][] {
   return [
     ['check_lvs_director'],
@@ -22,7 +24,7 @@ export function hasKeepalived({ origin }: ConfigLocation): boolean {
   return origin === 'process' || origin === 'service'
 }
 
-/** The files of NRPE, with those that they include. A command of a later file replaces one with the same name. */
+/** Reads the NRPE configuration with its includes. A command of a later file replaces one with the same name. */
 export async function readNrpe(probes: Probes): Promise<Pick<NrpeConfig, 'commands' | 'user'>> {
   const seen = new Set<string>()
   const read = async (path: string): Promise<Pick<NrpeConfig, 'commands' | 'user'>> => {
@@ -46,7 +48,10 @@ async function list(folder: string, probes: Probes): Promise<string[]> {
   return [...entries.filter(path => path.endsWith('.cfg')), ...(await Promise.all(inFolders)).flat()]
 }
 
-/** The checks in some commands of NRPE, each as the words of its command line. The command for all checks only repeats them. */
+/**
+ * Returns the checks in the NRPE commands, each as the words of its command line.
+ * It skips the `--agent` command, which only repeats them.
+ */
 export function listCalls(commands: NrpeConfig['commands'], checks: readonly string[]): string[][] {
   return Object.values(commands).flatMap(line => {
     const words = splitWords(line)
@@ -56,12 +61,12 @@ export function listCalls(commands: NrpeConfig['commands'], checks: readonly str
   })
 }
 
-/** The values of --call in a command of the agent. undefined if NRPE lacks the command. */
+/** Returns the values of --call in a command of the agent, or undefined if NRPE lacks the command. */
 export function readAgentCalls(line: string | undefined): string[] | undefined {
   return line === undefined ? undefined : splitWords(line).filter((_, at, all) => all[at - 1] === '--call')
 }
 
-/** The checks that the agent runs on this host. None if that is unknown. */
+/** Returns the checks that the agent runs on this host. The list is empty if they are unknown. */
 export async function findCalls(
   commands: NrpeConfig['commands'],
   checks: readonly string[],

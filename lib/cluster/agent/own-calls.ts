@@ -1,3 +1,8 @@
+/**
+ * Chooses the checks to run on this host when the caller names none, from its NRPE commands, its keepalived.conf and its
+ * interfaces.
+ */
+
 import { isOfLoopback } from '@lvs/checks/core'
 import { listOtherServers, noKeepalived } from '@lvs/checks/facts'
 import { defaultConfigs, type Interface, listVipsWithoutVrrp, type Model } from '@lvs/checks/parsers'
@@ -13,7 +18,7 @@ import {
 import type { Deadline } from '@lvs/plugin'
 import { hasKeepalived, listCalls, listCallsOfDirector, readNrpe } from './nrpe-calls.ts'
 
-/** Only the names of the checks matter. */
+/** The part of the context that is needed here. Of `checks`, only the names matter. */
 type Context = { readonly checks: object; readonly probes: Probes; readonly deadline: Deadline }
 
 type Calls = readonly (readonly string[])[]
@@ -55,7 +60,10 @@ function isSample(line: string, check: string): boolean {
   return line.endsWith(`/${check}`) || line.endsWith(`/${check} --config ${defaultConfigs[0]}`)
 }
 
-/** A real server may have a copy of the file, and a director may be its own real server. */
+/**
+ * Chooses the checks from keepalived.conf.
+ * A real server may have a copy of the file, and a director may be its own real server.
+ */
 async function chooseByConfig(
   model: Model,
   location: ConfigLocation,
@@ -88,7 +96,7 @@ async function chooseByConfig(
 /** The interfaces that the kernel creates for IPIP and GRE. */
 export const tunnelNames: readonly string[] = ['tunl0', 'ip6tnl0', 'gre0', 'ip6gre0']
 
-/** A real server has its VIPs on lo, on a dummy interface or on a tunnel. */
+/** Chooses the checks of a real server from its VIPs, which are on lo, on a dummy interface or on a tunnel. */
 async function chooseByVips({ probes, deadline }: Context): Promise<Calls> {
   const interfaces = await readInterfaces(probes, deadline)
   const all = valueIfOk(interfaces) ?? []
@@ -104,7 +112,7 @@ async function chooseByVips({ probes, deadline }: Context): Promise<Calls> {
   })
 }
 
-/** Only lo, a dummy interface or a tunnel has any. */
+/** Returns the VIPs that a real server has on an interface. Only lo, a dummy interface or a tunnel has any. */
 export function listVips({ name, kind, addresses }: Interface): string[] {
   if (name !== 'lo' && kind !== 'dummy' && !tunnelNames.includes(name)) return []
   return addresses.flatMap(({ address, scope }) =>

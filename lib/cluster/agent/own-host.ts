@@ -1,3 +1,8 @@
+/**
+ * Runs the checks of this host, and builds from their facts the view of it (instances, IPVS table, traffic) that the cluster
+ * model needs.
+ */
+
 import {
   findProxies,
   limitSources,
@@ -113,7 +118,7 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
     director === undefined
       ? describeRealServer(host, listRealServerFacts(checked))
       : describeDirector(host, instances ?? [], drift)
-  // The monitoring host names these itself.
+  // For an agent, the monitoring host names the local services itself.
   const isAlone = director !== undefined && !options.agent && options.call.length === 0
   const localCall = isAlone ? await findLocalCall(layout, context) : undefined
   if (localCall !== undefined) checked.push(await runCheck(localCall, context))
@@ -175,10 +180,10 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
   }
 }
 
-/** Milliseconds without work, in which check_vip_conflict has usually sent its requests. */
+/** How many milliseconds the process must be idle before check_vip_conflict has usually sent its requests. */
 export const headStart = 100
 
-/** check_vip_conflict mostly waits for answers. It begins first, so that the other checks can use this time. */
+/** Runs the given checks. check_vip_conflict starts first: it mostly waits for responses, so the other checks can use this time. */
 async function runOwnChecks(calls: readonly (readonly string[])[], context: Context): Promise<Checked[]> {
   const asking = calls.find(([name]) => name === 'check_vip_conflict')
   const first = asking && runCheck(asking, context)
@@ -189,7 +194,10 @@ async function runOwnChecks(calls: readonly (readonly string[])[], context: Cont
 const maxAddresses = 500
 const maxMacs = 100
 
-/** Only the monitoring host knows which addresses are floating. */
+/**
+ * Lists the addresses, routes and MACs of this director.
+ * It sends all addresses except the VIPs of VRRP, because only the monitoring host knows which of them are floating.
+ */
 async function describeAddresses(
   { expected, network, keepalived, ownVips }: LocalFacts,
   { probes }: Context,
@@ -235,7 +243,10 @@ function findLogFile(checked: readonly Checked[]): string | undefined {
   return files.find(each => typeof each === 'string')
 }
 
-/** Addresses that have come or gone while the checks ran. Otherwise a failover would look as if two directors had a VIP, or none. */
+/**
+ * Returns the addresses that were added or removed while the checks ran.
+ * Without this, a failover would look as if two directors had a VIP, or none.
+ */
 async function findMoved(
   { network, keepalived }: LocalFacts,
   before: Outcome<readonly string[]>,
@@ -325,7 +336,7 @@ function describeDirector(
   }
 }
 
-/** A real server knows its own services, but nothing about the directors. */
+/** Builds the layout as a real server sees it: its own services, but no directors. */
 function describeRealServer(name: string, facts: readonly RealServerFacts[]): Layout {
   const targets = facts.flatMap(({ local }) =>
     local?.expected.ok === true ? local.expected.value.targets : [],
@@ -343,11 +354,13 @@ function describeRealServer(name: string, facts: readonly RealServerFacts[]): La
   }
 }
 
-/** What decides whether the kernel removes several VIPs together. */
-
+/** Limits for `describeLinks`. */
 const max = { links: 100, addresses: 200 }
 
-/** The interfaces with IPv4 VIPs that have a subnet. No check needs them, so a failure only leaves them unknown. */
+/**
+ * Lists the interfaces that have IPv4 VIPs with a subnet, and the settings that decide whether the kernel removes several
+ * VIPs together. No check needs them, so a failure only leaves them unknown.
+ */
 async function describeLinks({ expected, network }: LocalFacts, probes: Probes): Promise<Link[] | undefined> {
   if (!expected.ok || !network.ok) return undefined
   const hasSubnet = ({ address, prefix = 32 }: { address: string; prefix?: number | undefined }) =>
@@ -377,14 +390,14 @@ async function describeLinks({ expected, network }: LocalFacts, probes: Probes):
   return undefinedIfEmpty(links)
 }
 
-/** The units of keepalived, and of the programs that no notify script may start. */
+/** Returns the systemd units of keepalived, and of the programs that no notify script may start. */
 function listUnits(director: LocalFacts | undefined, programs: readonly ProgramFacts[]): string[] {
   const { keepalived, manager = { unit: keepalivedUnit } } = director ?? {}
   const own = keepalived?.ok && keepalived.value.running !== undefined ? manager.unit : undefined
   return [own ?? [], ...programs.map(({ unit, isScripted }) => (isScripted ? [] : (unit ?? [])))].flat()
 }
 
-/** Reports those of these running units that no boot starts. */
+/** Reports the running units that are not enabled at boot. */
 async function judgeUnits(units: readonly string[], { probes, deadline }: Context): Promise<Finding[]> {
   const found = unique(units).map(async (unit): Promise<Finding[]> => {
     if ((await findUnstarted(unit, true, probes, deadline)) !== 'disabled') return []

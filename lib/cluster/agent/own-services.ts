@@ -1,3 +1,5 @@
+/** Handles the services that a director serves itself on a VIP, without IPVS. */
+
 import type { Readiness } from '@lvs/checks/facts'
 import { readSockets } from '@lvs/checks/probe'
 import { worst } from '@lvs/plugin'
@@ -12,8 +14,8 @@ import { readAgentCalls, readNrpe } from './nrpe-calls.ts'
 import type { Checked, Context } from './run-check.ts'
 
 /**
- * The check of the services that this director serves itself: that of its NRPE agent, or else one for the programs that listen
- * on a VIP without virtual servers.
+ * Returns the check for the services that this director serves itself: that of its NRPE agent, or else one for the programs
+ * that listen on a VIP without virtual servers.
  */
 export async function findLocalCall(
   { vips, services }: Pick<Layout, 'vips' | 'services'>,
@@ -33,8 +35,8 @@ export async function findLocalCall(
 }
 
 /**
- * check_lvs_director reports an unreadable keepalived.conf, and the view shows which services were not tested. Older
- * monitoring hosts would report a second fault, so the agent removes this problem.
+ * Removes the problems about untested services from a report. check_lvs_director already reports the unreadable
+ * keepalived.conf, and the view shows which services were not tested. Older monitoring hosts would report a second fault.
  */
 export function withoutUntested(report: Checked['report']): Checked['report'] {
   const problems = report.problems.filter(({ values }) => values?.role !== 'untested')

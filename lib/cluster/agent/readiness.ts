@@ -1,4 +1,7 @@
-/** NRPE takes no arguments, so a new real server cannot learn its services. It checks all that it could serve instead. */
+/**
+ * Answers `--readiness`: whether a new real server is ready for clients.
+ * NRPE takes no arguments, so the server cannot learn its future services. It checks all that it could serve instead.
+ */
 
 import { isOfLoopback, listPorts } from '@lvs/checks/core'
 import { findSigns, maxChecked } from '@lvs/checks/facts'
@@ -15,7 +18,7 @@ import { describeFailure } from './summarize.ts'
 import { describeTunnelEnds } from './tunnels.ts'
 
 const check = 'check_lvs_realserver'
-/** The check looks at 2,000 services. */
+/** Limits for one call of the check, which handles at most 2,000 services. */
 const max = { vipsOfCall: 20, ports: 100 }
 
 export async function answerReadiness(context: Context): Promise<string> {
@@ -35,11 +38,11 @@ async function checkAll(context: Context): Promise<Pick<Snapshot, 'problem' | 'r
     return { problem: describeFailure(interfaces.text, interfaces.hint), reports: [], views: [] }
   if (!sockets.ok) return { problem: describeFailure(sockets.text, sockets.hint), reports: [], views: [] }
   const open = sockets.value.sockets.filter(({ address }) => !isOfLoopback(address))
-  // The ports of clients are high.
+  // Low ports come first, because client sockets have high ones.
   const ports: string[] = listPorts(open.toSorted((one, other) => one.port - other.port))
   const vips: string[] = interfaces.value.flatMap(listVips)
   const calls = [
-    // Only these know a VIP that a rule redirects.
+    // Only the configured calls know a VIP that a firewall rule redirects.
     ...own.filter(words => words[0] === check && !words.includes('--local-service')),
     ...listCalls(vips, ports),
   ]
@@ -55,7 +58,10 @@ async function checkAll(context: Context): Promise<Pick<Snapshot, 'problem' | 'r
   }
 }
 
-/** Without a rule that redirects clients, the local routes prove that any other VIP is missing. */
+/**
+ * Returns the local routes of this host, which prove that any other VIP is missing.
+ * Returns undefined if a firewall rule may redirect clients.
+ */
 async function listAccepted({ probes, deadline }: Context): Promise<View['accepted']> {
   if ((await findSigns(undefined, probes, deadline)) !== undefined) return undefined
   const read = ([4, 6] as const).map(family => {

@@ -1,3 +1,5 @@
+/** Runs a single check inside this process, and turns its result into a report for the cluster snapshot. */
+
 import { type Action, fix } from '@lvs/checks/core'
 import type { RealServerFacts } from '@lvs/checks/facts'
 import type { Probes } from '@lvs/checks/probe'
@@ -25,7 +27,7 @@ import { summarize } from './summarize.ts'
 /** The checks by name. */
 export type Loaders = Readonly<Record<string, () => Promise<Check>>>
 
-/** Knows whom a run waits for. */
+/** Tracks the hosts and checks that a run is waiting for. */
 export interface Progress {
   /** The wait ends when the result is disposed of. */
   waitFor(name: string): Disposable
@@ -37,18 +39,19 @@ export interface Context {
   readonly probes: Probes
   readonly deadline: Deadline
   readonly progress?: Progress | undefined
-  /** The run also reads the logs of the directors, and lists what each single failure would do. */
+  /** True if the run also reads the logs of the directors and predicts each single failure, for the HTML page. */
   readonly isForPage?: boolean | undefined
-  /** On an agent: gets what each check would print by itself. */
+  /** On an agent: receives the output that each check would print by itself. */
   readonly onResult?: (words: readonly string[], result: Result) => void
-  /** On an agent: gets the name of its host and all checks, as soon as these have ended. */
+  /** On an agent: receives the host name and all check results, as soon as the checks have ended. */
   readonly onChecked?: (host: string, checked: readonly Checked[]) => void
-  /** On the monitoring host: gets these outputs of each agent, as they were sent. */
+  /** On the monitoring host: receives the check outputs of each agent, as they were sent. */
   readonly onOutputs?: (address: string, outputs: string | undefined) => void
 }
 
 export type Gathered = Omit<Snapshot, 'began' | 'ended'>
 
+/** The report of one check. `options` and `facts` are absent if the check could not run. */
 export interface Checked {
   readonly report: Omit<Report, 'host'>
   readonly options?: Readonly<Record<string, unknown>>
@@ -65,10 +68,10 @@ export function listRealServerFacts(checked: readonly Checked[]): RealServerFact
   return factsOf('check_lvs_realserver', checked)
 }
 
-/** Seconds of the logs that the page shows without --since. */
+/** How many seconds of the logs the HTML page shows without --since. */
 export const pageHistory = 6 * 3_600
 
-/** Seconds of the logs that a run reads. */
+/** Returns how many seconds of the logs a run reads, or undefined for none. */
 export function findSince(
   { since }: { readonly since?: number },
   { isForPage }: Context,
@@ -76,17 +79,18 @@ export function findSince(
   return since ?? (isForPage ? pageHistory : undefined)
 }
 
-/** With less time, even a healthy server might answer too late. */
+/** The minimum time for a check. With less, even a healthy server might respond too late. */
 const leastSeconds = 2
 
-/** Seconds that are left for a check or an agent, so that it ends before the whole run does. */
+/** Returns the seconds that are left for a check or an agent, so that it ends before the whole run does. */
 export function secondsLeft(deadline: Deadline): number {
   return Math.floor((remaining(deadline) - graceMs) / 100) / 10
 }
 
 /**
- * Runs a check in this process. The first word is its name. Without a -t of its own, it runs in a hurry.
- * @param subject whom it waits for; by default the check itself
+ * Runs a check in this process. The first word is its name.
+ * Without a -t of its own, the check does not get the extra time that it may need.
+ * @param subject what the progress display waits for; by default the check itself
  */
 export async function runCheck(
   [name = '', ...words]: readonly string[],
@@ -139,7 +143,10 @@ export async function runCheck(
   }
 }
 
-/** @param reason checks with the same one are one fault */
+/**
+ * Builds the result of a check that could not run.
+ * @param reason checks with the same reason count as one fault
+ */
 function notChecked(
   check: string,
   target: string,

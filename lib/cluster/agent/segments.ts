@@ -1,4 +1,4 @@
-/** The TCP segments that this host has had to send again. If they are many, it finds out whether one client explains them. */
+/** Measures the TCP retransmissions of this host. If there are many, it finds out whether a single client explains them. */
 
 import {
   findHarm,
@@ -20,12 +20,18 @@ import type { Context } from './run-check.ts'
 
 const sample = { size: 56, packets: 150, interval: 0.01, seconds: 3 }
 const maxNeighbours: number = 4
-/** Of the pings to one neighbour. A host that loses more limits its answers on purpose, or is down. */
+/**
+ * Bounds for the lost pings to one neighbour. Fewer than `fewest` count as none.
+ * A host that loses more than `share` limits its replies on purpose, or is down.
+ */
 const lossy = { fewest: 2, share: 0.6 }
-/** Milliseconds for the pings, and for all that follows them. */
+/** The milliseconds that must be left for the pings and for all that follows them. */
 const reserve: number = 5_000
 
-/** Call it before the checks, and its result after them. So a first look has two readings without a pause. */
+/**
+ * Starts to measure retransmissions. Call it before the checks, and the returned function after them.
+ * So even the first run has two samples without a pause.
+ */
 export async function watchSegments(
   context: Context,
   noteSource?: NoteSource,
@@ -55,14 +61,17 @@ export async function watchSegments(
     } as const
     const own: Traffic | undefined = (await followCounters(source, probes, deadline)).get('')
     if (own === undefined) return undefined
-    // A lasting loss must not become the usual one.
+    // A lasting loss must not become the baseline.
     const traffic: Traffic = { ...own, usual: undefined }
     const isSuspicious: boolean = findHarm(traffic, { limit }) !== undefined && remaining(deadline) > reserve
     return { traffic, ...(isSuspicious && (await askWitnesses(realServers, context))) }
   }
 }
 
-/** Only segments with data count. A scan or a dead back end repeats handshakes, and a late answer causes needless copies. */
+/**
+ * Reads how many segments with data were sent and retransmitted.
+ * Other segments do not count: a scan or a dead backend repeats handshakes, and a late response causes needless copies.
+ */
 async function readSegments({ probes }: Context): Promise<Reading | undefined> {
   const all = await readKernelCounters(['snmp', 'netstat'], probes)
   const get = (name: string): number => all.get(name) ?? Number.NaN
@@ -73,7 +82,11 @@ async function readSegments({ probes }: Context): Promise<Reading | undefined> {
   return { run: '', counts: new Map([['', { requests, failures: { timeout } }]]) }
 }
 
-/** The peer with the most resent segments may have a bad line of its own, so only the others count. The addresses of clients stay here. */
+/**
+ * Collects more evidence of packet loss: pings to neighbours, and the retransmissions to other peers.
+ * The peer with the most retransmissions may have a bad line of its own, so only the others count.
+ * Client addresses never leave this host.
+ */
 async function askWitnesses(
   realServers: readonly string[],
   { probes, deadline }: Context,

@@ -1,4 +1,4 @@
-/** With DR and TUN, a director sees no answers. So each real server shows what its clients have got. */
+/** Measures on a real server how its clients were served. With DR and TUN, the director does not see the responses. */
 
 import type { NoteSource } from '@lvs/checks/balancers'
 import { formatEndpoint, uniqueBy } from '@lvs/checks/core'

@@ -1,3 +1,8 @@
+/**
+ * Finds the effective VRRP priority of each instance of this director and the state of its trackers, from the configuration
+ * and the log of keepalived.
+ */
+
 import type { LocalDirectorFacts as LocalFacts, LogFacts } from '@lvs/checks/facts'
 import { findLoaded, findStartTime } from '@lvs/checks/facts'
 import type { Candidate, Refusal, Tracker, TrackingLog } from '@lvs/checks/parsers'
@@ -5,18 +10,18 @@ import { valueIfOk } from '@lvs/checks/probe'
 import { findPriority } from '@lvs/checks/simulation'
 import type { Standing, TrackerState } from '#wire/answer.ts'
 
-/** The answer of an agent has little room. */
+/** With more instances, no election state is sent, because the response of an agent must stay short. */
 const maxInstances = 50
 
 /** What the log of a director shows. */
 interface Logged extends TrackingLog {
   readonly now: number
-  /** It has each change of priority since the start of keepalived. */
+  /** True if the log has each change of priority since the start of keepalived. */
   readonly isComplete: boolean
   readonly instances: LogFacts['instances']
 }
 
-/** How the instances of this director stand in the election, by their names. */
+/** Returns the election state (priority and trackers) of each instance of this director, by instance name. */
 export function findStandings(facts: LocalFacts): Map<string, Standing> {
   const instances = facts.expected.ok ? facts.expected.value.instances : []
   if (instances.length > maxInstances || findLoaded(facts, 0) !== 'yes') return new Map()
@@ -77,7 +82,10 @@ function findState(
   return { state: fails === undefined && exitCode === undefined ? 'unknown' : 'succeeds' }
 }
 
-/** @param since keepalived tries again and again to start a program, so an earlier error is over */
+/**
+ * Returns why keepalived does not run a script, if the log shows a reason.
+ * @param since keepalived keeps trying to start a program, so an error before this time is over
+ */
 function findRefusal(program: string | undefined, since: number, { refused }: Logged): Refusal | undefined {
   // keepalived adds the folder to a bare name.
   const found = refused.find(each => each.program === program || each.program.endsWith(`/${program}`))
@@ -85,7 +93,10 @@ function findRefusal(program: string | undefined, since: number, { refused }: Lo
   return isOver ? undefined : found?.refusal
 }
 
-/** keepalived logs neither the content of a file, nor a process that is missing from the start. Only the priority shows them. */
+/**
+ * Infers the state of the only unknown tracker from the effective priority.
+ * keepalived logs neither the content of a tracked file, nor a process that is missing from the start.
+ */
 function concludeSilent(standing: Standing, hasFallen: boolean): readonly TrackerState[] {
   const { trackers, effectivePriority } = standing
   const open = trackers.filter(

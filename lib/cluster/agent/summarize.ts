@@ -1,3 +1,5 @@
+/** Converts the finding of a check into the compact report that an agent sends and a snapshot contains. */
+
 import {
   type About,
   type Action,
@@ -19,7 +21,7 @@ const maxProblems = 50
 const maxMentions = 200
 const maxTextLength = 1_000
 
-/** The part of a result that matters for the whole cluster. */
+/** Returns the part of a check's result that matters for the whole cluster. */
 export function summarize(result: FindingOf): Omit<Report, 'host' | 'check' | 'target'> {
   // Each check reports only the rules of its table.
   const finding = result as Finding
@@ -47,22 +49,25 @@ export function summarize(result: FindingOf): Omit<Report, 'host' | 'check' | 't
   }
 }
 
-/** A problem that check_lvs_cluster itself has found. `host` is empty for the monitoring host. */
+/** Builds a report for a problem that check_lvs_cluster itself has found. `host` is empty for the monitoring host. */
 export function toOwnReport(host: string, finding: Finding, time?: number): Report {
   return { host, check: 'check_lvs_cluster', target: '', ...summarize(finding), time }
 }
 
-/** The site file decides whether the agents read the packet filter. */
+/**
+ * True if a gap is worth reporting for the cluster.
+ * A firewall that was not queried is not: the site file decides whether the agents read it.
+ */
 function isOfCluster({ kind, subject, reason }: Gap): boolean {
   return subject !== syncDaemonGap && !(kind === firewallKind && reason === notAsked.text)
 }
 
-/** Each gap gets a kind, because a gap without one comes from an older agent. */
+/** Shortens a gap for sending. Each gap gets a kind, because a gap without one is taken to come from an older agent. */
 function shortenGap({ kind = 'other', subject, reason, actions }: Gap): Gap {
   return { kind, subject: shorten(subject, 200), reason: shorten(reason, 300), actions: actions.slice(0, 1) }
 }
 
-/** The reason why nothing was checked. */
+/** Builds the `problem` of a snapshot: the reason why nothing was checked. */
 export function describeFailure(
   text: string,
   actions: readonly Action[] = [],
@@ -70,7 +75,7 @@ export function describeFailure(
   return { text, hint: formatHint(actions), actions }
 }
 
-/** If connections only fail because of a certificate, the certificate is the problem. */
+/** Replaces a connection failure with the certificate problem, if the connections fail only because of it. */
 function unwrapCertificate(finding: Finding): Finding {
   if (finding.rule !== 'connections-failed' && finding.rule !== 'vip-failed') return finding
   const [first, ...others] = reasonsOf(finding)
@@ -112,7 +117,7 @@ function toProblem(finding: Finding): SentProblem {
   const phrase =
     span === undefined ? finding.text : say`${span.file}:${span.line}:${span.column}: ${finding.text}`
   const text = formatPhrase(phrase)
-  // Half a command must not be pasted.
+  // Drop whole actions instead of cutting them: half a command must not be pasted.
   const fitting = [actions, actions.filter(({ isLasting }) => !isLasting)]
   const whole = fitting.find(each => (formatHint(each)?.length ?? 0) <= maxTextLength) ?? []
   return {

@@ -1,3 +1,5 @@
+/** Describes both ends of the LVS tunnels (TUN), so that the monitoring host can compare them. */
+
 import { addressesOf, formatService, groupAlike, unique } from '@lvs/checks/core'
 import type { DriftFacts, RealServerFacts } from '@lvs/checks/facts'
 import { listDevices } from '@lvs/checks/facts'
@@ -6,10 +8,10 @@ import { readFouPorts, valueIfOk } from '@lvs/checks/probe'
 import type { SentTunnel, TunnelEnds } from '#wire/tunnels.ts'
 import type { Context } from './run-check.ts'
 
-/** The answer must fit into NRPE. */
+/** Limits that keep the response small enough for NRPE. */
 const max = { groups: 100, services: 200, devices: 100 }
 
-/** The tunnels in keepalived.conf of a director. */
+/** Lists the tunnels in the keepalived.conf of a director. */
 export function listTunnels({ expected }: DriftFacts): SentTunnel[] | undefined {
   const all = (expected.ok ? expected.value.virtualServers : []).values().flatMap(block => {
     const servers = [...block.realServers, block.sorryServer ?? []]
@@ -35,7 +37,10 @@ export function listTunnels({ expected }: DriftFacts): SentTunnel[] | undefined 
   }))
 }
 
-/** undefined unless options have named a service with TUN: they do not name the type of its tunnel. */
+/**
+ * Lists the tunnel devices and FOU ports of a real server.
+ * Returns undefined unless options have named a service with TUN: options do not name the type of the tunnel.
+ */
 export async function describeTunnelEnds(
   checked: readonly RealServerFacts[],
   { probes, deadline }: Context,

@@ -1,4 +1,7 @@
-/** At each reload, a vmac joins the group of VRRP again. keepalived adds a rule that stops these reports of IGMP, but only at its start. */
+/**
+ * The IGMP report that a vmac sends when it rejoins the VRRP group at each reload.
+ * keepalived adds a firewall rule that stops these reports, but only at its start.
+ */
 
 import { familyOf } from '@lvs/checks/core'
 import type { LocalDirectorFacts as LocalFacts } from '@lvs/checks/facts'
@@ -13,7 +16,7 @@ const report = {
   place: 'multicast',
 } as const
 
-/** The instances whose reports certainly pass the packet filter. undefined if a part of the filter is unknown. */
+/** Returns the instances whose IGMP reports certainly pass the firewall, or undefined if a part of the firewall is unknown. */
 export function listIgmpSenders({ expected, packetFilter }: LocalFacts): string[] | undefined {
   const { firewall = 'not asked' } = packetFilter ?? {}
   if (!expected.ok) return undefined

@@ -1,6 +1,6 @@
 import { isPaused, type Pool, type Server } from '@lvs/checks/balancers'
 
-/** It has had a server or a client, so somebody needs it. */
+/** True if the pool has or has had a server or a client, so somebody needs it. */
 export function showsUse({ hadServer, hadClient, servers, needs }: Pool): boolean {
   // A database always needs a leader, but it may never have had a follower of some kind.
   const counts = (each: Server): boolean => needs === 'leader' || each.whyUnused !== 'other role'

@@ -53,13 +53,14 @@ export const defineClusterCheck = (code: ClusterCode): Check =>
           return memory === undefined ? snapshot : { ...snapshot, memory }
         },
         isLight: ({ alarm }) => alarm !== undefined,
-        // Without its look, a dozen other services ask for themselves, and the queue only grows.
+        // Without the snapshot of this service, a dozen other services query the cluster themselves, and the queue only
+        // grows.
         isUrgent: ({ about }) => about === 'clients',
         judge: (snapshot, given) => {
           const options = withMemory(given, snapshot.memory)
           const { alarm, previous, state, certificates } = options
           if (alarm !== undefined && previous !== undefined) return judgeNumbered(alarm, previous)
-          // The caller of --with only reads the answer, so a diagnosis would cost each director time in vain.
+          // The caller of --with only reads the response, so a diagnosis would cost each director time in vain.
           if (options.agent && options.with.length > 0) return judgeReports(snapshot)
           const states = new Map(state.map(each => [each.rule, each.state]))
           const cluster = code.makeCluster(

@@ -1,3 +1,5 @@
+/** Queries the agents of the directors and real servers from the monitoring host, and gives up early on hosts that are down. */
+
 import { askNrpeVersion, type Failure, failure, type Outcome, success, waitAtMost } from '@lvs/checks/probe'
 import { chosenFamily, withinSeconds } from '@lvs/plugin'
 import { quoteWords } from '@lvs/plugin/text'
@@ -26,27 +28,28 @@ interface Agent extends Remote, Pick<PlanHost, 'kind' | 'description'> {
   readonly calls: readonly (readonly string[])[]
   /** The check of the services that a director serves itself. */
   readonly localCall?: readonly string[]
-  /** Whether its host check gets no answer. */
+  /** True if the host check of this host gets no response. */
   readonly isSilent: Promise<boolean>
 }
 
+/** The results from the agent of one host. */
 export interface Heard {
   readonly reports: readonly Report[]
   readonly view?: View
-  /** Why it has no results. */
+  /** Why the agent has given no results. */
   readonly lapse?: CollectionError | undefined
 }
 
 export type AgentContext = Context & {
   readonly site: Site
   readonly options: ClusterOptions
-  /** It waits for the descriptions that come with the results. */
+  /** The collection of the directors' descriptions. It waits for those that come with the results. */
   readonly survey?: Survey
   /** Does the work with this key only once in a run. A run makes a second plan if a director has changed. */
   once<Result>(key: readonly unknown[], work: () => Promise<Result>): Promise<Result>
 }
 
-/** All that is needed to ask a cluster further questions after a run. */
+/** All that is needed to send further queries to a cluster after a run. */
 export interface AskedCluster {
   readonly directors: readonly Director[]
   readonly plan: Plan
@@ -61,9 +64,10 @@ interface Reply extends Heard {
 }
 
 /**
- * Asks a director or a real server for everything, with one call. An older agent only sends its results, and so does one
- * whose answer would be too long. The rest then takes calls of its own.
- * @param turn a second look has another number
+ * Queries a director or a real server for everything with one request.
+ * An older agent only sends its results, and so does one whose response would be too long.
+ * The rest then takes further requests.
+ * @param turn a repeated query has another number, so that it does not reuse the first response
  */
 export async function askHost(agent: Agent, turn: number, asking: AgentContext): Promise<Heard> {
   const { name, address, calls, localCall } = agent
@@ -85,7 +89,7 @@ export async function askHost(agent: Agent, turn: number, asking: AgentContext):
       const isSameCall = !isSsh || `${reply?.localCall}` === `${localCall}`
       return askAboutServices(agent, localCall, isSameCall ? reply?.more.services : undefined, asking)
     })
-  // Nobody waits for it if the agent is silent.
+  // Nobody awaits this promise if the agent does not respond.
   local?.catch(() => undefined)
   const { reports, view, lapse } = await replied
   const { reports: own = [], ...services } = (view && (await local)) ?? {}
@@ -141,8 +145,9 @@ export async function askAgent(agent: Agent, asking: AgentContext): Promise<Repl
 }
 
 /**
- * The services that a director serves itself. Agents before 0.10.0 refuse this, which is not a fault of the cluster.
- * @param sent the answer, if it has come with the other results
+ * Returns the results for the services that a director serves itself.
+ * Agents before 0.10.0 refuse this request, which is not a fault of the cluster.
+ * @param sent the response, if it has come with the other results
  */
 async function askAboutServices(
   director: Remote,
@@ -178,10 +183,16 @@ async function askAboutServices(
 const pingMs = 1_200
 /** Seconds for a connection. The kernel repeats a lost SYN after one and after three. */
 const connectSeconds = 3.1
-/** A host may only drop ping, so its agent gets so many milliseconds. That of a director has more to do. */
+/**
+ * How long the agent of a host gets that does not answer ping: the host may only drop ping.
+ * The agent of a director has more to do.
+ */
 const silentMs = { director: 10_000, other: 6_000 }
 
-/** A host that is down must not use up the time of the whole run. Returns undefined if its agent is not worth more time. */
+/**
+ * Waits for the response of an agent, but returns undefined early if its host seems down.
+ * Such a host must not use up the time of the whole run.
+ */
 async function giveUpIfSilent<Answer>(
   running: Promise<Outcome<Answer>>,
   agent: Agent,
@@ -200,7 +211,10 @@ async function giveUpIfSilent<Answer>(
   return waitAtMost(Math.max(0, until + queued - deadline.elapsed()), running)
 }
 
-/** ssh has a time limit for its connection, but check_nrpe only one for the whole answer. So this needs a second connection. */
+/**
+ * Tests with a second connection whether the NRPE port responds. ssh has a timeout for connecting, but check_nrpe only one
+ * for the whole response.
+ */
 export async function askPort(
   { name, address }: Remote,
   { site, options, probes, deadline }: AgentContext,

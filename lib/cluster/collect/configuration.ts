@@ -68,7 +68,7 @@ export async function checkConfiguration(
     ...summarize(override(finding, states)),
     time: deadline.today(),
   }))
-  // What only an unknown director has would seem to be gone.
+  // If a director is unknown, what only that director has would seem to be gone.
   const isKnown = directors.every(each => each.description) || hasOnlyCopies(directors)
   const collectionErrors: (CollectionError | undefined)[] = [
     ...directors.map(each => findUndescribed(each, asking)),
@@ -107,7 +107,10 @@ async function findOutdatedCopies(
   return { kind: 'outdated copies', hosts, file, setting, isInSiteFile: site.directors !== undefined }
 }
 
-/** NRPE takes no arguments, so the path only has an effect when the director has its new commands. */
+/**
+ * Reports a director that reads another file than the site file names.
+ * NRPE takes no arguments, so the path only has an effect once the director has its new commands.
+ */
 function findIgnoredFile(directors: readonly Director[]): CollectionError | undefined {
   for (const { name: host, given, description: { file: read = '' } = {} } of directors)
     if (given.file && resolve(given.file) !== read)
@@ -115,7 +118,10 @@ function findIgnoredFile(directors: readonly Director[]): CollectionError | unde
   return undefined
 }
 
-/** Something that clients may need comes first. It is more than a mistake in the site file. */
+/**
+ * Reports a mismatch between the site file and the directors.
+ * A lost VIP or service comes first: clients may need it, so it is more than a mistake in the site file.
+ */
 function findMismatch({ mismatches }: Plan): CollectionError | undefined {
   const lost = mismatches.flatMap(each => each.lost ?? [])
   if (lost.length > 0) {
@@ -131,7 +137,10 @@ function findMismatch({ mismatches }: Plan): CollectionError | undefined {
   return refusal && { kind: 'other mismatch', reason: refusal.message, actions: refusal.hint }
 }
 
-/** A port that the directors serve on a VIP, although the site file lacks it. Somebody may have added it on only one of them. */
+/**
+ * Reports the ports that the directors serve on a VIP, although the site file lacks them.
+ * Somebody may have added a port on only one director.
+ */
 function findUnmonitored(directors: readonly Director[], site: Site): CollectionError | undefined {
   const current: Director[] = directors.filter(
     ({ isCurrent, description, age }) => isCurrent && description && age === undefined,
@@ -140,13 +149,13 @@ function findUnmonitored(directors: readonly Director[], site: Site): Collection
   const named: ReadonlySet<string> = new Set([...Object.keys(site.services), ...balanced])
   const ports = new Set([...named].map(key => parseEndpoint(key)?.port))
   const all = current.flatMap(({ description }) => description?.listening ?? [])
-  // The packet filter may redirect a monitored port without a socket to any other one.
+  // The firewall may redirect a monitored port without a socket to any other port.
   const mayBeRedirected: boolean = Object.entries(site.services).some(([key, service]) => {
     const port = balanced.has(key) || service?.check === 'none' ? undefined : parseEndpoint(key)?.port
     return port !== undefined && all.every(each => each.port !== port)
   })
   if (mayBeRedirected) return undefined
-  // A proxy on each address need not be meant for each VIP.
+  // A proxy that listens on all addresses need not be meant for each VIP.
   const isBound = (key: string): boolean =>
     all.some(({ address, port }) => `${address}:${port}` === key.replace(/[[\]]/g, ''))
   const isNamed = (key: string): boolean =>
@@ -184,7 +193,7 @@ interface Comparison {
   readonly finding: Finding
 }
 
-/** Nobody reads more. The worst ones are kept. */
+/** The maximum number of differences for one pair of directors. The worst ones are kept. */
 const maxDifferences = 300
 
 /**
@@ -231,7 +240,7 @@ export function compareDirectors(
   })
 }
 
-/** An instance that one director lacks may have its partner on a third one. */
+/** True if another director has this instance. An instance that one director lacks may have its partner on a third one. */
 function isCovered(instance: DescribedInstance | undefined, others: readonly DescribedModel[]): boolean {
   if (instance === undefined) return false
   return others
@@ -242,7 +251,10 @@ function isCovered(instance: DescribedInstance | undefined, others: readonly Des
     )
 }
 
-/** During a change, the files may agree already. Returns the hint for a difference that only needs a reload. */
+/**
+ * Returns a function that gives the hint for a difference that only needs a reload.
+ * During a change, the files on disk may agree already.
+ */
 function findReload(
   own: ComparedDirector,
   peer: ComparedDirector,
@@ -262,7 +274,10 @@ function nameFixes({ fixes }: Difference, own: ComparedDirector, peer: ComparedD
   return fixes.map(each => elsewhere(fix(formatPhrase(each, ({ of, text }) => names[of] ?? text))))
 }
 
-/** The file has the same path on all directors, so its place begins with the name of one. */
+/**
+ * Converts a difference into a finding.
+ * The file has the same path on all directors, so its location begins with the name of the director.
+ */
 function reportDifference(
   { rule, text, values, mark, related = [], affected }: Difference,
   hint: Hint,
@@ -279,7 +294,7 @@ function reportDifference(
 interface Block {
   readonly host: string
   readonly instance?: DescribedInstance
-  /** What it defines. */
+  /** Returns the instances, VIPs and services that the block defines. */
   findAbout(): About
 }
 

@@ -1,4 +1,4 @@
-/** Why NRPE or ssh has no answer of an agent, and what to do about it. */
+/** Turns the error output of check_nrpe or ssh into a reason why an agent gives no response, with a hint on what to do. */
 
 import {
   type Action,
@@ -22,7 +22,7 @@ import { lastLine } from '#wire/envelope.ts'
 import { type Jump, locateFailure } from './jump-host.ts'
 import { isDropped, type Login } from './ssh.ts'
 
-/** A call by ssh, as far as its hints need it. */
+/** The details of an ssh call that the hints need. */
 interface SshCall extends Omit<Login, 'settings' | 'keeps'> {
   readonly address: string
   readonly family: Family | undefined
@@ -35,7 +35,7 @@ const install: Action = fix('Install the current package nagios-plugins-lvs ther
 const notInstalled: Failure = explain('it cannot run check_lvs_cluster', install)
 const starved: Failure = explain(overload.text, ...overload.hint)
 export const unresolved: Failure = explain('its name has no address', fix('Add its address to the site file'))
-/** A second try prints them although nothing is wrong. */
+/** Lines that a verbose second try of ssh prints although nothing is wrong. */
 const verboseLines = /^(?:Authenticated to|Transferred:|Bytes per second:) .*\n/gm
 const dropReasons = 'MaxStartups (too many logins) or a penalty (after refused logins)'
 const loginRefusal = /Permission denied \(|Too many authentication failures/
@@ -44,12 +44,12 @@ function explain(text: string, ...hint: Hint): Failure {
   return failure('malformed', text, hint.length === 0 ? undefined : hint)
 }
 
-/** An unusual port may be the mistake. */
+/** Describes a refused connection. It names an unusual port, because that may be the mistake. */
 function describeRefusal(port: number | undefined, usual: number): string {
   return (port ?? usual) === usual ? 'connection refused' : `connection refused on port ${port}`
 }
 
-/** The messages of check_nrpe, in plain words. */
+/** Translates the messages of check_nrpe into a reason and a hint. */
 export function explainNrpe(
   { stdout, stderr }: CommandResult,
   family: Family | undefined,
@@ -92,7 +92,7 @@ export function explainNrpe(
   return /getaddrinfo|not known|resolve hostname/.test(output) ? unresolved : explainOutput(output)
 }
 
-/** The exit code decides, because a shell profile may print anything. */
+/** Explains a failed ssh call. The exit code decides, because a shell profile may print anything. */
 export function explainSsh({ exitCode, stdout, stderr }: CommandResult, attempt: SshCall): Failure {
   if (exitCode === 255) {
     const { jump, message } = locateFailure(stderr.replace(verboseLines, ''), attempt.jumps)
@@ -112,13 +112,16 @@ export function explainSsh({ exitCode, stdout, stderr }: CommandResult, attempt:
   return explainOutput(last)
 }
 
-/** An agent that gets no processor ends with a sentence and a hint, instead of its answer. */
+/** True if the agent has reported that it got no CPU time. It then prints a sentence and a hint instead of its response. */
 function isStarved(stdout: string): boolean {
   const [, sentence = ''] = /^LVS CLUSTER UNKNOWN - (.*)/m.exec(stdout.slice(0, 2_000)) ?? []
   return sentence.includes(overload.text)
 }
 
-/** An output that is not an answer. A released agent reports an unknown option only in these words. */
+/**
+ * Explains an output that is not a valid response.
+ * A released agent reports an unknown option only with the words `unknown option`.
+ */
 function explainOutput(output: string): Failure {
   if (output === '') return explain('its answer is empty')
   if (output.startsWith('{'))
@@ -170,13 +173,16 @@ function explainConnection(message: string, attempt: SshCall): Failure {
   return explain(text, inspect(advice, forServer('journalctl -u')))
 }
 
-/** ssh does not show which host is silent. */
+/** Describes a timeout. It names all jump hosts, because ssh does not show which host does not respond. */
 export function describeSilence({ jumps }: Pick<Login, 'jumps'>): string {
   const names: string = namesOf(jumps).join(',')
   return names === '' ? 'no answer in time' : `no answer in time through the jump host ${names}`
 }
 
-/** A command would seem to be for the host of the agent, so the hints only have those for the monitoring host. */
+/**
+ * Explains a failure at a jump host.
+ * The hints only have commands for the monitoring host: any other would seem to be for the host of the agent.
+ */
 function explainJump(message: string, { name, destination }: Jump, attempt: SshCall): Failure {
   const { site, isSetUp, unreadKey } = attempt
   const host = `the jump host ${name}`
@@ -227,7 +233,10 @@ function writeLogin(program: 'ssh' | 'ssh-copy-id', { address, site }: SshCall):
   return quoteWords(words)
 }
 
-/** The user of a monitoring system has no keys of its own, and cannot log in by hand. */
+/**
+ * Returns the hint for a failed login.
+ * It prefers `ssh-setup`, because the user of a monitoring system has no keys of its own, and cannot log in by hand.
+ */
 function adviseLogin(text: string, program: 'ssh' | 'ssh-copy-id', attempt: SshCall): Hint {
   const { site, siteFile, isSetUp } = attempt
   const { key, 'known-hosts': knownHosts } = site.ssh
@@ -237,7 +246,7 @@ function adviseLogin(text: string, program: 'ssh' | 'ssh-copy-id', attempt: SshC
   return siteFile === undefined ? [byHand] : [repeatSetup(attempt), orElse(byHand)]
 }
 
-/** Somebody else may answer at this address, so the hint has a condition. */
+/** Returns the hint for a changed host key. The hint has a condition, because another host may respond at this address. */
 function adviseChangedKey(message: string, attempt: SshCall): Action {
   const condition = 'If you have replaced this host or its key, run on the monitoring host'
   if (attempt.isSetUp && attempt.site.ssh['known-hosts'] === undefined) return repeatSetup(attempt, condition)

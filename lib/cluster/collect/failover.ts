@@ -1,4 +1,4 @@
-/** A failover during a run makes some of its results old. They need a second look. */
+/** Finds the results that a failover during the run has made outdated, so that their checks can run again. */
 
 import { formatEndpoint, parseEndpoint } from '@lvs/checks/core'
 import type { Readiness } from '@lvs/checks/facts'
@@ -10,12 +10,12 @@ import { isUnsettled } from '#wire/floating.ts'
 import type { Layout } from '#wire/layout.ts'
 import type { Heard } from './agents.ts'
 
-/** Takes a second look at those results that pass the test. */
+/** Runs the checks again whose results `isOld` selects, and returns all results. */
 export type Repeat = (heard: readonly Heard[], isOld: (each: Heard) => boolean) => Promise<readonly Heard[]>
 
 /**
- * Returns a test for directors that hold a VIP which another one holds too, but that have not heard it. Their agents may have
- * run one after the other, with a failover in between.
+ * Returns a predicate for directors that hold the same VIP as another one, although their check_vip_conflict is OK.
+ * Their agents may have run one after the other, with a failover in between.
  */
 export function matchUnconfirmed(heard: readonly Heard[]): (result: Heard) => boolean {
   const holders = heard.flatMap(({ view, reports }) => {
@@ -30,8 +30,8 @@ export function matchUnconfirmed(heard: readonly Heard[]): (result: Heard) => bo
 }
 
 /**
- * Returns a test for results that have failed on a VIP which was without a director for a part of the run. A failover also
- * changes what each director must serve.
+ * Returns a predicate for results that failed on a VIP which had no director for a part of the run.
+ * A failover also changes what each director must serve.
  */
 export function matchInterrupted(heard: readonly Heard[]): (result: Heard) => boolean {
   const instances = heard.flatMap(({ view }) => view?.instances ?? [])
@@ -41,7 +41,7 @@ export function matchInterrupted(heard: readonly Heard[]): (result: Heard) => bo
     mayBeStarting(heard) ||
     heard.some(({ view }) => view !== undefined && hasInconsistentVips(view))
   const held = listServices(heard).filter(({ isHeld }) => isHeld)
-  // The service may have started on a new MASTER between the connection and the look of its agent.
+  // The service may have started on a new MASTER between the test request and the run of its agent.
   const isOutdated = ({ host, port, protocol, problems }: Report): boolean =>
     problems.some(({ rule }) => rule === 'refused' || rule === 'broken-off') &&
     held.some(
@@ -53,7 +53,7 @@ export function matchInterrupted(heard: readonly Heard[]): (result: Heard) => bo
     (hasMoved && view?.services !== undefined)
 }
 
-/** A service is closed on its holder, in a cluster where a notify script starts it. The script may need a moment. */
+/** True if a service is closed on the VIP owner, in a cluster where a notify script starts it. The script may need a moment. */
 export function mayBeStarting(heard: readonly Heard[]): boolean {
   const services = listServices(heard)
   const scripted = new Set(services.flatMap(({ key, socket }) => (socket === 'not started' ? key : [])))
@@ -64,7 +64,7 @@ function listServices(heard: readonly Heard[]): Readiness[] {
   return heard.flatMap(({ view }) => view?.services ?? [])
 }
 
-/** The two calls of an agent disagree about its VIPs. */
+/** True if the two calls of an agent disagree about its VIPs. */
 function hasInconsistentVips({ instances = [], services = [] }: View): boolean {
   return services.some(({ key, isHeld }) => {
     const vip: string = parseEndpoint(key.slice(key.indexOf(' ') + 1))?.host ?? ''
@@ -72,10 +72,13 @@ function hasInconsistentVips({ instances = [], services = [] }: View): boolean {
   })
 }
 
-/** Seconds that a script gets to move an address, and that the second look needs after that. */
+/** Seconds that a script gets to move an address, and that the repeated queries need after that. */
 const forScript = { wait: 2, look: 6 }
 
-/** A script moves a floating address only after the change of role. If one is not where it belongs, the directors are asked again. */
+/**
+ * Waits and queries the directors again if a floating address is not where it belongs.
+ * A script moves such an address only after the change of role.
+ */
 export async function awaitFloating(
   heard: readonly Heard[],
   repeat: Repeat,

@@ -1,4 +1,4 @@
-/** A cluster of which only copies of keepalived.conf are known. No host is asked. */
+/** Describes a cluster only from copies of keepalived.conf, for `what-if --files-only`. No host is queried. */
 
 import { fix } from '@lvs/checks/core'
 import type { ConfigFacts } from '@lvs/checks/facts'
@@ -17,6 +17,7 @@ import type { Snapshot } from '#wire/snapshot.ts'
 import { toSource } from './origins.ts'
 
 /**
+ * Builds a snapshot from the copies of keepalived.conf.
  * @param version of the keepalived that will read the files
  * @throws Refusal
  */
@@ -31,7 +32,7 @@ export async function readFiles(
   const layout = describeCluster(makePlan(directors, site), directors, site)
   const reports = await Promise.all(directors.map(each => checkFile(each, version, context)))
   const now = context.deadline.today()
-  // This look stays on this host, so its models keep their passwords.
+  // This snapshot never leaves this host, so its models keep their passwords.
   const sources = directors.map(each => ({ ...toSource(each, now), model: each.model }))
   return {
     layout,
@@ -62,7 +63,7 @@ async function readFor(
   return { ...director, model: read.value, copy: { ...copy, model: read.value } }
 }
 
-/** The model of a file with an error may not be what keepalived does. */
+/** Runs check_keepalived_config on a copy, because the model of a file with an error may not be what keepalived does. */
 async function checkFile(
   { name, copy }: Director,
   version: string | undefined,
@@ -75,7 +76,7 @@ async function checkFile(
   ]
   const { report, facts } = await runCheck(words, context)
   const reading = (facts as ConfigFacts | undefined)?.reading
-  // That is OK for the check, but the files on the director may contain instances.
+  // An unseen include is OK for the check, but on the director it may contain instances.
   const unseen = (reading?.ok ? reading.value.remarks : [])
     .filter(({ rule }) => rule === 'include-not-seen')
     .map(

@@ -6,7 +6,10 @@ import { type FoundCluster, Survey, type Surveying } from './survey.ts'
 interface Manner {
   /** Uses only copies and last known descriptions. */
   readonly isOffline?: boolean
-  /** Also uses descriptions that the monitoring system has stored. It must not be able to choose the rights of its agents. */
+  /**
+   * Also uses descriptions that the monitoring system has saved.
+   * Off by default, because it must not be able to choose the rights of its agents.
+   */
   readonly trustsMonitoring?: boolean
 }
 

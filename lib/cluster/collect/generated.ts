@@ -8,14 +8,17 @@ import type { CollectionError } from '#wire/collection-error.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { nameInCache } from './last-known.ts'
 
-/** Compares a look with the generated files of the service that reads it. */
+/**
+ * Compares a snapshot with the generated monitoring objects of the service that reads it, and reports them if they are
+ * outdated.
+ */
 export async function checkGenerated(
   { layout, sources = [] }: Snapshot,
   options: ClusterOptions,
   probes: Probes,
 ): Promise<CollectionError[]> {
   const { generated } = options
-  // What only an unknown director has would seem to be gone.
+  // If a director is unknown, what only that director has would seem to be gone.
   const isKnown = sources.every(each => each.description) || sources.every(each => each.copy)
   const changes = isKnown && generated ? compareGenerated(generated, layout) : undefined
   if (generated === undefined || changes === undefined) return []

@@ -20,7 +20,10 @@ const answer = z.object({
   finding: z.object({ values: z.object({ symptom: z.string().optional() }).optional() }),
 })
 
-/** NRPE takes no arguments. The restricted key of ssh-setup refuses this call, because it names a host. */
+/**
+ * Runs a health check on a director by ssh. Returns undefined if that is impossible:
+ * NRPE takes no arguments, and the restricted key of ssh-setup refuses this call because it names a host.
+ */
 export async function askDirector(
   checker: KnownChecker,
   seconds: number,
@@ -48,10 +51,13 @@ export function readAnswer(output: string): z.output<typeof answer> | undefined 
   return sent?.ok ? answer.safeParse(sent.value).data : undefined
 }
 
-/** The options of check_vip_service that ask the same. A secret must not get into a command line. */
+/**
+ * Returns the arguments of check_vip_service that send the same request as the checker, or undefined if there are none.
+ * A secret must not get into a command line.
+ */
 function formatCheckArguments(checker: KnownChecker): string[] | undefined {
   const { type, address = '', port, question, source } = checker
-  // Of a description, only the checksum shows that the check has a source of its own.
+  // In a description, only the checksum shows that the check has a source address of its own.
   const isWhole = checker.edition === undefined || checker.edition === makeEdition(checker)
   if (source !== undefined || !isWhole || !port) return undefined
   if (type === 'TCP_CHECK') return ['--tcp', '-H', address, '-p', `${port}`]

@@ -1,3 +1,8 @@
+/**
+ * Replaces ProxyJump with a ProxyCommand, so that keys and options also apply to the jump hosts, and an error shows which
+ * host has failed.
+ */
+
 import type { Probes } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { quoteWords } from '@lvs/plugin/text'
@@ -8,7 +13,7 @@ import type { Site } from '#site/file/site.ts'
 export interface Jump {
   /** As the user has written it. */
   readonly name: string
-  /** The words of ssh that select it. */
+  /** The arguments of ssh that select this host. */
   readonly destination: readonly string[]
 }
 
@@ -21,7 +26,10 @@ interface Credentials {
 
 const maxJumps = 4
 const failureMark = 'lvs-checks: no way through '
-/** The messages of ssh often lack the name of the host, which is `$0`. Those of a jump host that works would only mislead. */
+/**
+ * Runs ssh to a jump host. On a failure, it prints the messages with the host's name (`$0`), which they often lack.
+ * On success, it drops them: they would only mislead.
+ */
 const script = `{ said=$(ssh "$@" 2>&1 >&3) || printf "%s\\n" "$said" "${failureMark}$0" >&2; } 3>&1`
 
 /** The jump hosts of the site, the nearest first. A value that only ssh understands, such as one with `%h`, is left to ssh. */
@@ -39,8 +47,8 @@ export function listJumps({ ssh }: Site): Jump[] {
 }
 
 /**
- * The options that add these credentials for a jump host. An option replaces the defaults of ssh, which may have worked.
- * So they come first.
+ * Returns the ssh options that add these credentials for a jump host.
+ * An option replaces the defaults of ssh, which may have worked, so the defaults are listed first.
  */
 export async function addCredentials(
   { destination }: Jump,
@@ -60,7 +68,10 @@ export async function addCredentials(
   ]
 }
 
-/** The option that does the work of ProxyJump. With ProxyJump itself, no other option would apply to the jump hosts. */
+/**
+ * Returns the ProxyCommand option that does the work of ProxyJump.
+ * With ProxyJump itself, no other option would apply to the jump hosts.
+ */
 export function writeProxyCommand(jumps: readonly (Jump & { settings: readonly string[] })[]): string[] {
   const last = jumps.at(-1)
   if (last === undefined) return []
@@ -70,7 +81,10 @@ export function writeProxyCommand(jumps: readonly (Jump & { settings: readonly s
   return [`ProxyCommand=${command} -W '[%h]:%p'`]
 }
 
-/** Which host has ended a login, and what ssh has printed about it. Without a jump host, it is the host of the agent. */
+/**
+ * Finds the host at which a login has failed, and what ssh has printed about it.
+ * Without `jump` in the result, it is the host of the agent.
+ */
 export function locateFailure(stderr: string, jumps: readonly Jump[]): { jump?: Jump; message: string } {
   const [before = '', after] = stderr.split(failureMark, 2)
   const at: number = jumps.findIndex(({ name }) => after?.startsWith(`${name}\n`))

@@ -1,3 +1,5 @@
+/** Builds the keys under which the state directory keeps the files of a cluster. */
+
 import { resolve } from 'node:path'
 import { checksum } from '@lvs/checks/core'
 import {
@@ -12,15 +14,18 @@ import type { DirectorsOptions } from '#site/options/directors-options.ts'
 
 export type ClusterKey = Pick<DirectorsOptions, 'site' | 'ssh-option'>
 
-/** Two clusters may use the same addresses, for example behind different jump hosts. */
+/**
+ * Returns what identifies a cluster: its site file, or else its ssh options.
+ * Two clusters may use the same addresses, for example behind different jump hosts.
+ */
 export function identifyCluster({ site, 'ssh-option': way }: ClusterKey): string | readonly string[] {
   return site === undefined ? way : resolve(site)
 }
 
 /**
- * The name under which a run remembers something about a cluster.
- * @param subject what is remembered: `lvs1`
- * @param more whatever else tells it from others
+ * Returns the name under which a run saves something about a cluster.
+ * @param subject what is saved: `lvs1`
+ * @param more whatever else distinguishes it from others
  */
 export function nameInCache(naming: ClusterKey, subject: string, ...more: readonly unknown[]): string {
   const key = JSON.stringify([identifyCluster(naming), subject, ...more])
@@ -28,7 +33,8 @@ export function nameInCache(naming: ClusterKey, subject: string, ...more: readon
 }
 
 /**
- * The key of a file whose declared name begins with a subject. Releases have put that subject into the checksum too.
+ * Returns the key of a file whose declared name begins with a subject.
+ * The checksum includes that subject, as in the released versions.
  * @param host empty for a file of the whole cluster
  */
 export function makeKey(

@@ -7,7 +7,10 @@ import type { Layout } from '#wire/layout.ts'
 import type { VipNeighbour } from '#wire/snapshot.ts'
 import type { AgentContext, Heard } from './agents.ts'
 
-/** Milliseconds for the checks of the VIPs, and then for the directors. The kernel doubts an entry after 5 s without an answer. */
+/**
+ * Milliseconds to wait for the checks of the VIPs, and then for the directors.
+ * The kernel doubts an entry after 5 s without a response.
+ */
 const patience = { vips: 2_500, directors: 1_500 }
 
 export interface RunningChecks {
@@ -17,8 +20,8 @@ export interface RunningChecks {
 }
 
 /**
- * undefined if no VIP has failed: a healthy look starts no program for this.
- * @param onStale gets the VIPs whose entries seem to be wrong, as early as possible
+ * Returns the neighbour entries of the VIPs, or undefined if no VIP has failed: a healthy run starts no program for this.
+ * @param onStale receives the VIPs whose entries seem to be wrong, as early as possible
  */
 export async function watchNeighbours(
   layout: Layout,
@@ -34,7 +37,7 @@ export async function watchNeighbours(
   const stale = new Set(entries?.flatMap(each => (findMissedHolder(each, before) ? each.vip : [])))
   onStale(stale)
   if (stale.size === 0) return entries
-  // The VIP may have moved between the answers of the directors and the look at the table.
+  // The VIP may have moved between the responses of the directors and the reading of the table.
   const second = await Promise.all(directors.map((each, at) => first[at]?.view && each.askAgain()))
   const after: View[] = second.flatMap(each => each?.view ?? [])
   return entries?.map(each => {
@@ -65,7 +68,7 @@ async function readVipNeighbours(
   return vips.flatMap(vip => entries.get(vip) ?? []).map(describe)
 }
 
-/** The director that has the VIP, if the entry points to another one. */
+/** Returns the director that holds the VIP, if the entry points to another one. */
 function findMissedHolder({ vip, director }: VipNeighbour, views: readonly View[]): string | undefined {
   const [holder, second] = views.filter(
     ({ instances, addresses }) =>

@@ -15,7 +15,7 @@ import { callAgent, type Remote } from './transport.ts'
 type Answer = NonNullable<ReturnType<typeof readAnswer>>
 
 export interface ServerAnswer extends Pick<Answer, 'reports'>, Pick<View, 'tunnelEnds' | 'accepted'> {
-  /** The agent has chosen the calls: one for each VIP and each open port of its host. */
+  /** True if the agent has chosen the calls itself: one for each VIP and each open port of its host. */
   readonly isComplete: boolean
 }
 
@@ -23,7 +23,10 @@ const check = 'check_lvs_realserver'
 /** Seconds that the prediction needs afterwards. */
 const reserved = 1
 
-/** @param calls the options of check_lvs_realserver. NRPE cannot send them. */
+/**
+ * Runs check_lvs_realserver on a new real server.
+ * @param calls the options of check_lvs_realserver. NRPE cannot send them
+ */
 export async function askNewServer(
   host: Remote,
   calls: readonly Call['options'][],

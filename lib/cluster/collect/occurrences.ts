@@ -45,26 +45,29 @@ export async function loadOccurrences(
   }
 }
 
-/** Nothing could end an alarm whose source is gone. */
+/**
+ * Removes the known traffic sources, for --forget-sources.
+ * It also removes their alarms, because nothing could end an alarm whose source is gone.
+ */
 function forgetSources(list: readonly Occurrence[]): Occurrence[] {
   const unseen = new Set(list.flatMap(({ after, alarms = [] }) => (after === undefined ? [] : alarms)))
   return list.filter(({ kind, alarm }) => kind !== 'source' && !alarm?.services.some(key => unseen.has(key)))
 }
 
-/** Harm after its last run opens a new one. */
+/** Ends an alarm, for --confirm-repair. Failures after its last run open a new one. */
 function endAlarm(occurrence: Occurrence): Occurrence {
   return occurrence.kind === 'alarm'
     ? { ...occurrence, after: occurrence.after ?? occurrence.last }
     : occurrence
 }
 
-/** The user and the login decide what an agent may read. */
+/** Returns an id for who runs this check. It includes the user and the login, because they decide what an agent may read. */
 function identifyObserver(options: ClusterOptions): string {
   const login: string = JSON.stringify([findOwnId(), options.ssh, options['ssh-option']])
   return `${isService(options) ? 'service' : 'person'} ${checksum(login).toString(16)}`
 }
 
-/** Without a site file, only the directors tell two clusters apart. */
+/** Returns the addresses of the directors as a part of the key. Without a site file, only they distinguish two clusters. */
 function listMembers({ directors }: Layout, { site }: ClusterKey): (string | undefined)[] {
   return site === undefined ? directors.map(each => each.addresses[0]).sort() : []
 }

@@ -4,13 +4,13 @@ import { type Director, vipsOf } from '#site/file/directors.ts'
 import { listLocalPorts } from '#site/plan/listeners.ts'
 import type { Origin, Source } from '#wire/snapshot.ts'
 
-/** Where the knowledge about each director comes from. */
+/** Lists for each director where its configuration comes from: the director itself, an earlier response, or a copy. */
 export function listOrigins(directors: readonly Director[]): Origin[] {
   const isEachKnown = directors.every(({ description }) => description !== undefined)
   const known = new Set(directors.flatMap(({ description }) => description?.addresses ?? []))
   return directors.map(({ name, model: { instances }, description, copy, age, silence }) => {
     const peers = new Set(instances.flatMap(({ unicastPeers }) => unicastPeers.map(({ value }) => value)))
-    // A description has no addresses of a single link.
+    // A description has no link-local addresses.
     const strangers = [...peers.difference(known)].filter(each => isEachKnown && !each.startsWith('fe80:'))
     const isAlone = isEachKnown && directors.length === 1 && instances.length > 0 && peers.size === 0
     const listening = (age === undefined && description?.listening) || []
@@ -30,7 +30,7 @@ export function listOrigins(directors: readonly Director[]): Origin[] {
   })
 }
 
-/** The configuration of a director for a look. A copy loses its secrets. */
+/** Converts a director into its entry in a snapshot. A copy of keepalived.conf loses its secrets. */
 export function toSource(director: Director, now: number): Source {
   const { name, model, description, copy, given, age = 0, isCurrent, silence } = director
   const known = { name, isCurrent, silence: silence && { text: silence.text, hint: silence.hint } }

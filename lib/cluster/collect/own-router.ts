@@ -1,4 +1,7 @@
-/** If nothing answers, the router of the monitoring host shows on which side the fault is. */
+/**
+ * Finds out whether the monitoring host itself is cut off.
+ * If no host responds, its own link and router show on which side the fault is.
+ */
 import { familyOf, inspect } from '@lvs/checks/core'
 import { isRunning, isUnanswered } from '@lvs/checks/parsers'
 import {
@@ -18,13 +21,16 @@ import type { Snapshot } from '#wire/snapshot.ts'
 /** The kernel needs up to 8 s to give up an old neighbour entry. */
 const maxPings: number = 10
 
-/** undefined without a proof. An outage of the whole cluster then stays CRITICAL. */
+/**
+ * Returns the problem if the monitoring host is proven to be cut off.
+ * Otherwise it returns undefined, and an outage of the whole cluster stays CRITICAL.
+ */
 export async function findOwnOutage(
   { layout, views, reports }: Gathered,
   context: Context,
 ): Promise<Snapshot['problem']> {
   const { deadline } = context
-  // No verdict lacks these sources.
+  // No verdict depends on these sources, so their gaps are not reported.
   const probes: Context['probes'] = { ...context.probes, noteGap: () => undefined }
   const [vip] = layout.vips
   if (vip === undefined || views.length > 0 || reports.some(hasAnswer)) return undefined
@@ -67,7 +73,7 @@ function hasAnswer({ check, problems }: Report): boolean {
   return asksHost && !isSilent
 }
 
-/** Many routers drop ping, but each answers ARP. */
+/** True if the router does not answer ARP. Many routers drop ping, but each one answers ARP. */
 async function isGone(router: string, device: string, { probes, deadline }: Context): Promise<boolean> {
   const request = { target: router, source: device, packets: 1, interval: 1, seconds: 1, size: 56 }
   for (let count = 0; count < maxPings && secondsLeft(deadline) > 2; count++) {

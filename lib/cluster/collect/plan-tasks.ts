@@ -1,3 +1,8 @@
+/**
+ * Turns the plan of a cluster into tasks: the checks that run on the monitoring host, and the ping and agent query of each
+ * host.
+ */
+
 import { splitWords } from '@lvs/plugin/text'
 import { type Checked, runCheck } from '#agent/run-check.ts'
 import { hasTrait } from '#rules/rule-index.ts'
@@ -13,14 +18,14 @@ import { type AgentContext, askHost, type Heard } from './agents.ts'
 
 type Scope = Pick<Report, 'host' | 'peer' | 'port' | 'protocol'>
 
-/** A second look repeats the work. */
+/** The number of the attempt. Attempt 2 repeats the work instead of reusing the result. */
 type Turn = 1 | 2
 
 export interface Task {
   /** undefined for a check of --call. */
   readonly about?: Scope
   run(look?: Turn): Promise<Heard>
-  /** Asks each real server of a service once more. */
+  /** Sends one more request to each real server of a service. */
   readonly sample?: (() => Promise<Checked['report']>) | undefined
 }
 
@@ -28,7 +33,10 @@ interface Tasks {
   /** The checks of services and files, which run in this process. */
   readonly here: readonly Task[]
   readonly checks: Checks
-  /** Ping, and the agent. Each costs a process. A second look at a host with an agent only asks this agent. */
+  /**
+   * Pings a host and queries its agent. Each costs a process.
+   * The second attempt on a host with an agent only queries the agent.
+   */
   lookAt(host: PlanHost, look?: Turn): Promise<Heard>
 }
 
@@ -92,13 +100,16 @@ export async function listTasks(plan: Plan, layout: Layout, asking: AgentContext
   return { here: [...planned, ...added], checks, lookAt }
 }
 
-/** The port only shows whether a director is up. If it is closed, the call of the agent reports that. */
+/**
+ * Adapts the host check of a director so that its port only shows whether the host is up.
+ * If the port is closed, the query of the agent reports that.
+ */
 function askIfUp({ options: all, ...call }: Call): Call {
   const state = [...valuesOf(all.state), 'port-closed=ok']
   return { ...call, options: { ...all, state, 'ping-first': true } }
 }
 
-/** The host that a check of --call is about. */
+/** Returns the host that a check of --call is about. */
 function locate({ check, target }: Checked['report'], layout: Layout): Pick<Report, 'host' | 'port'> {
   const [address = '', ...rest] = target.split(' ')
   const hosts = [...layout.directors, ...layout.realServers]

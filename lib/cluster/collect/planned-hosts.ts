@@ -53,7 +53,7 @@ export function findPlannedHosts(
   return { problem: describeFailure(`--planned: unknown host ${quote(unknown)}, ${advice}`) }
 }
 
-/** The servers that the agents have reported. Each name once, with its addresses: with and without their ports. */
+/** Returns the backends that the agents have reported: each name once, with its addresses both with and without ports. */
 function listBehindProxies(programs: readonly SentProgram[]): NamedHost[] {
   const servers = programs.flatMap(({ pools }) => pools.flatMap(each => each.servers))
   return [...Map.groupBy(servers, ({ name }) => name)].map(([name, same]) => ({

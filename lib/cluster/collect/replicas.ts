@@ -1,4 +1,4 @@
-/** Joins what the databases, their leaders and Patroni show about each replica. It asks nobody. */
+/** Combines what the databases, their leaders and Patroni show about each replica. It does no I/O. */
 
 import { isPaused, type Pool, type Server, splitAddress } from '@lvs/checks/balancers'
 import { formatEndpoint, groupAlike, parseAddress, type Replication } from '@lvs/checks/core'
@@ -14,7 +14,10 @@ import type { Snapshot } from '#wire/snapshot.ts'
 type Seen = Pick<Snapshot, 'layout' | 'reports' | 'views' | 'direct'>
 type Named = Omit<Replica, 'service' | 'protocol'>
 
-/** Most servers do not show since when they have not replicated. So the monitoring host remembers that. */
+/**
+ * Returns the replicas of the cluster. Most servers do not show since when they have not replicated, so that time comes from
+ * the occurrences that the monitoring host has saved.
+ */
 export function findReplicas(
   seen: Seen,
   occurrences: Occurrences | undefined,
@@ -76,7 +79,10 @@ export function listReplicas({ layout, reports, views, direct = [] }: Seen): Rep
   })
 }
 
-/** Another program on a director, such as ProxySQL, may lead to the primary on any host. */
+/**
+ * True if the database that has responded runs on this director.
+ * Another program there, such as ProxySQL, may lead to the primary on any host.
+ */
 function isOwn({ isReadOnly }: DatabaseResult, director: string, key: string, views: Seen['views']): boolean {
   const { programs = [] } = views.find(({ host }) => host === director) ?? {}
   const program = programs.find(({ services }) => services.includes(key))
@@ -104,7 +110,10 @@ function listOfPatroni({ servers }: Pool): Named[] {
   )
 }
 
-/** The VIP leads to the primary, which lists the replicas that are connected to it. */
+/**
+ * Returns the state of each replica as the primary sees it.
+ * The VIP leads to the primary, which lists the replicas that are connected to it.
+ */
 function listOfLeader(pool: Pool, { replicas, hidden, isReadOnly }: DatabaseResult): Named[] {
   if (isReadOnly || pool.needs === 'follower') return []
   const hostOf = ({ address }: Server): string => parseAddress(splitAddress(address).host ?? '')?.text ?? ''

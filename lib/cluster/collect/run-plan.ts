@@ -1,3 +1,8 @@
+/**
+ * Runs all checks of a cluster's plan in parallel, and repeats those that a failover has made outdated.
+ * In a large cluster, it queries only the hosts that a problem points to.
+ */
+
 import {
   continueTraffic,
   keyOfServer,
@@ -40,11 +45,14 @@ import { type RunningChecks, watchNeighbours } from './neighbours.ts'
 import { listTasks, type Task } from './plan-tasks.ts'
 import { callAgent } from './transport.ts'
 
-/** Milliseconds in which a healthy service answers, without those in which this process is busy. */
+/** Milliseconds in which a healthy service responds, not counting those in which this process is busy. */
 const patience = 1_000
-/** All pings and agents wait for so many milliseconds if one service is silent. A limit for its time needs an exact measurement. */
+/**
+ * The milliseconds for which all pings and agents wait if a service does not respond.
+ * `exact` applies if a threshold for the response time needs an exact measurement.
+ */
 const headStarts = { usual: 200, exact: 2_000 }
-/** Seconds that a second look at a silent VIP needs. */
+/** Seconds that are needed to check a VIP again that has not responded. */
 const secondLook = 5
 /** Milliseconds that a notify script gets to start a service. */
 const startMs = 1_500
@@ -81,7 +89,7 @@ export async function runPlan(plan: Plan, layout: Layout, asking: AgentContext):
     lookEarly(findSuspects([heard], index))
     return heard
   }
-  // Early looks keep the order of the plan, as the real suspects do. So the limit cuts both lists at the same host.
+  // Early queries keep the order of the plan, as the real suspects do. So the limit cuts both lists at the same host.
   let guessed: Promise<unknown> = Promise.resolve()
   const followInOrder = ({ run, about }: Task) => {
     const running = run()
@@ -168,7 +176,7 @@ function countServers(hosts: readonly PlanHost[]): number {
   return hosts.filter(({ kind }) => kind === 'real server').length
 }
 
-/** The real servers and VIPs that some problem points to. Real servers that it names come first. */
+/** Returns the real servers and VIPs that some problem points to. Real servers that a problem names come first. */
 function findSuspects(heard: readonly Heard[], index: AddressIndex): string[] {
   const reports = heard.flatMap(each => each.reports)
   const subjects = reports.flatMap(report =>
@@ -186,16 +194,20 @@ function listHosts(service: VirtualService | undefined, index: AddressIndex): st
   return service === undefined ? [] : [service.vip ?? [], index.serversOf(service)].flat()
 }
 
-/** One slow answer of a real server proves nothing. So the monitoring host asks again, and remembers the result. */
-
-/** A suspect needs so many times as long as the quickest sibling. */
+/**
+ * A server is suspect if it needs so many times as long as the quickest sibling.
+ * One slow response of a real server proves nothing. So the monitoring host repeats the request, and saves the result.
+ */
 const factor: number = 10
-/** One slow host may be behind many services. */
+/** Limits the services that are measured again, because one slow host may be behind many of them. */
 const maxServices: number = 5
 /** Seconds for all that follows. */
 const reserve: number = 3
 
-/** @param heard the results of the tasks, in their order */
+/**
+ * Repeats the test requests of the services in which one real server seems slow.
+ * @param heard the results of the tasks, in their order
+ */
 export async function timeSlowServers(
   tasks: readonly Task[],
   heard: readonly Heard[],
@@ -232,30 +244,37 @@ function listAnswers(report: Pick<Report, 'observed'> | undefined): DirectResult
   return request?.isUnconfirmed ? [] : (request?.servers.filter(({ answers }) => answers) ?? [])
 }
 
-/** @param left seconds for the next answer */
+/**
+ * True if one server is much slower than the quickest, and there is time to repeat the request.
+ * @param left seconds for the next response
+ */
 function isSuspicious(answers: readonly DirectResult[], left: number): boolean {
   const times: number[] = answers.map(({ seconds = 0 }) => seconds)
   const least: number = Math.max(slowMs / 1000, factor * Math.min(...times))
   return times.some(each => each >= least) && Math.max(...times) < left
 }
 
-/** The quickest answer counts, so a server is only slow if all of them are. */
+/** Summarizes the responses of one server. The quickest counts, so a server is only slow if all its responses are. */
 function sumUp(answers: readonly DirectResult[], seconds: number): TimeBucket {
   const ms: number = Math.round(1000 * Math.min(...answers.map(each => each.seconds ?? 0)))
   return { age: 0, seconds, requests: answers.length, failed: 0, ms }
 }
 
-/** Asks each director what the VIP is asked: at its own address, or else through its agent. */
-
-/** Milliseconds for a connection. The kernel repeats a lost SYN after one second. */
+/**
+ * Milliseconds for a connection. The kernel repeats a lost SYN after one second.
+ * Each director gets the same test request as the VIP: at its own address, or else through its agent.
+ */
 const connectMs = 1_300
-/** A proxy with one broken backend fails now and then on each director. So only an error that repeats counts. */
+/**
+ * How often a failing request is sent.
+ * A proxy with one broken backend fails now and then on each director, so only an error that repeats counts.
+ */
 const tries = 3
 
 /** A request to one director, with its command line. */
 type DirectCall = Pick<DirectAnswer, 'host' | 'key'> & { readonly words: readonly string[] }
 
-/** The answers at the own addresses of the directors. A request without a connection has none. */
+/** Sends the test requests to the own addresses of the directors. A request that gets no connection has no result. */
 async function askDirectly(
   hosts: readonly PlanHost[],
   checks: Checks,
@@ -283,7 +302,10 @@ async function askUntilSure(question: DirectCall, asking: AgentContext): Promise
   return answer
 }
 
-/** A firewall may open the port only for the VIP. That must not use up the time of a healthy run. */
+/**
+ * Runs a check, but gives up early if no connection opens.
+ * A firewall may open the port only for the VIP, which must not use up the time of a healthy run.
+ */
 function runUnlessFiltered(
   { host, key, words }: DirectCall,
   asking: AgentContext,
@@ -304,7 +326,10 @@ function runUnlessFiltered(
   return Promise.race([runCheck(words, { ...asking, probes }, host), filtered])
 }
 
-/** Asks the agents for the services that listen on all addresses, but that the monitoring host does not reach there. */
+/**
+ * Lets the agents test the services that listen on all addresses, but that the monitoring host cannot reach at the
+ * director's own address.
+ */
 async function askThroughAgents(
   hosts: readonly PlanHost[],
   views: readonly View[],

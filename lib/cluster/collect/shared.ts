@@ -1,6 +1,7 @@
 /**
- * What one service has learnt, for the other services of its cluster. Nobody waits and nothing is locked: a service that finds
- * nothing young enough asks for itself. So a run that hangs or is killed only costs logins.
+ * Shares the results of one monitoring service with the other services of its cluster, through the state directory.
+ * Nobody waits and nothing is locked: a service that finds nothing recent enough queries the hosts itself.
+ * So a run that hangs or is killed only costs logins.
  */
 
 import { openStored, type Probes } from '@lvs/checks/probe'
@@ -10,7 +11,7 @@ import { clusterFiles } from '#probe/stored-files.ts'
 import type { Sharing } from '#site/options/sharing.ts'
 import { type ClusterKey, identifyCluster, nameInCache } from './last-known.ts'
 
-/** A moment by two clocks. The uptime never jumps, but it stands still in a paused virtual machine. */
+/** A point in time by two clocks. The uptime never jumps, but it stands still in a paused virtual machine. */
 interface Clocks {
   readonly boot: string
   /** Milliseconds since the boot, and since the epoch. */
@@ -18,7 +19,7 @@ interface Clocks {
   readonly time: number
 }
 
-/** The file for one question. Its name is only a hash, so its first line repeats the question. */
+/** The file for one query. Its name is only a hash, so its first line repeats the query. */
 export interface SharedFile {
   readonly name: string
   readonly question: string
@@ -30,19 +31,25 @@ interface SharedText {
   readonly age: number
 }
 
-/** @param more whatever else changes the answer */
+/**
+ * Returns the shared file for a subject.
+ * @param more whatever else changes the result
+ */
 export function findPlace(naming: ClusterKey, subject: string, ...more: readonly unknown[]): SharedFile {
   const question: string = JSON.stringify([version, identifyCluster(naming), subject, ...more])
   return { name: nameInCache(naming, subject, ...more), question }
 }
 
-/** The place for the outputs of the checks of one host. A generated service adds the user of `USER@HOST` as an option. */
+/**
+ * Returns the shared file for the check outputs of one host.
+ * It ignores the ssh option `User=`, which a generated service adds for `USER@HOST`.
+ */
 export function findOutputs({ site, 'ssh-option': way }: ClusterKey, address: string): SharedFile {
   const others: string[] = way.filter(each => !each.startsWith('User='))
   return findPlace({ site, 'ssh-option': others }, `outputs-${address}`)
 }
 
-/** undefined without /proc. Then nothing is shared. */
+/** Reads both clocks. Returns undefined without /proc; then nothing is shared. */
 export async function readMoment(probes: Probes, deadline: Deadline): Promise<Clocks | undefined> {
   const [boot, uptime] = await Promise.all(
     ['/proc/sys/kernel/random/boot_id', '/proc/uptime'].map(path => probes.readFile(path, 1_000)),
@@ -55,7 +62,10 @@ export async function readMoment(probes: Probes, deadline: Deadline): Promise<Cl
   }
 }
 
-/** @param began the moment before the first question */
+/**
+ * Saves a text for the other services.
+ * @param began the time before the first query
+ */
 export function share(
   { name, question }: SharedFile,
   text: string,
@@ -67,7 +77,7 @@ export function share(
   )
 }
 
-/** Returns undefined unless the text is whole, and both clocks show that it is young enough. */
+/** Loads a shared text. Returns undefined unless it is complete, and both clocks show that it is recent enough. */
 export async function findShared(
   { name, question }: SharedFile,
   sharing: Sharing | undefined,

@@ -9,9 +9,12 @@ import { addCredentials, type Jump, listJumps, locateFailure, writeProxyCommand 
 
 /** How this user logs in to one host. */
 export interface Login {
-  /** It uses the files of `lvs-checks ssh-setup`. */
+  /** True if the login uses the files of `lvs-checks ssh-setup`. */
   readonly isSetUp: boolean
-  /** What serve may keep for the next call. The shell of another user than that of the agent might read its open stdin. */
+  /**
+   * What `serve` may keep open for the next call.
+   * The command is only kept for the user of the agent: the shell of another user might read its open stdin.
+   */
   readonly keeps: 'nothing' | 'connection' | 'connection and command'
   /** The key of the site file, if this user cannot read it. */
   readonly unreadKey: string | undefined
@@ -21,23 +24,32 @@ export interface Login {
 }
 
 /**
- * The configuration of the user may be meant for a terminal. A connection that this run shares needs a writable folder,
- * and its other sessions would end with this one.
+ * Options that override a user's ssh configuration, which may be meant for a terminal. There is no ControlMaster: a
+ * connection that this run shares needs a writable directory, and its other sessions would end with this one.
  */
 const unattended: readonly string[] = [
   ...['BatchMode=yes', 'ControlMaster=no', 'PermitLocalCommand=no', 'RemoteCommand=none'],
   ...['ForwardAgent=no', 'ForwardX11=no', 'ClearAllForwardings=yes', 'Tunnel=no'],
 ]
-/** For the connection and the greeting of sshd. A host that is down must not use up the time of the whole run. */
+/** The timeouts for the connection and the greeting of sshd. A host that is down must not use up the time of the whole run. */
 const connectSeconds = { first: 4, again: 15 }
 /** Milliseconds before each further try, on average. */
 const pauses: readonly number[] = [500, 1_000, 2_000]
-/** By default, sshd begins to drop connections if ten are not logged in yet. Other runs need some of them. */
+/**
+ * Limits the concurrent logins through a jump host.
+ * By default, sshd begins to drop connections if ten are not logged in yet, and other runs need some of them.
+ */
 const jumpLogins = new Turns(6)
-/** ssh does not show when it has logged in. A host that is down must not hold up the others. */
+/**
+ * How long a login keeps its slot in `jumpLogins`. ssh does not show when it has logged in, and a host that is down must not
+ * hold up the others.
+ */
 const loginMs = 500
 
-/** Uses the restricted key if this host has it, and this user can read it. Otherwise ssh uses the keys of the user. */
+/**
+ * Chooses the ssh options for a host. It uses the restricted key if this host has it, and this user can read it.
+ * Otherwise ssh uses the keys of the user.
+ */
 export async function chooseLogin(
   address: string,
   site: Site,
@@ -80,7 +92,7 @@ export async function chooseLogin(
 
 /**
  * Runs ssh, and again if the server has dropped the connection or greets late. Only the first try uses a kept connection.
- * @param listWords those after the options of the login
+ * @param listWords returns the arguments after the options of the login
  */
 export async function logIn(
   login: Login,
@@ -113,7 +125,7 @@ export async function logIn(
 }
 
 /**
- * The level ERROR hides banners, but also why a jump host gets no connection.
+ * Returns the -o arguments of ssh. LogLevel ERROR hides banners, but would also hide why a jump host gets no connection.
  * @param isVerbose OpenSSH 10 needs this to report a connection that was dropped before the greeting
  */
 function listOptions({ jumps, settings }: Login, connect: number, isVerbose: boolean): string[] {
@@ -136,12 +148,12 @@ async function startInTurn(start: () => Promise<CommandOutcome>): Promise<Comman
   return running
 }
 
-/** The host has accepted the connection, so it may only be busy. */
+/** True if the host has accepted the connection, but not greeted in time. It may only be busy. */
 function isGreetingLate(message: string): boolean {
   return /timed out during banner exchange|^Connection to \S+ port \d+ timed out/m.test(message)
 }
 
-/** sshd has closed the connection before its greeting. */
+/** True if sshd has closed the connection before its greeting. */
 export function isDropped(message: string): boolean {
   return (
     /_exchange_identification: (?:Connection closed|read: Connection reset)/.test(message) &&
@@ -154,7 +166,7 @@ function mayBeDropped(message: string): boolean {
 }
 
 /**
- * The command for the shell of the other host. `lvs-checks ssh-command` reads it too.
+ * Builds the command for the shell of the remote host. `lvs-checks ssh-command` parses it too.
  * @param words the name of a check and its options
  * @param newer options that an older agent must ignore
  */

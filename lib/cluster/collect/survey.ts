@@ -1,3 +1,8 @@
+/**
+ * Collects the description of each director while the checks run.
+ * For a director that does not respond, it uses the last saved description or a copy of keepalived.conf.
+ */
+
 import { unique } from '@lvs/checks/core'
 import {
   type DescribedModel,
@@ -26,50 +31,56 @@ export type Surveying = Reaching & { readonly options: DirectorsOptions }
 export interface FoundCluster {
   readonly site: Site
   readonly sources: readonly DirectorSource[]
-  /** Unicast peers of the only named director that do not answer. They are not among the sources. */
+  /** The unicast peers of the only named director that do not respond. They are not among the sources. */
   readonly silentPeers: readonly DirectorSource[]
 }
 
 /** A director whose description may come with its results. */
 interface ExpectedDirector {
-  /** Its last results have lacked a part. So each part gets a call of its own, and none waits for the results. */
+  /** True if its last response has lacked a part. Then each part gets a request of its own, and none waits for the results. */
   isAskedApart: boolean
-  /** Remembers for the next run whether these results lack a part. */
+  /** Saves for the next run whether this response lacks a part. */
   note(isLacking: boolean): Promise<void>
-  /** Without a description, the survey asks for it. */
+  /** Hands over the description that came with the results. Without one, the survey requests it. */
   deliver(description?: string, failure?: Failure): void
 }
 
 interface SurveyEntry extends SourceClues, ExpectedDirector {
   readonly name: string
   readonly address: string
-  /** Only another director has named it. */
+  /** True if only another director has named this one. */
   readonly isPeer: boolean
   /** Why the call for its results has failed. */
   failure?: Failure
-  /** Ends with its answer. */
+  /** Resolves when the director has responded. */
   readonly asked: Promise<void>
 }
 
 interface DescribeReply {
   readonly answer: Outcome<Description>
-  /** What to store. */
+  /** The text to save in the state directory. */
   readonly text?: string
 }
 
-/** When a survey asks a director with an earlier description or a copy. With `never`, it does not ask the others either. */
+/**
+ * When a survey queries a director for which it has an earlier description or a copy.
+ * With `never`, it queries no director at all.
+ */
 export type Urgency = 'at once' | 'with the checks' | 'never'
 
 /** Milliseconds in which the agent of a director begins its checks. A second process would slow down a small host. */
 const agentStart = 500
-/** Milliseconds. Slow checks must not keep a changed description from the plan. */
+/**
+ * How many milliseconds the survey waits for a description that comes with the results.
+ * Slow checks must not keep a changed description from the plan.
+ */
 const slowAgent = 5_000
-/** Milliseconds. A director that needs longer counts as silent. */
+/** A director that needs longer counts as not responding. */
 const maxWaitMs = 10_000
-/** As in the site file. */
+/** The same limit as in the site file. */
 const maxDirectors = 16
 
-/** Asks the directors for their descriptions, and knows at each moment what is known about each. */
+/** Queries the directors for their descriptions, and provides at each moment the best knowledge about each. */
 export class Survey {
   #entries: SurveyEntry[] = []
   readonly #models: ModelCache = new Map()
@@ -104,7 +115,10 @@ export class Survey {
     )
   }
 
-  /** The same models give the same objects, so that a caller sees at once that nothing has changed. */
+  /**
+   * Applies `selectOtherServers` to the models.
+   * The same models give the same objects, so that a caller sees at once that nothing has changed.
+   */
   #selectOthers(sources: readonly DirectorSource[]): DirectorSource[] {
     const { site, options } = this.#surveying
     const models: DescribedModel[] = sources.map(({ model }) => model)
@@ -117,7 +131,10 @@ export class Survey {
     return sources.map((each, at) => ({ ...each, model: this.#selection.after[at] ?? each.model }))
   }
 
-  /** A peer only counts if it is known. Its address may be in a network that only the directors reach. */
+  /**
+   * Returns the best source for each director.
+   * A peer only counts if its description is known: its address may be in a network that only the directors reach.
+   */
   #listKnown(): DirectorSource[] {
     return this.#entries.flatMap(entry => {
       const source = chooseSource(entry, this.#surveying.deadline.today())
@@ -132,7 +149,10 @@ export class Survey {
     })
   }
 
-  /** @param ms the longest wait for the directors that have not answered yet */
+  /**
+   * Waits for the remaining directors, and returns the result.
+   * @param ms the longest wait for the directors that have not responded yet
+   */
   async finish(ms = maxWaitMs): Promise<FoundCluster> {
     await this.wait(ms)
     this.close(ms === maxWaitMs ? `no answer within the limit of ${maxWaitMs / 1000} s` : undefined)
@@ -146,7 +166,7 @@ export class Survey {
     return this.#entries.flatMap(({ address, answer }) => (answer === undefined ? address : []))
   }
 
-  /** Ends with the next answer. */
+  /** Resolves when the next director responds. */
   async next(): Promise<true> {
     await Promise.race(this.#entries.flatMap(({ asked, answer }) => (answer === undefined ? asked : [])))
     return true
@@ -166,7 +186,7 @@ export class Survey {
     return description && this.#entries.find(each => each.address === address && isSameFile(each))
   }
 
-  /** Asks the directors that no check has asked. */
+  /** Queries the directors that no check has queried. */
   askRest(): void {
     for (const entry of this.#entries) entry.deliver()
   }
@@ -242,7 +262,10 @@ export class Survey {
     return answer && { answer, text: answer.ok ? text : undefined }
   }
 
-  /** A director may have a peer in several networks, so only one instance counts. */
+  /**
+   * Adds the unicast peers of a director to the survey.
+   * A director may have the same peer in several networks, so only the instance with the most peers counts.
+   */
   async #setPeers({ model, description }: DirectorSource): Promise<void> {
     const lists = model.instances.map(({ unicastPeers }) =>
       unicastPeers
@@ -264,7 +287,7 @@ function isCalled({ name, answer, earlier }: SurveyEntry, host: string | undefin
   return name === host || description?.hostName.split('.', 1)[0] === host
 }
 
-/** All that may tell what a director has. */
+/** All sources for the configuration of one director. */
 interface SourceClues {
   /** As the site file or the command line names it, with its copy if it has one. */
   readonly named: DirectorSource
@@ -274,7 +297,10 @@ interface SourceClues {
   answer?: Outcome<Description>
 }
 
-/** The director wins. If it does not answer, the newer of its last known description and its copy counts. */
+/**
+ * Chooses the source for the configuration of a director. Its own response wins.
+ * Without one, the newer of its last known description and its copy counts.
+ */
 export function chooseSource({ named, earlier, answer }: SourceClues, now: number): DirectorSource {
   const fresh = answer?.ok ? answer.value : undefined
   const silence = answer?.ok === false ? answer : undefined
@@ -284,7 +310,7 @@ export function chooseSource({ named, earlier, answer }: SourceClues, now: numbe
     const age = Math.max(0, now - time) / 1000
     if (fresh === undefined && time >= (named.copy?.modified ?? 0))
       return { ...use(description), age, silence, ...(answer === undefined && { isAwaited: true }) }
-    // Somebody has edited the file, but keepalived still uses what it had then.
+    // The file was edited, but keepalived still uses the configuration of the earlier description.
     if (fresh?.loaded === 'no' && description.loaded !== 'no' && age < (fresh.loadedAgo ?? 0))
       return {
         ...use({ ...description, loaded: 'no', manager: fresh.manager, edited: fresh }),
@@ -299,10 +325,11 @@ export function chooseSource({ named, earlier, answer }: SourceClues, now: numbe
 }
 
 /**
- * Removes from the old model of a silent director what the others have given up since. It keeps only those instances and
- * VIPs about which no other director knows anything. Returns the same object if nothing was removed.
- * @param current the models of the directors that have answered
- * @param addresses those of the silent director
+ * Removes from the old model of a director that does not respond what the other directors have dropped since.
+ * It keeps the instances and VIPs about which no other director knows anything.
+ * Returns the same object if nothing was removed.
+ * @param current the models of the directors that have responded
+ * @param addresses those of the director that does not respond
  */
 export function narrowModel(
   old: DescribedModel,
@@ -356,7 +383,7 @@ function keyOf({ name, protocol }: DescribedVirtualServer): string {
   return `${protocol} ${name}`
 }
 
-/** Its first VIP. Nobody knows the VIPs of firewall marks, so they count as one. */
+/** Returns the first VIP of a virtual server. The VIPs of firewall marks are unknown, so all marks count as one. */
 function placeOf({ targets: [first] }: DescribedVirtualServer): string {
   return first?.kind === 'address' ? first.first : 'fwmark'
 }

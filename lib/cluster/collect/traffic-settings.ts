@@ -1,4 +1,7 @@
-/** Finds the websites and services for the keys `traffic` of the site file. Only the agents know the names of websites. */
+/**
+ * Assigns the `traffic` keys of the site file to the websites, pools and services of a snapshot.
+ * Only the agents know the names of websites.
+ */
 
 import { matchesName } from '@lvs/checks/balancers'
 import { unique, uniqueBy } from '@lvs/checks/core'
@@ -35,7 +38,7 @@ export function placeTrafficSettings(
     ...pools.flatMap(name => convert(name, byName.get(name.toLowerCase()))),
     ...listOfWebsites(known, byName),
   ]
-  // A silent director may have the website.
+  // A director that does not respond may have the website.
   const isComplete: boolean = layout.directors.every(({ name }) => views.some(({ host }) => host === name))
   return {
     settings: all.length === 0 ? undefined : uniqueBy(all, each => JSON.stringify(each)),
@@ -45,7 +48,10 @@ export function placeTrafficSettings(
   }
 }
 
-/** For each key, the own entry of a website comes first, and then the longest wildcard. */
+/**
+ * Returns the traffic settings of each website.
+ * For each key, the website's own entry takes precedence, and then the longest wildcard.
+ */
 function listOfWebsites(websites: readonly (readonly string[])[], entries: Entries): TrafficSetting[] {
   const wildcards = [...entries]
     .filter(([name]) => name.startsWith('*'))

@@ -1,3 +1,5 @@
+/** Calls the agent of a host by NRPE or ssh, and parses its response. */
+
 import { elsewhere, type Family, fix, type Hint, listSystems, outputLimits, unique } from '@lvs/checks/core'
 import {
   type CommandResult,
@@ -25,7 +27,7 @@ import { chooseLogin, logIn, writeRemoteCommand } from './ssh.ts'
 export interface Remote {
   readonly name: string
   readonly address: string
-  /** By default, the site file has it under `name`. */
+  /** The OS family. By default, it is looked up in the site file under `name`. */
   readonly family?: Family
 }
 
@@ -34,7 +36,7 @@ export interface AgentRequest {
   readonly command: string
   /** The check that ssh runs. Default: check_lvs_cluster. */
   readonly check?: string
-  /** Its options. */
+  /** Returns the options of the check, for a timeout of so many seconds. */
   words(seconds: number): string[]
   /** Further options, which an older agent ignores. */
   readonly newer?: readonly string[]
@@ -49,12 +51,18 @@ export type Reaching = Pick<Context, 'probes' | 'deadline' | 'progress'> & {
 
 const anyCluster: ClusterKey = { site: undefined, 'ssh-option': [] }
 const pluginFolders = [...listSystems().map(({ plugins }) => plugins), '/usr/local/nagios/libexec']
-/** A packet of version 2 has 1,023 bytes of text. check_nrpe adds a newline, and half a character grows by up to two bytes. */
+/**
+ * The size of an output that NRPE has cut off.
+ * A packet of version 2 has 1,023 bytes of text. check_nrpe adds a newline, and half a character grows by up to two bytes.
+ */
 const cutBytes = { least: 1_024, most: 1_026 }
 /** Without TLS, check_nrpe prints this line before the answer in a packet of version 2. */
 const fallbackNotice = /^CHECK_NRPE: Receive header underflow.*\n(?!CHECK_NRPE|$)/
 
-/** Returns undefined for an output that is not the expected answer. A shell profile may print something before it. */
+/**
+ * Parses the output of an agent. Returns undefined if it is not the expected response.
+ * A shell profile may print something before the response.
+ */
 export type AnswerReader<Answer> = (output: string, exitCode: number | undefined) => Answer | undefined
 
 export async function callAgent<Answer>(
@@ -130,7 +138,10 @@ function isCutByNrpe({ stdout }: CommandResult): boolean {
   return bytes >= cutBytes.least && bytes <= cutBytes.most
 }
 
-/** The help of an older check_nrpe is longer too, but it begins differently. */
+/**
+ * True if the second output continues the one that was cut off.
+ * The help of an older check_nrpe is longer too, but it begins differently.
+ */
 function isLongerAnswer({ stdout }: CommandResult, cut: CommandResult): boolean {
   return Buffer.byteLength(stdout) > cutBytes.most && stdout.startsWith(cut.stdout.slice(0, 4))
 }
@@ -172,7 +183,7 @@ async function callBySsh<Answer>(
 
 async function explainLimit({ stdout }: CommandResult): Promise<Failure | undefined> {
   if (!stdout.includes('{"')) return undefined
-  // Not imported: a relayed check needs no schema.
+  // Loaded on demand, because a relayed check needs no schema.
   return (await import('#wire/read-answer.ts')).findExceededLimit(stdout)
 }
 

@@ -5,8 +5,9 @@ import { formatHint } from '@lvs/plugin/text'
 import type { Snapshot } from '#wire/snapshot.ts'
 
 /**
- * Takes a look, and adds the first failure of the store. Only a refused write alarms, because the next write replaces a damaged file.
- * @param isService a call by hand only gets a note, so it keeps its exit code on a read-only system
+ * Takes a snapshot, and adds the first failure of the state directory to it.
+ * Only a refused write alarms, because the next write replaces a damaged file.
+ * @param isService false for a call by hand, which only gets a note, so that it keeps its exit code on a read-only system
  */
 export async function watchStore(
   probes: Probes,

@@ -1,3 +1,8 @@
+/**
+ * Takes the snapshot of a whole cluster: reads the site file, collects the descriptions of the directors, runs the planned
+ * checks, and adds what earlier runs have saved.
+ */
+
 import { minFailures, sumPresent } from '@lvs/checks/balancers'
 import { inspect } from '@lvs/checks/core'
 import { collectGarbage, type Probes, waitAtMost } from '@lvs/checks/probe'
@@ -50,22 +55,25 @@ const afterChecks = 4_000
 /** Seconds that the predictions for the largest clusters need. The alarms of a run matter more. */
 const forPredictions = 3
 
-/** The closed sockets of so many checks fill 20 MB, which the model can use again. */
+/**
+ * From so many reports, a garbage collection is worth it: the closed sockets of so many checks fill 20 MB, which the model
+ * can reuse.
+ */
 const manyReports = 300
 
-/** The checks for one state of knowledge about the directors. */
+/** The results of the checks for one state of knowledge about the directors. */
 interface Round {
   readonly gathered: Gathered
   /** Absent if nothing was checked. */
   readonly plan?: Plan
 }
 
-/** The results of a run, with all that is needed to ask further questions. */
+/** The results of a run, with all that is needed for further queries. */
 interface Surveyed {
   readonly look: Snapshot
   /** Absent if nothing was checked. */
   readonly found?: AskedCluster
-  /** So many reports at the end compare the configurations. */
+  /** How many reports at the end of the list compare the configurations. */
   readonly compared?: number
 }
 
@@ -134,7 +142,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
   }
 }
 
-/** Only the answers of the agents show the websites. */
+/** Adds the test requests to the websites. They come last, because only the responses of the agents name the websites. */
 async function addWebsites(gathered: Gathered, plan: Plan, asking: AgentContext): Promise<Gathered> {
   const programs: SentProgram[] = listPrograms(gathered.views)
   const hasAny: boolean =
@@ -146,8 +154,8 @@ async function addWebsites(gathered: Gathered, plan: Plan, asking: AgentContext)
 }
 
 /**
- * Begins with what is known, so that no check waits for a silent director. If a description changes the plan, the next
- * round adds what is new.
+ * Runs the checks, beginning with what is known, so that no check waits for a director that does not respond.
+ * If a description changes the plan, the next round adds what is new.
  */
 async function runRounds(survey: Survey, asking: AgentContext): Promise<Round> {
   const isUnknown = ({ copy, description }: DirectorSource) => !copy && !description
@@ -211,7 +219,10 @@ function choosePlan(plan: Plan, sources: readonly DirectorSource[], asking: Agen
   return usesSockets(asking) ? addBoundServices(plan, sources, asking.site) : plan
 }
 
-/** Without a site file, the sockets of the directors show their services. But NRPE only runs the commands of its file. */
+/**
+ * True if the services are discovered from the sockets of the directors. That happens without a site file, and only by ssh:
+ * NRPE only runs the commands of its file.
+ */
 function usesSockets({ options, site }: AgentContext): boolean {
   return options.site === undefined && site.transport === 'ssh'
 }
@@ -227,14 +238,20 @@ function planChecks(sources: readonly DirectorSource[], site: Site): Plan {
   return { ...whole, services }
 }
 
-/** Files on the command line are compared with each other. A site file says itself which copies are up to date. */
+/**
+ * Marks the files on the command line as copies, so that they are compared with each other.
+ * A site file says itself which copies are up to date.
+ */
 function asCopies(sources: readonly DirectorSource[], { directors }: Site): readonly DirectorSource[] {
   const files = new Set(sources.map(({ copy }) => `${copy?.path} ${copy?.id}`))
   if (directors !== undefined || files.size < sources.length) return sources
   return sources.map(each => ({ ...each, given: { ...each.given, copy: each.copy?.path } }))
 }
 
-/** An agent does not know whether the requests of the monitoring host fail. The error of a program only stays if they do, or those of clients. */
+/**
+ * Removes the logged error of each program, unless test requests or client requests to it fail.
+ * An agent cannot decide that, because it does not know the results of the test requests.
+ */
 function dropNeedlessErrors(gathered: Gathered): Gathered {
   const { reports, views, direct = [], websites } = gathered
   const failing = new Set([
@@ -263,8 +280,7 @@ function refuse(error: unknown, { cluster }: ClusterOptions): Gathered {
   return { problem, layout: emptyLayout(cluster ?? 'lvs'), reports: [], views: [] }
 }
 
-/** A node that takes a service over continues the occurrences of that service, because its own may be old or missing. */
-
+/** Merges the occurrences that another monitoring node has handed over with a service. Those of this node may be old or missing. */
 export function takeOver(earlier: Earlier, options: ClusterOptions, now: number): Earlier {
   const { sightings: own = { list: [] }, observer } = earlier
   const { about, handover } = options
@@ -278,9 +294,10 @@ export function takeOver(earlier: Earlier, options: ClusterOptions, now: number)
   return { ...earlier, sightings: { ...own, list, terms: { ...own.terms, [about]: now } } }
 }
 
-/** A reload clears the counters of a proxy, and nginx has none. So the monitoring host remembers which pools it has seen in use. */
-
-/** Returns the pools that earlier runs have seen in use, and adds those of this one for the next. */
+/**
+ * Returns the pools that earlier runs have seen in use, and adds those of this one for the next.
+ * A reload clears the counters of a proxy, and nginx has none. So the monitoring host saves which pools it has seen in use.
+ */
 export async function loadUsedPools(
   { layout, views }: Pick<Snapshot, 'layout' | 'views'>,
   options: ClusterOptions,

@@ -6,6 +6,7 @@ import { exitCodes, type Table } from '@lvs/plugin'
 import { type Parsed, parseOptions, type Result, renderLine } from '@lvs/plugin/runner'
 import { advise, quote } from '@lvs/plugin/text'
 
+/** Returns the UNKNOWN result for a name that is no check, with a suggestion. */
 export function unknownCheck(name: string, names: readonly string[], noun = 'check'): Result {
   const advice: string = advise(name, names, 'lvs-checks --help lists them')
   return reportUnknown(`unknown ${noun} ${quote(name)}, ${advice}`)

@@ -1,23 +1,26 @@
-/** Limits that several files of the cluster need. docs/reference/limits.md states them, and a test compares the values. */
+/**
+ * Size limits that several modules of the cluster code share. docs/reference/limits.md states them, and a test compares the
+ * values.
+ */
 export const clusterLimits = {
   /** Bytes of the results of an agent, before compression. */
   unpackedAnswer: 2_000_000,
-  /** Of one cluster: the requests to websites, and the occurrences of each kind. */
+  /** Per cluster: `visits` limits the test requests to websites, and `sightings` the occurrences of each kind. */
   visits: 10_000,
   sightings: 1_000,
   /** Characters that a service hands over to another node of Icinga 2. */
   handover: 16_000,
-  /** The services and the servers that a stored alarm names. */
+  /** The number of services, and of servers, that a saved alarm names. */
   partsOfAlarm: 50,
-  /** The settings from one source, and their bytes. */
+  /** The number of settings from one source. `unpackedSettings` is their size in bytes. */
   settings: 50_000,
   unpackedSettings: 4_000_000,
-  /** Those that one look unpacks. */
+  /** The number of settings that one snapshot unpacks. */
   settingsOfLook: 250_000,
-  /** Each has more than a hundred sysctls. */
+  /** The network interfaces whose sysctls are read. Each has more than a hundred. */
   linksWithSysctls: 16,
   comparedRoutes: 5_000,
-  /** The journal of the changes of one host. */
+  /** The journal of the changes of one host: its days, and its entries for a director and for a real server. */
   journalDays: 30,
   changesOfDirector: 3_000,
   changesOfServer: 300,

@@ -4,11 +4,11 @@ import { type Endpoint, parseEndpoint } from '@lvs/checks/core'
 
 export interface TypedHost extends Endpoint {
   readonly user: string | undefined
-  /** It begins with `ssh://`. */
+  /** True if it begins with `ssh://`. */
   readonly isSsh: boolean
 }
 
-/** Directory servers have names such as `jane@corp.example` and `CORP\jane`. */
+/** Matches a user name. Directory servers have names such as `jane@corp.example` and `CORP\jane`. */
 export const userName: RegExp = /^(?=.{1,128}$)\w[\w.-]*(?:[@\\+]\w[\w.-]*)?$/
 
 /** Reads `[ssh://][USER@]HOST[:PORT]`. An IPv6 address needs brackets before a port. */

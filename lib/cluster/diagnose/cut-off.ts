@@ -1,4 +1,4 @@
-/** A silent host may show a sign of life elsewhere. */
+/** Tells a network fault from a dead host: a host that does not respond to one peer may show elsewhere that it is running. */
 
 import { isUsable, locateDefect } from '@lvs/checks/balancers'
 import { unique } from '@lvs/checks/core'
@@ -12,10 +12,13 @@ import { hasTrait } from '#rules/rule-index.ts'
 import type { CutOff, SignOfLife } from './details.ts'
 import { listUsed } from './health-checks.ts'
 
-/** So many hosts are silent for a common reason. */
+/** More silent hosts than this have a common cause, so no sign of life is searched for. */
 const maxSilent = 20
 
-/** undefined unless the cause is the silence of hosts, and each of them shows a sign of life elsewhere. */
+/**
+ * Returns the hosts that are running but unreachable from one host. Returns undefined unless the cause of the fault is that
+ * hosts do not respond, and each of them shows a sign of life elsewhere.
+ */
 export function findCutOff({ cause, alike }: Fault, cluster: Cluster): CutOff | undefined {
   const hosts: string[] = unique(alike.flatMap(listSilent))
   const signs = hosts.length > maxSilent ? [] : hosts.map(name => findSignOfLife(name, cluster))
@@ -24,7 +27,7 @@ export function findCutOff({ cause, alike }: Fault, cluster: Cluster): CutOff | 
   return { hosts, from: hasTrait(cause.rule, 'silent host') ? undefined : cause.host, sign }
 }
 
-/** The hosts of which a problem does not know whether they are running. */
+/** Returns the hosts that do not respond according to a problem, and of which it does not know whether they are running. */
 function listSilent({ rule, variant, place, host, check, servers = new Set(), values }: Problem): string[] {
   if (hasTrait(rule, 'silent host')) {
     const isKnown: boolean = variant === 'up' || rule === 'host-silent' || values.answersArp === true
@@ -61,7 +64,7 @@ function findSignOfLife(name: string, cluster: Cluster): SignOfLife | undefined 
     : undefined
 }
 
-/** The director on which a host passes a health check. */
+/** Returns a director on which the host passes a health check. */
 function findPassingCheck(name: string, cluster: Cluster): string | undefined {
   const { directors, services, problems, index } = cluster
   if (problems.some(({ rule, servers }) => rule === 'failed-server-used' && servers?.has(name)))

@@ -3,7 +3,7 @@ import type { Service } from '#model/parts.ts'
 import type { Standing } from '#wire/answer.ts'
 import type { StayReason } from './stay/reason.ts'
 
-/** Details explain a fault further. They change no verdict. */
+/** Further explanations of a fault. They change no verdict. */
 export interface Details {
   /** Why the VIP has not left the director on which its service fails. */
   readonly stay?: Stay
@@ -13,12 +13,12 @@ export interface Details {
   readonly inquiry?: Inquiry
 }
 
-/** Hosts that are running, although they are silent towards one host. So the fault lies between the two. */
+/** Hosts that are running, although one host gets no response from them. So the fault lies in the network between them. */
 export interface CutOff {
   readonly hosts: readonly string[]
-  /** The director that gets no answer; undefined for the monitoring host. */
+  /** The director that gets no response; undefined for the monitoring host. */
   readonly from: string | undefined
-  /** That of the first host. */
+  /** The sign of life of the first host. */
   readonly sign: SignOfLife
 }
 
@@ -35,12 +35,13 @@ export interface Stay {
   readonly instance: string
   /** The script that should have started the service, or moved its address. */
   readonly notify?: NonNullable<Standing['notify']> & { readonly task: 'service' | 'address' }
+  /** Why the VIP does not move. */
   readonly reason?: StayReason
-  /** Why a usual tracked script would not help: it would fail on each standby, or its request would not meet the fault. */
+  /** Why a usual tracked script would not help: it would fail on each standby, or its request would not hit the fault. */
   readonly caveat?: 'started by notify' | 'fault before the socket'
 }
 
-/** In what a health check differs from the request of a client. */
+/** One way in which a health check differs from the request of a client. */
 export type CheckGap =
   | { readonly of: 'no check' | 'ping' | 'connection only' | 'content' | 'records' | 'source address' }
   | {
@@ -56,10 +57,10 @@ export interface Disagreement {
   /** `blind`: clients fail, but keepalived uses the real servers. `wrong`: it has removed them, but they serve a client. */
   readonly kind: 'blind' | 'wrong'
   readonly service: Service
-  /** Their names. */
+  /** The names of the real servers. */
   readonly servers: readonly string[]
   readonly gaps: readonly CheckGap[]
-  /** The status of HTTP that the failing health check gets. */
+  /** The HTTP status that the failing health check gets. */
   readonly status?: string | undefined
   /** Clients get a page with the right status, but with the wrong content. */
   readonly isContent?: boolean

@@ -4,10 +4,10 @@ import type { Fault } from '#model/fault.ts'
 import { isExplained, isTrace } from '#model/occurrences/troubles.ts'
 import { type Problem, problemsOf } from '#model/problem.ts'
 
-/** Each upset changes the roles twice. With its default threshold, the rule flapping accepts so many. */
+/** The number of VRRP disturbances that the rule flapping accepts with its default threshold. Each changes the roles twice. */
 const usualUpsets: number = 2
 
-/** The fault consists of log lines and changes of role that belong to an earlier incident. */
+/** True if the fault consists only of log lines and role changes that belong to an earlier incident. */
 export function belongsToEarlierIncident(fault: Fault, cluster: Cluster): boolean {
   return problemsOf(fault).every(each => isTrace(each) && hasIncident(each, cluster))
 }

@@ -1,4 +1,7 @@
-/** The part of check_lvs_failover that `status` and `--about redundancy` report. */
+/**
+ * Simulates each single failure of a cluster and keeps the failover risks that do not merely repeat a present fault.
+ * This is the part of check_lvs_failover that `status` and `--about redundancy` report.
+ */
 
 import { isPaused } from '@lvs/checks/balancers'
 import { fix, groupAlike } from '@lvs/checks/core'
@@ -23,18 +26,18 @@ import type { ReasonId } from '#rules/concerns.ts'
 import { findLinks, hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
 import { gatewaysOf } from '#simulation/ipvs/gateways.ts'
 
-/** Only the weaknesses that alarm. */
+/** The failover risks that raise an alarm, and what could not be predicted. */
 export interface FailoverRisks extends Pick<Outlook, 'weaknesses' | 'unseen'> {
-  /** Keys of weaknesses that this run can neither show nor rule out. */
+  /** The keys of the failover risks that this run can neither show nor rule out. */
   readonly undecided?: readonly string[] | 'all'
-  /** Somebody works on a director, so a new weakness may be over in a moment. */
+  /** True if somebody works on a director, so a new risk may be over in a moment. */
   readonly isChanging?: boolean
 }
 
 const subject = 'the next failover'
 const noTime: Gap = { subject, reason: 'no time was left', actions: [fix('Use a larger -t')] }
 
-/** The weaknesses that do not follow from a fault. undefined if the snapshot has nothing to predict from. */
+/** Finds the failover risks that do not follow from a fault. Returns undefined if the snapshot has nothing to predict from. */
 export function findFailoverRisks(observed: Cluster): FailoverRisks | undefined {
   const { directors, isLate, problems, accepted } = observed
   if (!hasConfiguration(observed) || observed.isOnlyConfiguration) return undefined
@@ -82,7 +85,7 @@ function selectConcerns(
   return predictions.map(each => ({ ...each, concerns: each.concerns.filter(isKept) }))
 }
 
-/** Only the first reason. */
+/** Returns the gap that says why a failover cannot be predicted. Only the first reason is reported. */
 function listUnseen(
   [unsettled]: readonly UnsettledVips[],
   [doubt]: readonly Weakness[],
@@ -97,7 +100,10 @@ function listUnseen(
   return [silent ? makeGap(name, `${silent.host} was not fully checked`) : makeGap(name, because, actions[0])]
 }
 
-/** Somebody works on this director. An edited file only counts until its missing reload is a fault. */
+/**
+ * True if somebody works on this director: it is in maintenance, or has an edited file.
+ * That file only counts until its missing reload is a fault.
+ */
 function isWorkedOn({ name, isPlanned, next }: Director, { weighed }: Cluster): boolean {
   const isOverdue: boolean = weighed.some(
     ({ host, breaks }) => host === name && breaks?.includes('loaded file'),
@@ -105,14 +111,17 @@ function isWorkedOn({ name, isPlanned, next }: Director, { weighed }: Cluster): 
   return isPlanned || (next !== undefined && !isOverdue)
 }
 
-/** Its agent works, but does not describe the trackers. */
+/** True if the agent of this director works, but does not describe the trackers. */
 function isOlder({ name, description, model, isUp }: Director, { problems }: Cluster): boolean {
   if (description !== undefined)
     return model.instances.some(({ candidate }) => candidate?.conduct === undefined)
   return isUp.or(true) && !problems.some(({ host, state }) => host === name && state === 'UNKNOWN')
 }
 
-/** The loss of a server does not depend on the election, so it is played for all VIPs. */
+/**
+ * Predicts each single failure, but omits the VIPs whose roles are unsettled.
+ * The loss of a server does not depend on the election, so it is simulated for all VIPs.
+ */
 function predictSettled(cluster: Cluster, unsettled: readonly UnsettledVips[]): Prediction[] {
   if (unsettled.length === 0) return predictFailures(cluster)
   const ofServers: Prediction[] = listGeneralDoubts(cluster).length > 0 ? [] : predictServerFailures(cluster)
@@ -130,7 +139,10 @@ function predictSettled(cluster: Cluster, unsettled: readonly UnsettledVips[]): 
   return [...selectConcerns(predictFailures(cluster), isSettled), ...ofServers]
 }
 
-/** check_ipvs_drift reports each table that differs from its configuration. It knows when that is only a matter of seconds. */
+/**
+ * Predicts with the IPVS tables as they are configured, not as they were observed. check_ipvs_drift reports each table that
+ * differs from its configuration, and knows when that is only a matter of seconds.
+ */
 function predictAsConfigured(cluster: Cluster, unsettled: readonly UnsettledVips[]): Prediction[] {
   const directors = cluster.situation.directors.map(({ table: _, ...each }) => each)
   const draining = new Set(
@@ -139,7 +151,7 @@ function predictAsConfigured(cluster: Cluster, unsettled: readonly UnsettledVips
   for (const { servers, services } of listProxyTrees(cluster).flatMap(({ pools }) => pools))
     if (servers.some(each => isPaused(each) || cluster.planned.includes(each.name)))
       for (const key of services) draining.add(key)
-  // A back end is drained on one director after the other.
+  // A backend is drained on one director after the other.
   const isLasting = ({ rule, about: { services = [], backEnds } }: Concern) =>
     rule !== 'table-unknown' &&
     !(
@@ -149,7 +161,10 @@ function predictAsConfigured(cluster: Cluster, unsettled: readonly UnsettledVips
   return selectConcerns(predictSettled({ ...cluster, situation: { directors } }, unsettled), isLasting)
 }
 
-/** Only connections show whether their copies arrive. A quiet hour must not end the alarm. */
+/**
+ * True if connection sync is configured, but no director shows synced connections.
+ * Only connections show whether their copies arrive, and a quiet hour must not end the alarm.
+ */
 function isSyncUnproven({ situation: { directors } }: Cluster): boolean {
   return directors.every(
     ({ model, kernel }) => model.global.syncDaemon !== undefined && !kernel?.sample?.endedCopies,
@@ -164,14 +179,13 @@ function describeOlder(names: string): Gap {
   }
 }
 
-/** Tells the concerns that only repeat a fault from the weaknesses that would remain after its repair. */
-
+/** The kinds of subject by which a concern is compared with a problem. */
 const subjects = ['vips', 'services', 'websites', 'trackers'] as const
 
 const election: readonly Part[] = ['adverts', 'instance', 'holder']
 const servers: readonly Part[] = ['entry', 'member', 'pool', 'forwarding']
 
-/** The parts whose faults lead to a concern: by its reason, or else by its rule. */
+/** The parts of a cluster whose faults lead to a concern: by its reason, or else by its rule. */
 const origins: Readonly<Partial<Record<ReasonId | Concern['rule'], readonly Part[]>>> = {
   FAULT: election,
   deaf: ['adverts'],
@@ -191,17 +205,18 @@ const origins: Readonly<Partial<Record<ReasonId | Concern['rule'], readonly Part
   'failure-would-go-unnoticed': ['choice'],
 }
 
+/** True if a concern only repeats a present fault, and would not remain after its repair. */
 function repeatsFault(concern: Concern, problems: readonly Problem[]): boolean {
   const { state, about, values: { reason, isPresent } = {} } = concern
   if (isPresent) return true
   if (state === 'OK' || state === 'UNKNOWN') return false
   if (problems.some(each => each.rule === reason || explains(each, concern))) return true
   if (isUdpByMistake(concern, problems)) return true
-  // The pools of a proxy are played as they are, and they may share their servers.
+  // The pools of a proxy are simulated as they are, and they may share their servers.
   if (about.backEnds !== undefined)
     return origins[concern.rule] === servers && problems.some(({ rule }) => hasTrait(rule, 'of backend'))
   const causes: Problem[] = problems.filter(each => mayCause(each, concern))
-  // A concern about several things is news unless a problem covers each of them.
+  // A concern about several things is new unless a problem covers each of them.
   return (
     causes.length > 0 &&
     subjects.every(kind =>
@@ -210,7 +225,10 @@ function repeatsFault(concern: Concern, problems: readonly Problem[]): boolean {
   )
 }
 
-/** Without a valid protocol, keepalived uses UDP. The weaknesses of UDP end when that line is fixed. */
+/**
+ * True if a concern only exists because of a missing or invalid protocol.
+ * keepalived then uses UDP, and the risks of UDP end when that line is fixed.
+ */
 function isUdpByMistake(
   { rule, about: { services = [] }, values }: Concern,
   problems: readonly Problem[],
@@ -233,14 +251,15 @@ function explains(problem: Problem, { rule, about, values = {} }: Concern): bool
 
 function mayCause(problem: Problem, { rule, about, values: { reason } = {} }: Concern): boolean {
   const parts: readonly Part[] = origins[reason ?? rule] ?? []
-  // The IPVS tables are played as configured, so only a mistake in a file changes them.
+  // The IPVS tables are simulated as configured, so only a mistake in a file changes them.
   const isPlayed: boolean = about.services === undefined || isMistakeInFile(problem.check, problem.rule)
   return isPlayed && parts.some(part => problem.shows === part || problem.breaks?.includes(part))
 }
 
-/** The instances whose roles are broken or changing. */
-
-/** The VIPs whose failover is not predicted: the result would only repeat a fault, or would be over in a moment. */
+/**
+ * VIPs whose roles are broken or changing.
+ * Their failover is not predicted: the result would only repeat a fault, or would be over in a moment.
+ */
 interface UnsettledVips {
   /** Absent: all of them. */
   readonly vips?: readonly string[] | undefined
@@ -290,7 +309,7 @@ function* listUnsettledVips(cluster: Cluster): Generator<UnsettledVips> {
   yield* listDueTakeovers(cluster)
 }
 
-/** A director has come back, and takes its VIPs when its preempt_delay has ended. */
+/** Lists the VIPs that a director which has come back will take when its preempt_delay has ended. */
 function listDueTakeovers({ situation: { directors } }: Cluster): UnsettledVips[] {
   const all = directors.flatMap(({ name: host, model, instances }) =>
     model.instances.flatMap(instance => {
@@ -313,7 +332,7 @@ function listDueTakeovers({ situation: { directors } }: Cluster): UnsettledVips[
     .map(({ host, vips }) => ({ vips, reason: `${host} waits for its preempt_delay` }))
 }
 
-/** The VIPs of some unrest, with those that a sync group or a script may move along. */
+/** Returns the unsettled VIPs, and those that a sync group or a script may move along with them. */
 function listMovingVips(unsettled: readonly UnsettledVips[], { directors, vips: all }: Cluster): Set<string> {
   const moving = new Set(unsettled.flatMap(({ vips = [] }) => vips))
   for (const { model } of directors)

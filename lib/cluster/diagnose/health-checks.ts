@@ -1,3 +1,8 @@
+/**
+ * Explains why a keepalived health check and a client get different results from a real server, by comparing what each of
+ * them requests.
+ */
+
 import { isProven } from '@lvs/checks/probe'
 import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
@@ -9,7 +14,10 @@ import { keyForClients } from '#site/plan/address-index.ts'
 import type { ConfiguredServer, HealthCheck, PageRequest } from '#wire/layout.ts'
 import type { CheckGap, Disagreement } from './details.ts'
 
-/** Compares the health checks of a fault with what the monitoring host has asked as a client. */
+/**
+ * Compares the health checks of a fault with the test requests of the monitoring host.
+ * Returns undefined unless they disagree for a known reason.
+ */
 export function findDisagreement(fault: Fault, cluster: Cluster): Disagreement | undefined {
   const { cause, uncertain } = fault
   if (isOfWebsite(cause)) return undefined
@@ -25,19 +33,22 @@ export function findDisagreement(fault: Fault, cluster: Cluster): Disagreement |
     .find(each => each !== undefined)
 }
 
-/** keepalived may not have noticed the failure yet. So a health check is only blind if it does not ask what has failed. */
+/**
+ * Finds health checks that miss a failure which clients see.
+ * keepalived may not have noticed the failure yet, so a health check is only blind if it does not test what has failed.
+ */
 function findBlind(symptom: Problem, cause: Problem, cluster: Cluster): Disagreement | undefined {
   const { index, findVip } = cluster
   const [service] = symptom.services ?? []
   const [holder, ...others] = findVip(symptom.host).holders
   const { reason } = symptom.values
   if (service === undefined || holder === undefined || others.length > 0) return undefined
-  // No health check asks at the VIP, so none could see the wrong source of an answer.
+  // No health check goes through the VIP, so none could see the wrong source address of a response.
   if (reason === 'slow' || reason === 'wrong-source' || hasTrait(reason, 'certificate')) return undefined
   const isAnswer = hasTrait(reason, 'answered')
   const isProgram = cause.place === 'real server' && cause.breaks?.includes('program') === true
   const named = symptom.servers ?? (isProgram ? cause.servers : undefined)
-  // Only a real server can give a wrong answer, even if nobody has asked them directly.
+  // Only a real server can give a wrong response, even if none was tested directly.
   const isAnyServer = cause.place === 'service' && isAnswer && symptom.rule !== 'vip-failed'
   if (named === undefined && !isAnyServer) return undefined
   const used = listUsed(holder, service, cluster)
@@ -80,12 +91,15 @@ function findBlindSpot(
   return gap ?? (isContent && check.comparesPage === false ? { of: 'content' } : undefined)
 }
 
-/** Failures of a repeated health check without a connection. Those of the director itself are missing here. */
+/** The ways in which a repeated health check fails without a connection. Failures of the director itself are not listed. */
 const unconnected = ['silent', 'closed-port']
-/** A server sends these to some addresses only. */
+/** HTTP statuses that a server sends to some client addresses only. */
 const forbidding = ['403', '429']
 
-/** The director has already compared its health check with all requests that it can make itself. */
+/**
+ * Finds health checks that fail on real servers which do serve a test request.
+ * The director has already compared its health check with all requests that it can make itself.
+ */
 function findWrong(cause: Problem, cluster: Cluster): Disagreement | undefined {
   const { shows, values, host, services = [], servers } = cause
   if ((shows !== 'member' && shows !== 'pool') || values.failure === undefined) return undefined
@@ -127,10 +141,10 @@ function listGaps(
   const failure = String(values.failure)
   const place = comparePlace(check, server, service)
   if (place.length > 0) return place
-  // An answer over one protocol does not refute a failure of the other one.
+  // A response over one protocol does not refute a failure of the other one.
   if (compareProtocols([check], service) !== undefined) return []
   if (unconnected.includes(failure)) return [{ of: 'source address' }]
-  // A connection alone does not refute a wrong answer.
+  // A connection alone does not refute a wrong response.
   if (check.page === undefined || service.request === undefined) return []
   const { timeout = 5 } = check
   if (failure === 'page' && seconds > timeout)
@@ -152,7 +166,10 @@ function comparePlace(check: HealthCheck, server: ConfiguredServer, service: Ser
   return !check.port || check.port === port ? [] : [{ of: 'port', check: `${check.port}`, client: `${port}` }]
 }
 
-/** A name server may fail over UDP, but accept connections. */
+/**
+ * Returns the difference if no health check uses the protocol of the clients.
+ * A name server may fail over UDP, but accept TCP connections.
+ */
 function compareProtocols(checks: readonly HealthCheck[], service: Service): CheckGap | undefined {
   const [client, other] = keyForClients(service).startsWith('UDP ') ? ['UDP', 'TCP'] : ['TCP', 'UDP']
   const isSame = ({ type }: HealthCheck) => /^(?:DNS|UDP)_CHECK$/.test(type) === (client === 'UDP')
@@ -168,7 +185,7 @@ function comparePages(check: PageRequest, client: PageRequest): CheckGap[] {
   return gaps.filter(each => each !== false)
 }
 
-/** The addresses to which a director sends new clients; undefined if its table is unknown. */
+/** Returns the addresses of the real servers to which a director sends new clients; undefined if its table is unknown. */
 export function listUsed(host: string, { key }: Service, { findDirector }: Cluster): Set<string> | undefined {
   const row = findDirector(host)?.table.or(undefined)?.get(key)
   return row && new Set(row.servers.flatMap(([address, , , weight]) => (weight > 0 ? address : [])))

@@ -1,3 +1,8 @@
+/**
+ * Collects the TLS certificates of a snapshot for the cluster model: at the VIPs, on real servers and directors, and of
+ * websites.
+ */
+
 import { groupAlike } from '@lvs/checks/core'
 import type { State } from '@lvs/plugin'
 import { AddressIndex } from '#site/plan/address-index.ts'
@@ -7,13 +12,16 @@ import type { VirtualService } from '#wire/layout.ts'
 import type { DirectAnswer, Snapshot } from '#wire/snapshot.ts'
 import { findLimits, isExpiring } from '#wire/website-answers.ts'
 
-/** So long, a certificate that cannot be seen still counts. An outage must not end its alarm, but somebody may renew it unseen. */
+/**
+ * For this many days, a certificate that cannot be seen still counts.
+ * An outage must not end its alarm, but somebody may renew it unseen.
+ */
 export const rememberedDays: number = 3
 export const dayMs: number = 86_400_000
 
 /**
- * The certificate of each service with thresholds: at its VIP, on its real servers, and on the directors that serve it.
- * @param chosen from --state
+ * Lists the certificates of each service with thresholds: at its VIP, on its real servers, and on the directors that serve
+ * it. `chosen` is the state from --state.
  */
 export function listCertificates(snapshot: Snapshot, chosen?: State): Certificate[] {
   const { layout, reports, ended, lastCertificates = [] } = snapshot
@@ -44,7 +52,7 @@ export function listCertificates(snapshot: Snapshot, chosen?: State): Certificat
   })
 }
 
-/** Each certificate of the websites once for each place, with the first name that it serves. */
+/** Lists each certificate of the websites once for each place, with the first name that it serves. */
 export function listWebsiteCertificates({ websites, ended }: Snapshot, chosen?: State): Certificate[] {
   const all = (websites?.visits ?? []).flatMap(({ service, standby, name, answer }): Certificate | [] => {
     if (answer?.certificate === undefined || answer.certificate.isForeign) return []
@@ -73,12 +81,12 @@ function listOnDirectors(
       return { host, chain: end === ofVip?.end ? ofVip : { subject: ofVip?.subject ?? '', end } }
     const services = views.find(each => each.host === host)?.services
     const own = services?.find(each => each.key === key)
-    // The VIP shows the certificate of its holder.
+    // The VIP shows the certificate of its owner.
     return services !== undefined && (own === undefined || own.isHeld) ? [] : { host }
   })
 }
 
-/** The look as it would be if no certificate were about to expire. One that has expired stays a fault. */
+/** Returns the snapshot as it would be if no certificate were about to expire. One that has expired stays a fault. */
 export function ignoreExpiring(snapshot: Snapshot): Snapshot {
   const forgiveReport = (each: Report): Report => {
     const rest = each.certificates?.withoutWarning

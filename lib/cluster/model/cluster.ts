@@ -1,3 +1,8 @@
+/**
+ * Builds the model of a cluster from a snapshot: normalizes it, evaluates the rules, weighs the problems against the
+ * evidence, and groups them by cause.
+ */
+
 import { isDeepStrictEqual } from 'node:util'
 import { unique } from '@lvs/checks/core'
 import { type Situation, settle } from '@lvs/checks/simulation'
@@ -24,7 +29,7 @@ import { ClusterSettings } from './settings/settings.ts'
 import { addFollowers, makeSituation } from './situation.ts'
 import { findChosenState, weigh } from './weigh/weigh.ts'
 
-/** The one picture of a cluster. Diagnosis, prediction, pager, page and metrics read nothing else. */
+/** The model of a cluster. Diagnosis, prediction, notifications, the status page and the metrics read nothing else. */
 export interface Cluster
   extends Parts,
     Grouped,
@@ -48,41 +53,47 @@ export interface Cluster
   readonly evidence: Evidence
   /** The problems before they were grouped. Those that the evidence has dismissed have the state OK. */
   readonly weighed: readonly Problem[]
-  /** From waitForLasting(): the harm that is too new for a mail. */
+  /** From `waitForLasting`: the failures that are too new for a notification. */
   readonly brief?: readonly Problem[]
-  /** A service of the monitoring system asks, so the occurrences decide about lost servers, and about the traces of incidents. */
+  /**
+   * True if the model is for a service of the monitoring system.
+   * The occurrences then decide about lost servers, and about the traces of incidents.
+   */
   readonly isForMail?: boolean
   /** The state and the perfdata of each check. */
   readonly results: readonly (Measured & Pick<Report, 'host' | 'check' | 'target' | 'protocol'>)[]
   readonly certificates: readonly Certificate[]
-  /** When this run and the earlier ones have first and last seen each trouble. */
+  /** When this run and the earlier ones have first and last seen each problem. */
   readonly sightings: readonly Occurrence[]
   readonly terms: Terms | undefined
   readonly settings: ClusterSettings
   /** What the checks could not check. */
   readonly gaps: readonly (Gap & { readonly host: string; readonly check: string })[]
-  /** The site file lists this service or its VIP under `failover-tested`. */
+  /** True if the site file lists this service or its VIP under `failover-tested`. */
   readonly isVouched: (target: Service | string | undefined) => boolean
-  /** Where the simulation starts. */
+  /** The state from which the failover simulation starts. */
   readonly situation: Situation
-  /** No host was asked, so the situation is that to which the files lead. */
+  /** True if no host was queried, so the situation is that to which the files lead. */
   readonly isFilesOnly: boolean
-  /** It comes from a saved snapshot, so the same question gets the same answer later. */
+  /** True if it comes from a saved snapshot, so the same prediction gives the same result later. */
   readonly isSaved?: boolean
-  /** `lvs1:new.conf`: the files of this host that a prediction lets a director load. */
+  /** The files of this host that a prediction lets a director load, such as `lvs1:new.conf`. */
   readonly ownFiles?: ReadonlySet<string>
 }
 
-/** Seconds: enough for the reboot of a server. */
+/** The default grace period in seconds: enough for the reboot of a server. */
 const usualGrace: number = 300
 
-/** Only a snapshot passes from gathering to judging. Its copies share their views, which lead to the model of the run. */
+/**
+ * Caches the model of a run, because only a snapshot passes from gathering to judging.
+ * The key is the `views` of the snapshot, which its copies share.
+ */
 const kept = new WeakMap<Snapshot['views'], { readonly from: Snapshot; readonly cluster: Cluster }>()
 
-/** A run adds these keys after it has built its model. Of the stages, only withSharedCauses() reads one. */
+/** The keys that a run adds to the snapshot after it has built the model. Of the stages, only `withSharedCauses` reads one. */
 const lateKeys: readonly (keyof Snapshot)[] = ['past', 'hasNoStore', 'notes', 'memory']
 
-/** Builds the model of a new snapshot, and keeps it for the history and the judge. */
+/** Builds the model of a new snapshot, and caches it for the history and the judge. */
 export function keepCluster(from: Snapshot): Cluster {
   const cluster: Cluster = buildCluster(from, readStates(from))
   if (cluster.failure === undefined) kept.set(from.views, { from, cluster })
@@ -90,9 +101,9 @@ export function keepCluster(from: Snapshot): Cluster {
 }
 
 /**
- * Returns the model of this run, unless the caller has other facts. All services share the occurrences and the history, so
- * their model lacks the outdated objects and the ignored certificates of one service, and the failure to save them.
- * @param states from --state
+ * Returns the model of a snapshot: the cached one of this run, unless the caller has other facts. All services share the
+ * occurrences and the history, so their model lacks the outdated objects and the ignored certificates of one service, and
+ * the failure to save them. `states` come from --state.
  */
 export function makeCluster(taken: Snapshot, states: ReadonlyMap<string, State> = new Map()): Cluster {
   const chosen = new Map([...readStates(taken), ...states])
@@ -108,7 +119,10 @@ export function makeCluster(taken: Snapshot, states: ReadonlyMap<string, State> 
   return withSharedCauses({ ...cluster, settings, hasNoStore: taken.hasNoStore, notes: taken.notes ?? [] })
 }
 
-/** The last step of grouping needs the changes of the settings, which a run only knows after it has saved them. */
+/**
+ * Joins the faults that share a cause, a symptom or a change.
+ * This last step of grouping needs the changes of the settings, which a run only knows after it has saved them.
+ */
 function withSharedCauses(cluster: Cluster): Cluster {
   let joined: Cluster = cluster
   for (const join of [joinSharedCauses, joinSymptoms, joinByChange])
@@ -171,7 +185,7 @@ function buildCluster(taken: Snapshot, chosen: ReadonlyMap<string, State>): Clus
   }
 }
 
-/** A result has the state of its check, unless the cluster has interpreted one of its findings in another way. */
+/** Returns the result of each check. It keeps its state, unless the cluster has interpreted one of its findings in another way. */
 function rateResults({ snapshot, findings }: Facts, evaluated: readonly Problem[]): Report[] {
   const reported = Map.groupBy(findings, ({ report }) => report)
   const interpreted = Map.groupBy(evaluated, ({ report }) => report)
@@ -183,7 +197,7 @@ function rateResults({ snapshot, findings }: Facts, evaluated: readonly Problem[
   })
 }
 
-/** A stranger's short burst must wake nobody. */
+/** Sets aside the client failures that are too new for a notification. A short burst from some outside client must wake nobody. */
 export function waitForLasting(cluster: Cluster): Cluster {
   const brief: Problem[] = cluster.problems.filter(isBrief)
   if (brief.length === 0) return cluster
@@ -191,12 +205,12 @@ export function waitForLasting(cluster: Cluster): Cluster {
   return withSharedCauses({ ...cluster, ...groupByCause(lasting, cluster), brief })
 }
 
-/** Predictions need that. A look at one host has no configuration. */
+/** True if the snapshot has the configuration of the directors, which predictions need. A snapshot of one host has none. */
 export function hasConfiguration({ directors }: Cluster): boolean {
   return directors.some(({ description, copy, silence }) => (description ?? copy ?? silence) !== undefined)
 }
 
-/** No host was asked. The prediction starts from the state to which the files lead. */
+/** Returns the model for a prediction without any host. It starts from the state to which the files lead. */
 export function assumeHealthyHosts(cluster: Cluster): Cluster {
   const directors = cluster.directors.map(({ name, model }) => ({
     name,

@@ -4,9 +4,9 @@ import type { FloatingRole } from './normalize/floating-roles.ts'
 import type { Parts } from './parts.ts'
 import type { Problem } from './problem.ts'
 
-/** Facts are all that a rule of the cluster may read. No stage changes them. */
+/** All that a rule of the cluster may read. No stage changes it. */
 export interface Facts extends Parts {
-  /** In the form of this version, whichever version has taken it. */
+  /** The snapshot in the format of this version, whichever version has taken it. */
   readonly snapshot: Snapshot
   readonly roles: readonly FloatingRole[]
   readonly evidence: Evidence

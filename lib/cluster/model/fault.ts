@@ -14,17 +14,17 @@ export interface Fault {
   readonly consequences: readonly Problem[]
   /** The consequences that it may explain, but need not. */
   readonly uncertain: ReadonlySet<Problem>
-  /** Other problems lie on the way of its service, but do not explain it. */
+  /** True if other problems lie on the path of its service, but do not explain it. */
   readonly hasOthersOnItsWay: boolean
   readonly state: State
   /** The worst that its problems mean for clients. */
   readonly clients: Impact
-  /** The problems that clients feel. */
+  /** The problems that affect clients. */
   readonly hurting: readonly Problem[]
   readonly hurtsUsers: boolean
-  /** Clients are hurt, but its cause need not be the reason. */
+  /** True if clients are affected, but the cause of this fault need not be the reason. */
   readonly isUnproven: boolean
-  /** It follows from planned work, and clients do not feel it. */
+  /** True if it follows from planned work, and clients are not affected. */
   readonly isPlanned: boolean
   readonly harms: readonly Harm[]
   /** The faults whose problems it has taken as consequences, because they share its change or its symptom. */
@@ -33,14 +33,14 @@ export interface Fault {
   readonly shared?: SharedCause
 }
 
-/** A Manner is the place at which the connections to a server fail. */
+/** The place at which the connections to a server fail. */
 export type Manner = ReturnType<typeof locateDefect>
 
-/** A SharedPart is common to servers that fail together. */
+/** What the servers that fail together have in common. */
 export interface SharedPart {
-  /** `all`: the way to each server of some directors. `director`: only these directors fail, or they were changed. */
+  /** `all`: the path to each server of some directors. `director`: only these directors fail, or they were changed. */
   readonly kind: 'all' | 'subnet' | 'port' | 'director' | 'resolver' | 'servers'
-  /** Tells it from others of its kind: `192.0.2.0/24`, `8080`. */
+  /** Identifies it among others of its kind: `192.0.2.0/24`, `8080`. */
   readonly name?: string | undefined
 }
 
@@ -55,7 +55,7 @@ export interface SharedCause extends SharedPart {
 /** What clients use: a service, or a VIP without any. */
 export type Target = Service | string
 
-/** What one fault does to the clients of one target. */
+/** The impact of one fault on the clients of one target. */
 export interface Harm {
   readonly target: Target
   readonly state: 'CRITICAL' | 'WARNING'
@@ -63,8 +63,8 @@ export interface Harm {
   readonly part?: Pick<About, 'websites' | 'pools'> | undefined
   /** The problem that shows it. */
   readonly problem: Problem
-  /** A connection through the VIP has shown it. Otherwise another check expects it. */
+  /** True if a connection through the VIP has shown it. Otherwise another check expects it. */
   readonly isSeen: boolean
-  /** Only with a shared cause, whose harms get one sentence: the names of all websites of the cluster. */
+  /** The names of all websites of the cluster. Only set with a shared cause, whose impacts get one sentence. */
   readonly allWebsites?: ReadonlySet<string>
 }

@@ -1,7 +1,12 @@
+/** Decides whether the firewall of a director drops the VRRP adverts of another director. */
+
 import { contains, type Span, spanOf } from '@lvs/checks/parsers'
 import type { Instance, SentProblem, View } from '#wire/answer.ts'
 
-/** A packet filter may drop multicast adverts only from some senders. Returns its problems if another director is one of them. */
+/**
+ * Returns the problems of a firewall that drops the adverts of another director.
+ * It may drop multicast adverts only from some senders.
+ */
 export function listDrops(
   { host, instances = [], advertFilter }: View,
   views: readonly View[],
@@ -27,7 +32,7 @@ function sizeOf({ first, last }: Span): number {
     : Number(last) - Number(first)
 }
 
-/** The same instance on two directors. Its name may differ, but not its VIPs. */
+/** True if these are the same instance on two directors. Its name may differ, but not its VIPs. */
 export function arePartners(one: Instance, other: Instance): boolean {
   const vips = new Set(listInstanceVips(one))
   return vips.size === 0 ? one.name === other.name : listInstanceVips(other).some(vip => vips.has(vip))

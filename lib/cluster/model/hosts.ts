@@ -1,3 +1,5 @@
+/** Builds the directors and real servers of the cluster model from the results in a snapshot. */
+
 import type { OwnProgram } from '@lvs/checks/balancers'
 import type { FailingTracker, Observed } from '@lvs/checks/facts'
 import { namesOf } from '#core/lists.ts'
@@ -55,7 +57,7 @@ export function joinFacts(reports: readonly Report[]): Observed {
   return joinObserved(reports.flatMap(({ observed }) => observed ?? []))
 }
 
-/** A host is down if neither its host check nor its agent gets an answer. */
+/** Returns whether a host is up. It is down if neither its host check nor its agent gets a response. */
 export function observeUp(view: View | undefined, reports: readonly Report[]): Observation {
   return new Observation(view ? true : joinFacts(reports).isUp)
 }
@@ -112,7 +114,10 @@ function readDirector(
   }
 }
 
-/** Agents before 0.13.0 do not report whether the user of the script may stop keepalived. */
+/**
+ * Returns the tracked scripts that stop keepalived, and whether that moves the VIPs.
+ * Agents before 0.13.0 do not report whether the user of the script may stop keepalived.
+ */
 function readStoppingScripts(reports: readonly Report[]): Director['stoppers'] {
   return new Map(
     reports
@@ -137,12 +142,12 @@ function markFollower(
   return isFollower ? { ...instance, isFollower } : instance
 }
 
-/** What an instance means for the cluster: a follower is a standby, although keepalived calls its state FAULT. */
+/** Returns the role of an instance for the cluster: a database follower is a standby, although keepalived calls its state FAULT. */
 export function findRole({ role, isFollower }: ObservedInstance): Instance['role'] {
   return isFollower ? 'BACKUP' : role
 }
 
-/** The agent of a real server checks each VIP in a call of its own. */
+/** Merges what the agent of a real server has observed. It checks each VIP in a call of its own. */
 function readRealServer(
   all: readonly Observed[],
 ): Pick<RealServer, 'listens' | 'usesGatewayVip' | 'binding' | 'hasVipsElsewhere'> {

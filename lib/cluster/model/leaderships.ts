@@ -1,4 +1,7 @@
-/** A VIP may follow the leader of a database: a tracked script then passes on that director, and fails on each follower on purpose. */
+/**
+ * Finds the role of each director for each leader script. A VIP may follow the leader of a database: a tracked script then
+ * passes on that director, and fails on each follower on purpose.
+ */
 
 import { unique } from '@lvs/checks/core'
 import type { DescribedInstance, DescribedModel } from '@lvs/checks/parsers'
@@ -60,7 +63,10 @@ function readCandidate(director: Director, script: string): LeaderCandidate | un
   }
 }
 
-/** A follower may refuse what only a leader can do. That says nothing about the time after its promotion. */
+/**
+ * True if this director is a database follower for this VIP.
+ * A follower may refuse what only a leader can do, which says nothing about the time after its promotion.
+ */
 export function isFollowerOf(vip: string, host: string, leaderships: readonly Leadership[]): boolean {
   return leaderships.some(({ members }) =>
     members.some(

@@ -7,22 +7,22 @@ import type { VirtualService } from '#wire/layout.ts'
 import type { Parts } from './parts.ts'
 import type { Problem } from './problem.ts'
 
-/** `192.0.2.10:80`, `192.0.2.10:53/udp`, `FWM 1` */
+/** Returns the short name of a service: `192.0.2.10:80`, `192.0.2.10:53/udp`, `FWM 1`. */
 export function nameService(service: VirtualService): string {
   const { key, vip, port } = service
   const isNamedMark = key.startsWith('FWM') && vip !== undefined && port !== undefined
   return isNamedMark ? `${shortenKey(keyForClients(service))} (${key})` : shortenKey(key)
 }
 
-/** The command that shows which programs listen, for the protocol of a service. */
+/** Returns the command that shows which programs listen, for the protocol of a service. */
 export function listSockets(service: VirtualService): string {
   return keyForClients(service).startsWith('UDP ') ? 'ss -lnup' : 'ss -lntp'
 }
 
-/** `short` omits what clients would get. `terse` also omits the address of a host that has a name. */
+/** The length of a sentence. `short` omits what clients would get. `terse` also omits the address of a host that has a name. */
 export type Length = 'whole' | 'short' | 'terse'
 
-/** The sentence of a check, for a reader who does not know where it ran. */
+/** Returns the sentence of a problem with host names filled in, for a reader who does not know where the check ran. */
 export function describeProblem(problem: Problem, parts: Parts, length: Length = 'whole'): string {
   const { host, peer, place, text: phrase } = problem
   const { index, isOneHost } = parts
@@ -50,7 +50,7 @@ export function namesHost(problem: Problem, parts: Parts): boolean {
   return partsOf(problem.text).some(part => typeof part !== 'string' && isHost(part))
 }
 
-/** The check has asked this address from outside. */
+/** True if this is the address of the problem's host, which the check has tested from outside. */
 function isOwnAddress(address: string | undefined, { about, host }: Problem, { index }: Parts): boolean {
   return address !== undefined && address === about.host && !index.isVip(host)
 }

@@ -1,4 +1,4 @@
-/** The parts of a cluster, each with what is configured and what was observed. */
+/** The types of the parts of a cluster, each with what is configured and what was observed. */
 
 import type { Balancer, OwnProgram, Tree } from '@lvs/checks/balancers'
 import type { DirectResult, FailingTracker } from '@lvs/checks/facts'
@@ -18,11 +18,11 @@ import type {
 import type { Replica } from '#wire/replication.ts'
 import type { DirectAnswer, Origin, Source } from '#wire/snapshot.ts'
 
-/** Something that a run may have seen. Nobody gets the value without saying what holds if it is unknown. */
+/** A value that a run may or may not have observed. To read it, the caller must say what holds if it is unknown. */
 export class Observation<Value = boolean> {
   readonly #value: Value | undefined
 
-  /** @param value undefined if it is unknown */
+  /** `value` is undefined if it is unknown. */
   constructor(value: Value | undefined) {
     this.#value = value
   }
@@ -46,31 +46,31 @@ export interface Parts {
   readonly services: readonly Service[]
   /** For each service with NAT: the VIPs that can be the gateway of its real servers. */
   readonly gateways: ReadonlyMap<Service, readonly string[]>
-  /** Those of all directors, as they are configured. */
+  /** The instances of all directors, as they are configured. */
   readonly instances: readonly ConfiguredInstance[]
   /** The scripts that only the leader of a database passes. */
   readonly leaderships: readonly Leadership[]
   readonly index: AddressIndex<Service>
   readonly findDirector: (name: string | undefined) => Director | undefined
-  /** It takes any address: a director may have more VIPs than the monitoring host knows. */
+  /** Accepts any address, because a director may have more VIPs than the monitoring host knows. */
   readonly findVip: (address: string | undefined) => Vip
 }
 
 export interface RealServer extends NamedHost {
   readonly isPlanned: boolean
   readonly isUp: Observation
-  /** Its agent has sent results. Unknown if nobody has asked it. */
+  /** Whether its agent has sent results. Unknown if it was not queried. */
   readonly agent: Observation
   readonly answersPing: Observation
-  /** Its agent could not read the packet filter. This command helps; it is empty if none does. */
+  /** Set if its agent could not read the firewall: the command that grants access, or empty if none does. */
   readonly filterGrant: string | undefined
   /** The services that it serves on a VIP of its own keepalived. */
   readonly sockets: readonly LocalService[]
   /** A program listens for one of its services. */
   readonly listens: Observation
-  /** With NAT: it routes its answers to a VIP, so they follow a failover. */
+  /** With NAT: whether it routes its responses to a VIP, so that they follow a failover. */
   readonly usesGatewayVip: Observation
-  /** The VIPs that it needs on lo. */
+  /** Whether the VIPs that it needs are on lo. */
   readonly binding: Observation<'bound' | 'partly removed' | 'removed'>
   /** Sentences about the full file systems that its programs may need. */
   readonly fullDisks?: readonly string[] | undefined
@@ -78,7 +78,7 @@ export interface RealServer extends NamedHost {
   readonly hasVipsElsewhere?: true
 }
 
-/** It may be a real server too. */
+/** A director. It may be a real server too. */
 export interface Director
   extends RealServer,
     Omit<Source, 'description'>,
@@ -89,24 +89,24 @@ export interface Director
   readonly origin: Origin | undefined
   /** This run has compared its configuration with another one. */
   readonly isCompared: boolean
-  /** keepalived runs. */
+  /** Whether keepalived runs. */
   readonly keepalived: Observation
-  /** Each with its role and its trackers. */
+  /** Its instances, each with its role and its trackers. */
   readonly instances: Observation<readonly ObservedInstance[]>
   readonly failing: readonly FailingTracker[]
   /** The tracked scripts with a command that stops keepalived, and whether that moves the VIPs. */
   readonly stoppers: ReadonlyMap<string, KnownValues['movesVips']>
   /** The instances that cannot become MASTER until keepalived restarts. */
   readonly stuck: readonly string[]
-  /** Its packet filter drops VRRP adverts in these directions. */
+  /** Its firewall drops VRRP adverts in these directions. */
   readonly lostAdverts: readonly ('in' | 'out')[]
-  /** The instances whose reports of IGMP would pass its packet filter, with their virtual MAC. undefined if that is unknown. */
+  /** The instances whose IGMP reports, sent with their virtual MAC, would pass its firewall. undefined if that is unknown. */
   readonly igmpSenders: readonly string[] | undefined
-  /** Those that serve its VIPs. */
+  /** The programs that serve its VIPs. */
   readonly programs: readonly OwnProgram[]
   /** It has a VIP, or it does not use VRRP. */
   readonly isActive: boolean
-  /** By the keys of its virtual servers. */
+  /** Its IPVS table, by the keys of the virtual servers. */
   readonly table: Observation<ReadonlyMap<string, TableRow>>
   readonly kernel: Observation<Kernel>
   /** Its sync daemon should run, but does not. */
@@ -131,50 +131,57 @@ export interface Vip {
   readonly holders: readonly string[]
   /** The instance that moves it, by the names of the directors that know whether they have it. */
   readonly instances: ReadonlyMap<string, Instance>
-  /** Each director has said whether it has this VIP, or is down. */
+  /** True if each director has reported whether it has this VIP, or is down. */
   readonly isCertain: boolean
   /** A director has it, or another VIP of its instance. */
   readonly hasMaster: Observation
   readonly answersPing: Observation
 }
 
-/** What one balancer on one director does with clients. */
+/** The websites, pools and servers of one balancer on one director. */
 export interface OwnTree extends Tree {
   readonly director: string
   readonly balancer: Balancer
-  /** Where root can give it orders. */
+  /** The socket on which root can send commands to the balancer. */
   readonly socket?: string | undefined
   readonly reload?: string | undefined
 }
 
-/** The part of such a tree that belongs to one service. */
+/** The part of an `OwnTree` that belongs to one service. */
 export interface Branch extends OwnTree {
   /** This director has the clients of the service. */
   readonly isActive: boolean
 }
 
-/** Its `servers` are those of keepalived.conf. Its websites and pools are those of its first branch, or else the configured ones. */
+/**
+ * A service of the cluster. Its `servers` are those of keepalived.conf.
+ * Its websites and pools are those of its first branch, or else the configured ones.
+ */
 export interface Service extends VirtualService, Tree {
-  /** The director with its clients comes first. */
+  /** Its part of each balancer. The director with its clients comes first. */
   readonly branches: readonly Branch[]
   /** The result of a request to one of its real servers, if there is one. */
   readonly findDirect: (server: Pick<ConfiguredServer, 'address' | 'port'>) => DirectResult | undefined
-  /** A check has asked it through its VIP. After a datagram that needs no answer, it may be up or down. */
+  /**
+   * Whether a check has sent a test request through its VIP.
+   * `unconfirmed`: after a datagram that needs no response, it may be up or down.
+   */
   readonly test: 'asked' | 'unconfirmed' | 'none'
   /** The request through its VIP has succeeded. */
   readonly answers: Observation
-  /** Clients get an answer on this director, or would get one after a failover. */
+  /** Whether clients get a response on this director, or would get one after a failover. */
   readonly answersOn: (director: string) => Observation
-  /** What each director has answered at its own address. Only for a service that the directors serve themselves. */
+  /** The response of each director at its own address. Only for a service that the directors serve themselves. */
   readonly direct: readonly DirectAnswer[]
   /** The replicas of its database. A director that holds the VIP is not among them. */
   readonly replicas: readonly Replica[]
-  /** Of several requests, the median. */
+  /** The response time; the median if there were several requests. */
   readonly responseSeconds: number | undefined
   /** When the first certificate of its chains expires, in milliseconds since the epoch. */
   readonly certificateEnd: number | undefined
 }
 
+/** A tracked script that only the leader of a database passes, and the role of each director. */
 export interface Leadership {
   readonly script: string
   /** The directors that track it, and whose host is not down. */

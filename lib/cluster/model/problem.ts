@@ -11,13 +11,13 @@ import type { Report } from '#wire/answer.ts'
 import type { TrafficFinding } from './evaluate/traffic/subject.ts'
 import type { Parts, Service } from './parts.ts'
 
-/** A Concern is something that would be wrong after an event. */
+/** Something that would be wrong after an event: a finding of a prediction. `Problem` extends it. */
 export interface Concern<Text extends Phrase = string, Own = ConcernValues> {
   /** A stable id: `service-down`, `vip-would-stay`. */
   readonly rule: RuleId | ConcernId
-  /** Of a prediction, OK is advice. WARNING: clients are served, but something gets worse. CRITICAL: they are hurt. */
+  /** In a prediction, OK is advice. WARNING: clients are served, but something gets worse. CRITICAL: they are affected. */
   readonly state: State
-  /** Of a prediction, it follows "if CONDITION,": `192.0.2.10 stays there, and clients get no answer`. */
+  /** In a prediction, it follows "if CONDITION,": `192.0.2.10 stays there, and clients get no answer`. */
   readonly text: Text
   /** Follows "because:". */
   readonly because?: string
@@ -30,7 +30,7 @@ export interface Concern<Text extends Phrase = string, Own = ConcernValues> {
   readonly isByDesign?: true
 }
 
-/** A Problem is something that is wrong now, with its place in the cluster. */
+/** Something that is wrong at present, with its place in the cluster. */
 export interface Problem
   extends Concern<Phrase, KnownValues>,
     Subjects<Service>,
@@ -45,7 +45,7 @@ export interface Problem
   readonly report?: Report | undefined
   /** The rule of that check, if the cluster knows a more exact one. `--state` accepts both. */
   readonly reportedRule?: RuleId
-  /** It is inferred from an assumption too, so one answer is enough to dismiss it. */
+  /** True if it also rests on an assumption, so one response is enough to dismiss it. */
   readonly isAssumed?: boolean
   /** Evidence contradicts it, so nobody should change a host because of it. */
   readonly isDoubted?: true
@@ -53,18 +53,18 @@ export interface Problem
   readonly hasOwnFix?: true
   /** The action with which a person ends its alarm, because no visitor shows a repair. */
   readonly confirmation?: Action | undefined
-  /** From weigh(): the state of the service Clients if they feel it, and for which targets. */
+  /** From `weigh`: if clients are affected, the state of the service Clients, and for which targets. */
   readonly harm?: { readonly state: 'CRITICAL' | 'WARNING'; readonly targets: readonly (Service | string)[] }
   /** The requests of real clients that show it. */
   readonly traffic?: TrafficFinding
 }
 
-/** In the order in which an operator looks for a fault. */
+/** The places of a problem, in the order in which an operator searches for a fault. */
 export const places = ['monitoring host', 'director', 'real server', 'VIP', 'service'] as const
 
 export type Place = (typeof places)[number]
 
-/** Several connections to a service were tried, and all have failed. */
+/** True if several connections to a service were tried, and all have failed. */
 export function isOutage({ shows, clients, values }: Problem): boolean {
   return shows === 'service' && clients === 'all fail' && Number(values.connections) > 1
 }
@@ -83,8 +83,8 @@ export function aboutOf({ about, host }: Problem): About {
 }
 
 /**
- * Clients use neither a standby, nor a real server that keepalived has removed.
- * @param others the problems that may show such a removal
+ * True if a problem affects clients. They use neither a standby, nor a real server that keepalived has removed.
+ * `others` are the problems that may show such a removal.
  */
 export function doesHurt(problem: Problem, others: readonly Problem[], { findDirector }: Parts): boolean {
   const { place, host, services } = problem
@@ -97,12 +97,12 @@ export function doesHurt(problem: Problem, others: readonly Problem[], { findDir
   return place !== 'real server' || !others.some(isRemoval)
 }
 
-/** A request for the name of a website has shown it, and not that of its service. */
+/** True if a test request for the name of a website has shown the problem, and not the request for its service. */
 export function isOfWebsite({ check, about }: Problem): boolean {
   return check === 'check_lvs_cluster' && about.websites !== undefined
 }
 
-/** A standby has no server in a pool that works on the director with the clients. */
+/** True if a standby has no server in a pool that works on the director with the clients. */
 export function lacksPool({ rule, values }: Problem): boolean {
   return rule === 'no-back-end' && values.role === 'standby'
 }
@@ -117,14 +117,18 @@ export function shareService({ services }: Problem, other: Problem): boolean {
   return services !== undefined && other.services?.isDisjointFrom(services) === false
 }
 
-/** A check joins a cause with its effects, so a finding may claim more than its rule. Only a later agent knows some rules. */
+/**
+ * Returns what a problem is based on: an observation, an inference or a risk.
+ * A check joins a cause with its effects, so a finding may claim more than its rule.
+ * Some rules are known only to a newer agent.
+ */
 export function findBasis(problem: Problem): Basis {
   const { check, rule, place } = problem
   const basis: Basis = findRule(check, rule)?.basis ?? (place === 'service' ? 'observed' : 'risk')
   return basis !== 'observed' && doClientsNotice(problem) ? 'inferred' : basis
 }
 
-/** The harm to real clients is too new for a mail. Agents before 0.12.0 do not measure that. */
+/** True if the failures of real clients are too new for a notification. Agents before 0.12.0 do not measure that. */
 export function isBrief({ rule, values: { lasted = minSecondsForMail } }: Problem): boolean {
   return hasTrait(rule, 'of traffic') && lasted < minSecondsForMail
 }

@@ -6,10 +6,13 @@ import type { Snapshot } from '#wire/snapshot.ts'
 import type { Served } from '#wire/traffic.ts'
 import type { OwnTree } from './parts.ts'
 
-/** Two firewall marks may stand for the same logs of a real server, so each sum exists only once. */
+/** Caches the sums of the logs. Two firewall marks may stand for the same logs of a real server, so each sum exists only once. */
 const sums = new WeakMap<readonly Served[], Map<string, Traffic[]>>()
 
-/** Virtual servers that no log tells apart get the very same object. */
+/**
+ * Adds the traffic from the logs of each real server to a tree.
+ * Virtual servers that no log can tell apart get the very same object.
+ */
 export function addServedTraffic(tree: OwnTree, { views, layout }: Snapshot): OwnTree {
   const byHost = new Map(views.flatMap(({ host, served }) => (served ? [[host, served] as const] : [])))
   if (byHost.size === 0) return tree

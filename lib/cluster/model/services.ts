@@ -1,3 +1,8 @@
+/**
+ * Builds the services of the cluster model from a snapshot: their configuration, their pools, and the results of their test
+ * requests.
+ */
+
 import type { RequestResult } from '@lvs/checks/facts'
 import { hasTrait } from '#rules/rule-index.ts'
 import { gatewaysOf } from '#simulation/ipvs/gateways.ts'
@@ -56,6 +61,7 @@ function listResults(reports: readonly Report[] = []): RequestResult[] {
   return reports.flatMap(({ observed }) => observed?.requests ?? [{ servers: [] }])
 }
 
+/** Returns whether the test requests in these results have succeeded: false if one has failed, unknown without a confirmed one. */
 export function observeAnswers(reports: readonly Report[] | undefined): Observation {
   const asked: RequestResult[] = listResults(reports).filter(({ isUnconfirmed }) => !isUnconfirmed)
   if (asked.some(({ answers }) => answers === false)) return new Observation(false)
@@ -73,7 +79,10 @@ function indexDirect(results: readonly RequestResult[]): Service['findDirect'] {
   }
 }
 
-/** A program may treat its own address differently from the VIP. So an error of a standby only counts if the holder lacks it, or if the VIP fails too. */
+/**
+ * Returns whether a service works on one director. A program may treat its own address differently from the VIP.
+ * So an error of a standby only counts if the VIP owner lacks it, or if the VIP fails too.
+ */
 function findAnswerOn(host: string, service: Service, { findDirector, findVip }: Finders): Observation {
   const { holders } = findVip(service.vip)
   if (holders.includes(host)) return service.answers
@@ -105,12 +114,12 @@ export function listGateways<Own extends VirtualService>({
   )
 }
 
-/** The services that were asked through their VIP, with or without success. */
+/** Returns the services that got a test request through their VIP, with or without success. */
 export function listAsked({ services }: Pick<Parts, 'services'>): Service[] {
   return services.filter(each => each.test === 'asked' && !isLeftOver(each))
 }
 
-/** An entry of the IPVS table that fails, but that nobody needs. It says nothing about the clients. */
+/** True for an entry of the IPVS table that fails, but that nobody needs. It says nothing about the clients. */
 export function isLeftOver({ isUnused, answers }: Service): boolean {
   return isUnused === true && !answers.or(true)
 }

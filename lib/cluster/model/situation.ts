@@ -1,4 +1,4 @@
-/** Turns what the agents have answered into the situation from which the model starts. */
+/** Converts what the agents have reported into the initial state of the failover simulation. */
 
 import {
   type InstanceState,
@@ -61,8 +61,9 @@ function listFailing({ instances, failing }: Director): Tracked[] {
 }
 
 /**
- * The trackers of which the log shows neither a success nor a failure. After a failure without weight, the instance would not be
- * MASTER. The check reads the state of an interface from the kernel.
+ * Returns the trackers of which the log shows neither a success nor a failure.
+ * It omits those without a weight unless the instance is BACKUP: after their failure, it would not be MASTER.
+ * It also omits interfaces, whose state the check reads from the kernel.
  */
 export function listUnlogged(instance: ObservedInstance): TrackerState[] {
   return (instance.standing?.trackers ?? []).filter(
@@ -78,7 +79,7 @@ function keepDistinct(trackers: readonly Tracked[]): Tracked[] {
   return [...new Map(trackers.map(({ kind, name }) => [`${kind} ${name}`, { kind, name }])).values()]
 }
 
-/** The directors whose adverts a packet filter keeps from this one. */
+/** Returns the directors whose adverts a firewall keeps from this one. */
 function listUnheard(director: Director, { directors }: Parts): string[] {
   const [other, third] = directors.filter(each => each !== director)
   // The fact does not name the sender, so only a pair is certain.
@@ -86,7 +87,10 @@ function listUnheard(director: Director, { directors }: Parts): string[] {
   return director.lostAdverts.includes('in') || other.lostAdverts.includes('out') ? [other.name] : []
 }
 
-/** A leader script fails on each director that is not MASTER, unless it is known to pass there. Files and old logs do not show that. */
+/**
+ * Lets each leader script fail on each director that is not MASTER, unless it is known to pass there.
+ * Files and old logs do not show that.
+ */
 export function addFollowers(situation: Situation, leaderships: readonly Leadership[]): Situation {
   let result: Situation = situation
   for (const { script, members } of leaderships) {

@@ -1,11 +1,11 @@
-/** Some directors get their virtual servers from a notify script, when they become MASTER. */
+/** Recognizes directors that get their virtual servers from a notify script when they become MASTER. */
 
 import { findScript, type NotifyScript } from '@lvs/checks/parsers'
 import { listAllServers } from '#parsers/keepalived/all-servers.ts'
 import type { Director, Parts } from './parts.ts'
 import type { Problem } from './problem.ts'
 
-/** The script of a standby without any virtual server in its file, or in its IPVS table. */
+/** Returns the notify script of a standby that has no virtual server in its file, or in its IPVS table. */
 export function findTableScript(
   director: Director | undefined,
   table?: readonly unknown[],
@@ -17,7 +17,10 @@ export function findTableScript(
     : undefined
 }
 
-/** The file of such a standby rightly lacks the virtual servers of the MASTER. */
+/**
+ * True if the problem concerns a standby whose notify script fills its table.
+ * Its file rightly lacks the virtual servers of the MASTER.
+ */
 export function isLeftToScript({ host, peer = host }: Problem, { findDirector }: Parts): boolean {
   return [host, peer].some(name => findTableScript(findDirector(name)))
 }

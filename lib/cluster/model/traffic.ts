@@ -1,4 +1,4 @@
-/** The traffic of the directors that have the clients, and the limits that the site file sets for it. */
+/** Selects the traffic of the directors that have the clients, and finds the thresholds that the site file sets for it. */
 
 import type { Pool, Server, Traffic } from '@lvs/checks/balancers'
 import { defaultLimits, type TrafficLimits } from '#balancers/traffic/judge.ts'
@@ -7,10 +7,10 @@ import type { Verdict } from '#balancers/traffic/verdict.ts'
 import type { TrafficSetting } from '#wire/traffic.ts'
 import type { OwnTree, Parts } from './parts.ts'
 
-/** The rules and each output ask for these. */
+/** Caches `listActiveTrees`, which the rules and each output call. */
 const knownActive = new WeakMap<Parts['trees'], readonly OwnTree[]>()
 
-/** Of each tree, only the websites and pools to which clients come now. */
+/** Returns each tree with only the websites and pools that get clients at present. */
 export function listActiveTrees(parts: Parts): readonly OwnTree[] {
   return knownActive.getOrInsertComputed(parts.trees, () => selectActive(parts))
 }
@@ -29,7 +29,7 @@ function selectActive(parts: Parts): OwnTree[] {
   })
 }
 
-/** The best source for a pool: its own traffic, or that of each of its servers. */
+/** Returns the traffic of a pool from its best source: its own, or that of each of its servers. */
 export function listPoolTraffic({ traffic, servers }: Pool): Traffic[] {
   const ofServers: Traffic[] = servers.flatMap(each => each.traffic ?? [])
   const best: Traffic | undefined = chooseTraffic([...(traffic ?? []), ...ofServers])
@@ -44,7 +44,10 @@ export interface Seen {
   readonly traffic: Traffic
 }
 
-/** Several virtual servers may share the log of a real server, also if different directors have their VIPs. */
+/**
+ * Merges the entries that have the same traffic.
+ * Several virtual servers may share the log of a real server, even if different directors have their VIPs.
+ */
 export function joinSeen(all: readonly Seen[]): Seen[] {
   return [...Map.groupBy(all, each => each.traffic)].map(([traffic, same]) => ({
     services: same.flatMap(({ services }) => services),
@@ -71,8 +74,9 @@ export function listSeen({ traffic, websites, pools }: OwnTree): Seen[] {
 }
 
 /**
- * undefined if the site file has turned it off. The requests of websites that share a pool are judged together, by the loosest limits.
- * @param places the names of the subject, then the keys of its services
+ * Returns the traffic thresholds for a subject; undefined if the site file has turned them off.
+ * The requests of websites that share a pool are judged together, by the loosest thresholds.
+ * `places` are the names of the subject, then the keys of its services.
  */
 export function findLimits(
   settings: readonly TrafficSetting[] = [],
@@ -97,7 +101,7 @@ export function listHeldSockets(director: string, { findDirector }: Parts): stri
   return findDirector(director)?.sockets.flatMap(({ key, isHeld }) => (isHeld ? key : [])) ?? []
 }
 
-/** The services whose clients a director balances now. */
+/** Returns the keys of the services whose clients a director balances at present. */
 export function listActiveServices(director: string, { services }: Parts): string[] {
   return services.flatMap(({ key, branches }) =>
     branches.some(each => each.director === director && each.isActive) ? key : [],

@@ -1,4 +1,7 @@
-/** Lets each adapter turn the view of a director into trees, and finds the host of each server. */
+/**
+ * Builds a tree of websites, pools and servers for each balancer (IPVS or a proxy) on each director, and finds the host of
+ * each server.
+ */
 
 import {
   findBalancer,
@@ -47,7 +50,7 @@ export function listTrees(snapshot: Snapshot, sources: Sources): OwnTree[] {
   })
 }
 
-/** Returns the search for the host of a server. Each director has its own loopback and its own sockets. */
+/** Returns a function that finds the host of a server address. Each director has its own loopback and its own sockets. */
 function indexHosts(
   { views }: Snapshot,
   { directors, realServers }: Sources,
@@ -121,7 +124,7 @@ function addWebsites(pools: readonly Pool[]): Tree {
   }
 }
 
-/** A virtual server that no director has shown. */
+/** Builds the tree of a virtual server from its configuration alone, if no director has reported it. */
 export function readConfigured(
   { key, scheduler, servers }: VirtualService,
   findDirect: Service['findDirect'],
@@ -133,7 +136,7 @@ export function readConfigured(
   return addWebsites([readVirtualServer({ key, scheduler, configured: servers, row: undefined, ...finders })])
 }
 
-/** Returns the search for the parts of all trees that belong to a service. The director with its clients comes first. */
+/** Returns a function that finds the parts of all trees that belong to a service. The director with its clients comes first. */
 export function indexBranches(
   trees: readonly OwnTree[],
   findDirector: Parts['findDirector'],
@@ -197,7 +200,7 @@ export function listMissingWebsites(
   return unique(missing)
 }
 
-/** What the manuals of these balancers call their servers. */
+/** Returns what the manuals of these balancers call their servers. */
 export function nameKind(trees: readonly Pick<OwnTree, 'balancer' | 'pools'>[]): string {
   const [noun = ipvs.noun, other] = new Set(
     trees.flatMap(({ balancer, pools }) => (pools.length > 0 ? balancer.noun : [])),

@@ -1,3 +1,5 @@
+/** Builds the VIPs of the cluster model: which directors have each one, according to their agents. */
+
 import { unique } from '@lvs/checks/core'
 import { namesOf } from '#core/lists.ts'
 import type { View } from '#wire/answer.ts'
@@ -9,7 +11,7 @@ import { Observation, type Parts, type Vip } from './parts.ts'
 
 type Claim = Pick<Occurrence, 'host' | 'instance' | 'isHeld'>
 
-/** Returns the search for a VIP. That includes the floating addresses of the site file. */
+/** Returns a function that finds a VIP by its address. That includes the floating addresses of the site file. */
 export function indexVips(snapshot: Snapshot): Parts['findVip'] {
   const { layout, reports } = snapshot
   const views = orderViews(snapshot)
@@ -44,7 +46,10 @@ export function indexVips(snapshot: Snapshot): Parts['findVip'] {
   return (address = '') => known.getOrInsertComputed(address, makeVip)
 }
 
-/** The order of the answers must not decide which holder is named first. */
+/**
+ * Returns the views of the directors in their configured order.
+ * The order of the responses must not decide which VIP owner is named first.
+ */
 export function orderViews({ layout, views }: Snapshot): View[] {
   return layout.directors.flatMap(({ name }) => views.filter(({ host }) => host === name))
 }
@@ -67,7 +72,7 @@ function listClaims({ floating = [] }: Layout, ordered: readonly View[]): Map<st
   return claims
 }
 
-/** No director that has answered has it, but another one may. */
+/** True if no director that has responded has this VIP, but another one may. */
 export function hasUnseenHolder({ holders, isCertain }: Vip): boolean {
   return holders.length === 0 && !isCertain
 }

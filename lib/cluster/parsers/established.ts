@@ -1,7 +1,10 @@
 import { formatService } from '@lvs/checks/core'
 import { readEndpoint } from '@lvs/checks/parsers'
 
-/** The connections in the output of `ss -Htn state established`, for each local address and port as formatService() writes them. */
+/**
+ * Counts the connections in the output of `ss -Htn state established`, by local address and port as `formatService` writes
+ * them.
+ */
 export function parseEstablished(text: string): ReadonlyMap<string, number> {
   const written = new Map<string, number>()
   for (const line of text.split('\n')) {

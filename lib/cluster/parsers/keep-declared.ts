@@ -1,7 +1,7 @@
 import { itemsOfLists, type TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
 
-/** A copy with only the keys that the schema declares, at every depth. Unlike parse(), it refuses no value. */
+/** Returns a copy with only the keys that the schema declares, at every depth. Unlike parse(), it rejects no value. */
 export function keepDeclared<Schema extends z.ZodType>(
   schema: Schema,
   value: TypeOf<Schema>,
@@ -12,7 +12,7 @@ export function keepDeclared<Schema extends z.ZodType>(
 type UnionByKind = z.ZodDiscriminatedUnion<z.ZodType<{ kind: string }>[], 'kind'>
 type Keeper = (value: object) => unknown
 
-/** A large cluster has thousands of equal blocks, so each schema is only inspected once. */
+/** Caches the filter of each schema. A large cluster has thousands of equal blocks. */
 const keepers = new WeakMap<z.core.$ZodType, Keeper>()
 
 function keepKeys(schema: z.core.$ZodType, value: unknown): unknown {
@@ -20,7 +20,10 @@ function keepKeys(schema: z.core.$ZodType, value: unknown): unknown {
   return keepers.getOrInsertComputed(schema, makeKeeper)(value)
 }
 
-/** An object in a place where the schema has none is dropped. A union must be discriminated by `kind`. */
+/**
+ * Builds the function that keeps the declared keys of a schema. It drops an object where the schema has none.
+ * A union must be discriminated by `kind`.
+ */
 function makeKeeper(schema: z.core.$ZodType): Keeper {
   const { def } = schema as z.ZodArray | z.ZodOptional | z.ZodCatch | z.ZodPipe | z.ZodUnion | z.ZodObject
   const item = def.type === 'array' ? def.element : itemsOfLists.get(schema)

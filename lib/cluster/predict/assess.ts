@@ -1,3 +1,5 @@
+/** Builds a prediction for `lvs-checks what-if` from simulated events, and combines several predictions. */
+
 import { orderBy, uniqueBy } from '@lvs/checks/core'
 import type { DescribedModel } from '@lvs/checks/parsers'
 import type { Director, Event, Situation, VipCourse } from '@lvs/checks/simulation'
@@ -41,7 +43,7 @@ import { judgePresent } from './present.ts'
 import { judgeStandbyData } from './replicas.ts'
 import { judgeCutConnections } from './services/losses.ts'
 
-/** Plays some events through VRRP and IPVS, and judges what clients get afterwards. */
+/** Simulates events in VRRP and IPVS, and judges what clients get afterwards. */
 export function assess(cluster: Cluster, question: Question, events: readonly Event[]): Played {
   const isPlanned = question.kind !== 'fail'
   const { after, vips: moves } = playAll(cluster, events)
@@ -74,7 +76,7 @@ export function assess(cluster: Cluster, question: Question, events: readonly Ev
   const hasOthers: boolean = cluster.situation.directors.length > 1
   const prediction = makePrediction(question, {
     outcome: isRerouted && hasOthers ? 'the other directors get its clients' : describeMoves(moves),
-    // A wrong start would lead to false problems.
+    // A wrong initial state would lead to false problems.
     concerns: general.length > 0 ? general : variants.length > 1 ? keepDistinct(own) : own,
     precedents: variants.flatMap(({ proven }) => proven.map(({ text }) => text)),
     vips: moves,
@@ -90,7 +92,10 @@ export function assess(cluster: Cluster, question: Question, events: readonly Ev
   return { ...prediction, after }
 }
 
-/** keepalived starts with an empty kernel. Without a model, it has the one that it had before. */
+/**
+ * Predicts a start of keepalived with an empty IPVS table.
+ * Without `model`, keepalived loads the configuration that it had before.
+ */
 export function assessStart(cluster: Cluster, question: Question, model?: DescribedModel): Played {
   const empty = { keepalived: 'stopped', instances: {}, table: undefined, kernel: undefined } as const
   const situation = changeDirector(cluster.situation, question.host, model ? { ...empty, model } : empty)
@@ -105,7 +110,7 @@ function keepDistinct<Item>(items: readonly Item[]): Item[] {
   return uniqueBy(items, each => JSON.stringify(each))
 }
 
-/** `192.0.2.10 moves to lvs2, and nobody answers for up to 3.6 s` */
+/** Describes the moves, such as `192.0.2.10 moves to lvs2, and clients get no answer for up to 3.6 s`. */
 function describeMoves(courses: readonly VipCourse[]): string {
   const moved = courses.filter(each => hasMoved(each) && each.after.length > 0)
   const parts = [...Map.groupBy(moved, each => nameHolders(each) ?? 'an unknown director')].map(
@@ -116,7 +121,7 @@ function describeMoves(courses: readonly VipCourse[]): string {
   return gap === undefined ? start : `${start}, and clients get no answer for up to ${gap}`
 }
 
-/** Adds what else happens in the same event. */
+/** Merges into a prediction what else happens in the same event. */
 export function combine(main: Prediction, others: readonly Prediction[]): Prediction {
   if (others.length === 0) return main
   const all = [main, ...others]
@@ -153,7 +158,7 @@ function joinCourses(earlier: ServiceCourse, later: ServiceCourse): ServiceCours
   return { ...earlier, ...later, key, before, was, after: remaining, broken: countBroken([earlier, later]) }
 }
 
-/** An event that moves no VIP is only safe if clients pass each hop as it is. */
+/** Judges the cluster as it is, without an event. An event that moves no VIP is only safe if clients already pass each hop. */
 export function judgeIdle(cluster: Cluster): Pick<StateAfterEvent, 'vips'> & Pick<Prediction, 'concerns'> {
   const { after, vips } = playAll(cluster, [makeIdleEvent(cluster)])
   const doubts = listGeneralDoubts(cluster)
@@ -161,7 +166,10 @@ export function judgeIdle(cluster: Cluster): Pick<StateAfterEvent, 'vips'> & Pic
   return { vips, concerns: doubts.length > 0 ? doubts : judgeServicePaths(cluster, aftermath) }
 }
 
-/** A real server moves no VIP, but its clients need a director too. */
+/**
+ * Adds the state of the directors to predictions about real servers.
+ * A real server moves no VIP, but its clients need a director too.
+ */
 export function addDirectors(predictions: readonly Prediction[], cluster: Cluster): Prediction[] {
   const { vips, concerns: present } = judgeIdle(cluster)
   const doubts = listGeneralDoubts(cluster)
@@ -181,7 +189,7 @@ export function addDirectors(predictions: readonly Prediction[], cluster: Cluste
   }))
 }
 
-/** The prediction for a real server reports the unknown tables of its own services. */
+/** True if the prediction for a real server already reports this concern: the unknown tables of its own services. */
 function repeats({ rule }: Concern, { concerns }: Prediction): boolean {
   return rule === 'table-unknown' && concerns.some(each => each.rule === rule)
 }

@@ -1,4 +1,7 @@
-/** The parts that `status` reports as broken. A prediction asks here before it relies on a part that the simulation takes from the configuration. */
+/**
+ * Finds the scripts, health checks, servers and connection sync that `status` reports as broken.
+ * A prediction checks here before it relies on a part that the simulation takes from the configuration.
+ */
 
 import type { Action } from '@lvs/checks/core'
 import { isNamed, type Part } from '@lvs/checks/rules'
@@ -11,7 +14,7 @@ import { addHost } from './words.ts'
 
 /** One use of a script on a director. */
 interface ScriptUse {
-  /** `script`, `misc_path`, `notify_master` */
+  /** The keyword that names the script, such as `script`, `misc_path` or `notify_master`. */
   readonly keyword: string
   /** Absent if the director has not described it. */
   readonly program?: string | undefined
@@ -21,7 +24,7 @@ interface ScriptUse {
   readonly server?: string
 }
 
-/** Each failure asks for the problems of some hosts. */
+/** Caches the problems by host, because each simulated failure needs those of some hosts. */
 const byHost = new WeakMap<Cluster['problems'], ReadonlyMap<string, readonly Problem[]>>()
 
 function listProblems({ problems }: Cluster, host: string): readonly Problem[] {
@@ -34,7 +37,7 @@ function listProblems({ problems }: Cluster, host: string): readonly Problem[] {
   return index.get(host) ?? []
 }
 
-/** A problem without such a list may concern anything. */
+/** True if a name is in the list of a problem. A problem without such a list may concern anything. */
 export function covers(names: readonly string[] | undefined, name: string | undefined): boolean {
   return !names?.length || (name !== undefined && names.includes(name))
 }
@@ -56,7 +59,10 @@ function breaksScript({ rule, about, values }: Problem, use: ScriptUse): boolean
   )
 }
 
-/** False if the part may still work. Agents before 0.13.0 do not report what a script is used for. */
+/**
+ * True if a problem proves that the part is broken, false if it may still work.
+ * Agents before 0.13.0 do not report what a script is used for.
+ */
 export function isCertain({ rule, about, values }: Problem): boolean {
   if (hasTrait(rule, 'script cannot run')) return (values.keywords ?? about.trackers) !== undefined
   return !hasTrait(rule, 'script misleads')
@@ -80,7 +86,7 @@ export function findBrokenCheck(
   return findBrokenScript(cluster, host, { keyword: 'misc_path', service, server })
 }
 
-/** Clients need these parts of a real server or a sorry server. */
+/** The parts of a real server or a sorry server that clients need. */
 const ofServer: ReadonlySet<Part> = new Set(['host', 'program', 'delivery', 'tunnel', 'gateway'])
 
 export function findBrokenServer(cluster: Cluster, address: string, service: string): Problem | undefined {
@@ -102,7 +108,7 @@ export function findBrokenSync(cluster: Cluster, hosts: readonly string[]): Prob
     .find(each => isNamed(each, { rule: 'sync-would-not-help' }))
 }
 
-/** The reason and the advice of a concern that follows from a problem. */
+/** Returns the reason and the advice for a concern that results from a problem. */
 export function blame(problem: Problem, cluster: Cluster): Pick<Concern, 'because' | 'actions' | 'values'> {
   const actions: Action[] = problem.actions.map(each => addHost(each, problem.host))
   return { because: describeProblem(problem, cluster, 'short'), actions, values: { reason: problem.rule } }

@@ -1,4 +1,7 @@
-/** A direct cable between two directors loses its link at both ends. No host can see whether a switch is between them. */
+/**
+ * Predicts what happens if a tracked link is a direct cable between two directors, which loses its link at both ends.
+ * No host can see whether a switch is between them.
+ */
 
 import { fix, isInSubnet, orElse } from '@lvs/checks/core'
 import { type Event, findDevice, listTracked } from '@lvs/checks/simulation'

@@ -1,4 +1,4 @@
-/** Sentences about what a prediction cannot tell. */
+/** Explains why a prediction is uncertain, and what the user can do about it. */
 
 import { promoteSecondaries } from '@lvs/checks/advice'
 import { type Action, elsewhere, fix, orElse } from '@lvs/checks/core'
@@ -72,7 +72,7 @@ export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluste
   }
 }
 
-/** What leaves every prediction for this cluster in doubt. */
+/** Returns the concerns that leave every prediction for this cluster in doubt. */
 export function listGeneralDoubts(cluster: Cluster): Concern[] {
   const { directors, problems, isFilesOnly } = cluster
   const doubt = (director: string, reason: ReasonId, because: string, actions: readonly Action[] = []) =>
@@ -115,7 +115,10 @@ export function describeSilence(host: string, silence: Director['silence']): str
   return `${host} does not report its configuration: ${silence?.text ?? 'no answer'}`
 }
 
-/** The model assumes that one keepalived runs on a director, and that the VIPs follow its roles. */
+/**
+ * True if a problem breaks what the simulation assumes: that one keepalived runs on a director, and that the VIPs follow its
+ * roles.
+ */
 export function contradictsRoles({ rule, place, state, breaks = [] }: Problem): boolean {
   const isSerious: boolean = state === 'CRITICAL' || (state === 'WARNING' && breaks.includes('keepalived'))
   if (place !== 'director' || !isSerious) return false

@@ -1,4 +1,4 @@
-/** Unplanned failures. */
+/** Predicts the effect of unplanned failures: the death of a director or a server, or a failing tracker. */
 
 import { elsewhere, familyOf, fix, isOfLoopback, unique } from '@lvs/checks/core'
 import type { DescribedInstance, Watch } from '@lvs/checks/parsers'
@@ -28,13 +28,16 @@ import { judgeUnknownPools } from './services/takeover.ts'
 import { explainStay } from './stay.ts'
 import { cannotPredict, describeUnknownHolder, joinServices, unpredictable } from './words.ts'
 
-/** A director dies, or one of its trackers fails. */
+/** A failure to simulate: a director dies, or one of its trackers fails. */
 export interface Failure {
   readonly host: string
   readonly tracker?: Tracked
 }
 
-/** Every single failure: each director, all that it tracks, its programs, each server, and each host with several servers. */
+/**
+ * Predicts every single failure: of each director, everything that it tracks, its programs, each server, and each host with
+ * several servers.
+ */
 export function predictFailures(cluster: Cluster): Prediction[] {
   const ofDirectors = cluster.situation.directors.flatMap(director => [
     ...listFailures(director).map(each => predictFailure(cluster, [each])),
@@ -49,7 +52,7 @@ export function predictFailures(cluster: Cluster): Prediction[] {
   ]
 }
 
-/** The failures of the servers alone, without the state of the directors. */
+/** Predicts the failures of the servers alone, without the state of the directors. */
 export function predictServerFailures(cluster: Cluster): Prediction[] {
   const both = new Set(
     cluster.situation.directors.flatMap(({ name }) => findServerOn(name, cluster)?.name ?? []),
@@ -67,7 +70,7 @@ function listFailures(director: Director): Failure[] {
   return [{ host }, ...trackers.map(tracker => ({ host, tracker }))]
 }
 
-/** What happens if all of these fail. */
+/** Predicts what happens if all of these failures occur. */
 export function predictFailure(cluster: Cluster, failures: readonly [Failure, ...Failure[]]): Prediction {
   const unnoticed = failures.flatMap(each => judgeUnnoticed(each, cluster))
   const events = failures.flatMap(({ host: director, tracker }): Event[] => {
@@ -104,14 +107,14 @@ export function predictFailure(cluster: Cluster, failures: readonly [Failure, ..
   )
 }
 
-/** Without its only interface, the servers on a director are lost too. */
+/** True if a director loses its only interface, and with it the servers that run on it. */
 function isCutOff({ host, tracker }: Failure, { findDirector }: Cluster): boolean {
   const addresses: readonly string[] = findDirector(host)?.description?.addresses ?? []
   const own: string[] = addresses.filter(each => familyOf(each) === 4 && !isOfLoopback(each))
   return tracker?.kind === 'interface' && own.length === 1
 }
 
-/** A director with several addresses may have its servers on another interface. */
+/** Returns doubts about the servers on a director that loses one of several interfaces. They may be on another interface. */
 function judgeLostLink(failure: Failure, rest: Cluster): Concern[] {
   const { host, tracker } = failure
   const subject = tracker?.kind === 'interface' ? findUsedServer(host, rest) : undefined
@@ -158,7 +161,10 @@ function judgeUnnoticed({ host, tracker }: Failure, cluster: Cluster): Concern |
   }
 }
 
-/** The log does not show each script that cannot do its job. */
+/**
+ * Returns a concern if a tracked script is broken, so that keepalived would not notice the failure.
+ * The log does not show every such script.
+ */
 function judgeBrokenTracker({ host, tracker }: Failure, cluster: Cluster): Concern | [] {
   const director = findSimulated(cluster.situation, host)
   if (tracker?.kind !== 'script' || director === undefined) return []
@@ -180,7 +186,10 @@ function judgeBrokenTracker({ host, tracker }: Failure, cluster: Cluster): Conce
   return { ...common, rule: 'vip-would-stay', state: 'CRITICAL', text }
 }
 
-/** The death of a host is rare. That of its program is not. A known program has a prediction of its own. */
+/**
+ * Advises a tracker if no VIP would move when only the program behind a service dies.
+ * That is more common than the death of a host. A known program has a prediction of its own.
+ */
 function adviseTracking(host: string, cluster: Cluster): Concern | [] {
   const director = findSimulated(cluster.situation, host)
   const blind = (director?.model.instances ?? []).filter(
@@ -206,12 +215,13 @@ function adviseTracking(host: string, cluster: Cluster): Concern | [] {
   }
 }
 
-/** A tracked script may stop keepalived itself. Then all VIPs of its director move, whatever its weight is. */
-
-/** These programs only test something. */
+/**
+ * The programs that only test something, and so never stop keepalived.
+ * Another tracked script may stop it, and then all VIPs of its director move, whatever its weight is.
+ */
 const plainTest: RegExp = /^(?:(?:\/usr)?\/s?bin\/)?(?:curl|wget|nc|ping|test|true|false|pgrep|pidof)$/
 
-/** keepalived does not run a script that each instance ignores. */
+/** Returns the tracked script that fails in this event. keepalived does not run a script that every instance ignores. */
 function findFailedScript(event: Event, { situation }: Cluster): Watch | undefined {
   if (event.kind !== 'fails' || event.tracker.kind !== 'script') return undefined
   return findSimulated(situation, event.director)
@@ -219,7 +229,10 @@ function findFailedScript(event: Event, { situation }: Cluster): Watch | undefin
     .find(each => isSameTracker(each, event.tracker) && !each.ignoredFor)
 }
 
-/** Returns what a failure means for keepalived. Such a script acts in its first run, so `fall` has no effect. */
+/**
+ * Turns the failure of a script that stops keepalived into that stop.
+ * All VIPs of the director then move, whatever the weight of the script. It acts in its first run, so `fall` has no effect.
+ */
 function applyStoppingScript(event: Event, cluster: Cluster): Event {
   const script: Watch | undefined = findFailedScript(event, cluster)
   const { director } = event

@@ -1,4 +1,4 @@
-/** What a prediction has assumed, because nobody could see it. */
+/** Lists the gaps of a prediction: what it had to assume, because it could not be checked. */
 
 import { type Action, daemon, elsewhere, fix, groupAlike, runCommand, unique } from '@lvs/checks/core'
 import { newestVersion, unknownVersion } from '@lvs/checks/parsers'
@@ -12,7 +12,7 @@ import { listUnlogged } from '#model/situation.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import { findCause, fitToHost, makeGap } from './words.ts'
 
-/** Each failure asks for them. */
+/** Caches the gaps, because each simulated failure needs them. */
 const known = new WeakMap<Cluster['problems'], readonly Gap[]>()
 
 export function listGeneralGaps(cluster: Cluster): readonly Gap[] {
@@ -48,7 +48,10 @@ function* findGaps(cluster: Cluster): Generator<Gap> {
   yield* listLostSources(cluster)
 }
 
-/** A prediction knows the present harm only from the checks and logs that have worked. Each kind gets one line. */
+/**
+ * Lists the checks and logs that have failed, one gap for each kind.
+ * A prediction knows the present impact only from those that have worked.
+ */
 function* listLostSources(cluster: Cluster): Generator<Gap> {
   const unknown: Problem[] = cluster.problems.filter(
     ({ host, state, rule }) =>
@@ -74,7 +77,7 @@ function* listLostSources(cluster: Cluster): Generator<Gap> {
   }
 }
 
-/** If the log of this director works, it has lost its old lines. A reload logs the state of each script again. */
+/** Advises a reload if the log of a director works, but has lost its old lines. A reload logs the state of each script again. */
 export function adviseReload(host: string, cluster: Cluster): Action | undefined {
   const instances = cluster.findDirector(host)?.instances.or([]) ?? []
   const hasNoLog = cluster.problems.some(
@@ -84,7 +87,7 @@ export function adviseReload(host: string, cluster: Cluster): Action | undefined
   return fitToHost(cluster, host, fix(`Make keepalived on ${host} log its scripts again`, daemon.reload))
 }
 
-/** A check that has not read or understood a source may have missed a reason why this director cannot serve. */
+/** Lists the sources of a director that a check has not read or understood. They may hide a reason why it cannot serve. */
 function listUnread(director: string, cluster: Cluster): Gap[] {
   const unknown = cluster.problems
     .filter(({ host, state }) => host === director && state === 'UNKNOWN')
@@ -104,7 +107,7 @@ function listUnread(director: string, cluster: Cluster): Gap[] {
   }))
 }
 
-/** The gap that explains why the proxy on a director has not shown all its pools. */
+/** Returns the gap that explains why the proxy on a director has not shown all its pools. */
 export function findProxyGap(director: string, { gaps }: Cluster): Gap | undefined {
   return gaps.find(
     ({ host, check, kind }) =>

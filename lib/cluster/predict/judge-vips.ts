@@ -1,4 +1,4 @@
-/** Do clients reach each VIP afterwards? */
+/** Judges whether clients reach each VIP after a simulated event. */
 
 import {
   daemon,
@@ -29,12 +29,15 @@ import {
   unpredictable,
 } from './words.ts'
 
-/** Seconds without an answer: a usual tracked script needs less than the first, and clients give up before the second. */
+/**
+ * Thresholds for the seconds without a response.
+ * A usual tracked script needs less than `slow`, and clients give up before `harmful`.
+ */
 const gaps = { slow: 30, harmful: 120 }
-/** With preemption, two directors have a VIP until the next advert. */
+/** The seconds for which two directors may share a VIP. With preemption, both have it until the next advert. */
 const usualOverlap = 1.5
 
-/** A concern that VIPs with the same fate can share. */
+/** A concern that several VIPs with the same outcome can share. */
 interface Fate extends Partial<Explanation>, Pick<Concern, 'rule' | 'state' | 'isByDesign' | 'values'> {
   describe(names: readonly string[]): string
 }
@@ -91,7 +94,10 @@ function findFate(move: Move, cluster: Cluster): Fate | undefined {
   return judgeEndOfSplit(move, cluster) ?? judgeGap(move, cluster)
 }
 
-/** Clients follow the last gratuitous ARP, and nobody knows which director has sent that. */
+/**
+ * Returns a doubt if a split brain ends.
+ * Clients follow the last gratuitous ARP, and it is unknown which director has sent that.
+ */
 function judgeEndOfSplit(
   { before, after: [holder = ''], vips, instance }: Move,
   cluster: Cluster,
@@ -117,7 +123,7 @@ function judgeEndOfSplit(
   }
 }
 
-/** A single director is a decision, not a fault. */
+/** Explains why no other director takes over. Having a single director counts as a decision, not as a fault. */
 function explain(move: Move, cluster: Cluster): Partial<Explanation> & Pick<Fate, 'isByDesign' | 'values'> {
   const obstacle = chooseObstacle(move, cluster)
   if (obstacle !== undefined)
@@ -137,7 +143,7 @@ function explain(move: Move, cluster: Cluster): Partial<Explanation> & Pick<Fate
   }
 }
 
-/** A director that is absent says least about a mistake. */
+/** The obstacles that are reported last, in this order. An absent director says least about a mistake. */
 const lastResorts: readonly Obstacle['kind'][] = ['FAULT', 'stopped', 'no such instance', 'host down']
 
 function chooseObstacle({ obstacles }: Move, { situation }: Cluster): Obstacle | undefined {

@@ -1,4 +1,7 @@
-/** VIPs that follow the leader of a database. The database chooses a new one after a failure, but not if keepalived stops. */
+/**
+ * Predicts the moves of VIPs that follow the leader of a database.
+ * The database chooses a new leader after a failure, but not if keepalived stops.
+ */
 
 import { describeLeaderHint } from '@lvs/checks/advice'
 import { type Action, elsewhere, fix, unique } from '@lvs/checks/core'
@@ -14,7 +17,7 @@ function fails({ failing }: Director, script: string): boolean {
   return failing.some(({ kind, name }) => kind === 'script' && name === script)
 }
 
-/** The standbys that begin to pass a leader script, because these events end its only leader. */
+/** Returns the events in which a standby begins to pass a leader script, because `events` end the only leader. */
 export function listPromotions({ leaderships, situation }: Cluster, events: readonly Event[]): Event[] {
   return leaderships.flatMap(({ script }): Event | [] => {
     const members = situation.directors.filter(
@@ -34,7 +37,7 @@ export function listPromotions({ leaderships, situation }: Cluster, events: read
   })
 }
 
-/** Follows the outcome. The time that the database needs is unknown. */
+/** Returns the words to append to the outcome if the database promotes a standby. The time that it needs for that is unknown. */
 export function describePromotions(promotions: readonly Event[]): string {
   const names = joinWords(unique(promotions.map(({ director }) => director)))
   return names && ` after the database has made ${names} its leader`
@@ -44,7 +47,10 @@ function adviseSwitch(director: string): Action {
   return elsewhere(fix(`Make ${director} the leader of the database first`))
 }
 
-/** If only scripts keep a standby from taking over: the reason for declared ones, and for others how to declare them. */
+/**
+ * Explains a standby that only a script keeps from taking over: the reason for a declared leader script, and for any other
+ * how to declare it.
+ */
 export function explainStandby(
   obstacle: Obstacle,
   actions: readonly Action[],
@@ -60,7 +66,7 @@ export function explainStandby(
   return { because, actions: [adviseSwitch(standby.name)], isByDesign: true }
 }
 
-/** With a weight, a standby can become MASTER although it is not the leader. */
+/** Reports a standby that becomes MASTER although it is not the leader. That can happen if the script has a weight. */
 export function judgeLeaders(moves: readonly Move[], after: Situation, { leaderships }: Cluster): Concern[] {
   return leaderships.flatMap(({ script }) =>
     after.directors.flatMap((director): Concern | [] => {

@@ -1,4 +1,4 @@
-/** The VIPs in a series of events. */
+/** Follows the VIPs through a series of simulated events, and describes where they move. */
 
 import { unique } from '@lvs/checks/core'
 import type { DescribedInstance } from '@lvs/checks/parsers'
@@ -19,12 +19,13 @@ import { findInstance } from '#wire/floating.ts'
 import { findMax } from './prediction.ts'
 import { formatSeconds } from './words.ts'
 
+/** What happens to the VIPs of an instance in a series of events. */
 export interface Move extends VipCourse {
   /** The trackers that have failed for these VIPs. */
   readonly failed: readonly { readonly director: string; readonly tracker: Tracked }[]
 }
 
-/** Plays the events one after the other. Only the beginning and the end count, and the times add up. */
+/** Simulates the events one after the other. Only the first and the last state count, and the times add up. */
 export function playAll(
   cluster: Cluster,
   events: readonly Event[],
@@ -46,12 +47,12 @@ export function playAll(
   return { after, vips: explainUnchanged(moves, cluster).map(each => addFloating(each, cluster)) }
 }
 
-/** The director in this situation. `Cluster.findDirector` has what was observed, and no event changes that. */
+/** Returns a director in a simulated situation. `Cluster.findDirector` returns what was observed, which no event changes. */
 export function findSimulated({ directors }: Situation, host: string): Director | undefined {
   return directors.find(({ name }) => name === host)
 }
 
-/** Changes nothing, because no instance tracks a script without a name. */
+/** Returns an event that changes nothing, because no instance tracks a script without a name. */
 export function makeIdleEvent({ situation }: Cluster): Event {
   return {
     kind: 'recovers',
@@ -60,7 +61,10 @@ export function makeIdleEvent({ situation }: Cluster): Event {
   }
 }
 
-/** An event only explains the VIPs that it concerns. A reload of the same file concerns all, and changes nothing. */
+/**
+ * Adds the obstacles of VIPs that already have no single owner. An event only explains the VIPs that it concerns, so this
+ * simulates a reload of the same file, which concerns all and changes nothing.
+ */
 function explainUnchanged(moves: readonly Move[], { situation }: Cluster): readonly Move[] {
   const isOpen = (each: Move) => each.after.length !== 1 && each.obstacles.length === 0 && !hasMoved(each)
   if (!moves.some(isOpen)) return moves
@@ -99,7 +103,7 @@ function add(one: Seconds | undefined, other: Seconds | undefined): Seconds | un
   return one && other ? { least: one.least + other.least, most: one.most + other.most } : (one ?? other)
 }
 
-/** A script moves these addresses to the MASTER of their instance. */
+/** Adds the floating addresses that a script moves to the MASTER of their instance. */
 function addFloating(move: Move, cluster: Cluster): Move {
   const own = findFollowers(cluster).get(move.instance)
   return own === undefined ? move : { ...move, vips: [...move.vips, ...own.map(({ address }) => address)] }
@@ -107,7 +111,7 @@ function addFloating(move: Move, cluster: Cluster): Move {
 
 const knownFollowers = new WeakMap<Cluster['vips'], ReadonlyMap<string | undefined, readonly Vip[]>>()
 
-/** The floating addresses, by the name of the instance that they follow. */
+/** Returns the floating addresses, by the name of the instance that they follow. */
 function findFollowers({ vips, situation }: Cluster): ReadonlyMap<string | undefined, readonly Vip[]> {
   const instances = situation.directors[0]?.model.instances ?? []
   return knownFollowers.getOrInsertComputed(vips, () =>
@@ -115,7 +119,7 @@ function findFollowers({ vips, situation }: Cluster): ReadonlyMap<string | undef
   )
 }
 
-/** The standbys of which exactly one takes over, if only chance or their addresses decide between them. */
+/** Returns the standbys of which exactly one takes over, if only chance or their addresses decide between them. */
 export function listRivals({ doubt, before }: VipCourse): readonly string[] | undefined {
   const { kind, outcomes = [] } = doubt ?? {}
   const isTie =
@@ -127,7 +131,7 @@ export function listRivals({ doubt, before }: VipCourse): readonly string[] | un
   return isTie ? unique(outcomes.flat()).toSorted() : undefined
 }
 
-/** The moves for each standby that may win a tie. */
+/** Returns one list of moves for each standby that may win a tie. */
 export function listVariants(moves: readonly Move[]): (readonly Move[])[] {
   const winners = new Set(moves.flatMap(each => listRivals(each) ?? []))
   if (winners.size === 0) return [moves]
@@ -140,7 +144,7 @@ export function listVariants(moves: readonly Move[]): (readonly Move[])[] {
   )
 }
 
-/** `lvs2`, `lvs2 or lvs3`, `lvs1 and lvs2`. undefined if they are unknown. */
+/** Names the VIP owners after the events: `lvs2`, `lvs2 or lvs3`, `lvs1 and lvs2`. Returns undefined if they are unknown. */
 export function nameHolders(course: VipCourse): string | undefined {
   if (course.doubt !== undefined) return listRivals(course)?.join(' or ')
   return joinWords(course.after) || 'no director'
@@ -150,28 +154,34 @@ export function hasMoved({ before, after }: Pick<VipCourse, 'before' | 'after'>)
   return before.length !== after.length || before.some(each => !after.includes(each))
 }
 
-/** Seconds in which clients get no answer, unless that lasts. A service is dead from the moment at which its tracker begins to fail. */
+/**
+ * Returns the seconds in which clients get no response, or undefined if the outage is permanent.
+ * A service is down from the moment at which its tracker begins to fail.
+ */
 export function findGap(move: VipCourse): Seconds | undefined {
   if (move.before.length === 0 || move.after.length === 0) return undefined
   if (!hasMoved(move)) return move.vacant
   return move.isTracked ? (move.settled ?? move.vacant) : move.vacant
 }
 
-/** The longest time without an answer. undefined if nobody would notice it. */
+/** Formats the longest time without a response. Returns undefined if it is too short to notice. */
 export function formatLongestGap(courses: readonly VipCourse[]): string | undefined {
   const seconds = findMax(courses, each => findGap(each)?.most)
   return seconds < 0.05 ? undefined : formatSeconds(seconds)
 }
 
-/** The VIPs, or the role if the instance has none. */
+/** Returns the VIPs to name in a sentence, or the role if the instance has none. */
 export function listNames({ vips, instance }: VipCourse): readonly string[] {
   return vips.length > 0 ? vips : [`the role MASTER of ${instance}`]
 }
 
-/** Each failure asks for them. */
+/** Caches the result of `findLeaders`, because each simulated failure needs it. */
 const knownLeaders = new WeakMap<Cluster['services'], Leaders>()
 
-/** Only the site file knows the VIPs of firewall marks, and which instance a floating address follows. */
+/**
+ * Maps each service with a firewall mark to its VIP, and each on a floating address to the instance that it follows.
+ * Only the site file knows these.
+ */
 export function findLeaders(cluster: Cluster): Leaders {
   return knownLeaders.getOrInsertComputed(cluster.services, () => {
     const floating = new Map(

@@ -1,4 +1,7 @@
-/** The simulation only knows keepalived. For the virtual servers of a rules file or of another program, the checks see only the table. */
+/**
+ * Predicts failures for the virtual servers of a rules file or of another program.
+ * The simulation only knows keepalived, so for these the checks see only the IPVS table.
+ */
 
 import { elsewhere, fix, inspect } from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
@@ -12,10 +15,10 @@ export function hasKeepalived(director: Director | undefined): boolean {
   return director?.description?.withoutKeepalived === undefined
 }
 
-/** Each failure asks for these. */
+/** Caches the services that keepalived does not provide, because each simulated failure needs them. */
 const knownOthers = new WeakMap<Cluster['services'], readonly Service[]>()
 
-/** The virtual servers of a real server that keepalived does not provide. */
+/** Returns the virtual servers of a real server that keepalived does not provide. */
 export function listOtherServices({ services }: Cluster, { addresses }: Subject): Service[] {
   return knownOthers
     .getOrInsertComputed(services, () =>
@@ -24,7 +27,10 @@ export function listOtherServices({ services }: Cluster, { addresses }: Subject)
     .filter(({ servers }) => servers.some(({ address }) => addresses.includes(address)))
 }
 
-/** Whether a dead server keeps its clients. A rules file rarely has a program beside it, so the prediction assumes none. */
+/**
+ * Judges whether a dead server still gets clients.
+ * A rules file rarely comes with a program that removes servers, so the prediction assumes none.
+ */
 export function judgeRemoval(cluster: Cluster, subject: Subject): { concerns: Concern[]; unseen: Gap[] } {
   const { name, addresses } = subject
   const sendsClients = ({ isActive, table }: Director, key: string): boolean =>
@@ -57,7 +63,10 @@ export function judgeRemoval(cluster: Cluster, subject: Subject): { concerns: Co
   return { concerns: [concern], unseen: [assumption] }
 }
 
-/** @param isStop the admin stops the server on purpose, and it does not die */
+/**
+ * Returns a doubt whether anything removes the server from the table.
+ * `isStop` is true if the administrator stops the server on purpose, and false if it dies.
+ */
 export function doubtRemoval(cluster: Cluster, subject: Subject, isStop: boolean): Concern[] {
   const services: Service[] = listOtherServices(cluster, subject)
   if (services.length === 0) return []

@@ -1,4 +1,4 @@
-/** May I stop or reboot this director now? */
+/** Predicts whether it is safe to stop keepalived on a director or to reboot it, and lists the steps for that. */
 
 import { type Action, daemon, elsewhere, fix, inspect } from '@lvs/checks/core'
 import { joinWords, plural } from '@lvs/plugin/text'
@@ -24,6 +24,7 @@ import { listDrainSteps, listReturnSteps } from './services/stop/steps.ts'
 import { judgeUnknownPools } from './services/takeover.ts'
 import { fitToHost } from './words.ts'
 
+/** Predicts a stop of keepalived on a director, and its next start. */
 export function predictStop(cluster: Cluster, host: string): Prediction {
   const [down, up, undo] = stopAndStart(cluster, { kind: 'stop', host })
   const back = `when it starts again, ${up.vips.some(hasMoved) ? up.outcome : 'no VIP moves'}`
@@ -34,7 +35,7 @@ export function predictStop(cluster: Cluster, host: string): Prediction {
   }
 }
 
-/** @param restored what its agent has found out about its next boot */
+/** Predicts a reboot of a director. `restored` is what its agent has found out about its next boot. */
 export function predictReboot(cluster: Cluster, host: string, restored: Return): Prediction {
   const [down, up, undo] = stopAndStart(cluster, { kind: 'reboot', host })
   const returned = addReturn(down, restored)
@@ -69,8 +70,8 @@ export function addReturn(prediction: Prediction, { concerns, changes, unseen }:
 }
 
 /**
- * keepalived starts again with the files on its disk. The steps of `down` drain the servers on the director, and `undo` brings
- * them back.
+ * Simulates a stop of keepalived, and its start with the files on disk.
+ * The steps of `down` drain the servers on the director, and `undo` brings them back.
  */
 function stopAndStart(
   cluster: Cluster,
@@ -98,19 +99,19 @@ function stopAndStart(
   ]
 }
 
-/** Only the monitoring system knows its downtimes, so no later step waits for this one. */
+/** Returns the step to schedule a downtime. Only the monitoring system knows its downtimes, so no later step waits for this one. */
 export function scheduleDowntime(hosts: readonly string[], { planned }: Cluster): Step {
   const names: string = `the ${plural(hosts.length, 'host', 'hosts')} ${joinWords(hosts)}`
   const action = elsewhere(fix(`Schedule a downtime for ${names} in your monitoring system`))
   return { status: hosts.every(host => planned.includes(host)) ? 'done' : 'unknown', action }
 }
 
-/** Files alone do not show that a condition holds. */
+/** Returns the status of a step that verifies a condition. Files alone do not show that a condition holds. */
 export function markCondition(holds: boolean, { isFilesOnly }: Cluster): Step['status'] {
   return holds ? (isFilesOnly ? 'unknown' : 'done') : 'next'
 }
 
-/** A director in maintenance may go away at any moment. */
+/** Warns if a director in maintenance would take over, because it may go away at any moment. */
 export function judgeOtherWork({ question, vips }: Prediction, { planned }: Cluster): Concern[] {
   const busy = planned.filter(
     name => name !== question.host && vips.some(each => hasMoved(each) && each.after.includes(name)),
@@ -124,7 +125,10 @@ export function judgeOtherWork({ question, vips }: Prediction, { planned }: Clus
   }))
 }
 
-/** @param whole with the return of the director. No step may begin the work unless its verdict allows that */
+/**
+ * Lists the steps of planned work on a director.
+ * `whole` is the prediction including its return: no step may begin the work unless that verdict allows it.
+ */
 function listSteps(cluster: Cluster, down: Prediction, last: Action, whole: Prediction = down): Step[] {
   const { host } = down.question
   // Only the admin knows how to stop and start the programs of such a director.

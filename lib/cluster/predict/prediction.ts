@@ -11,31 +11,32 @@ export interface Prediction {
   readonly condition: string
   /** What happens if nothing is wrong: `192.0.2.10 moves to lvs2 within 3.6 s`. */
   readonly outcome: string
-  /** The worst first. */
+  /** The concerns, worst first. */
   readonly concerns: readonly Concern[]
   readonly vips: readonly VipCourse[]
-  /** Only those that the event changes. */
+  /** The services that the event changes. */
   readonly services: readonly ServiceCourse[]
-  /** Open connections that break. Absent if that is unknown. */
+  /** The number of open connections that break. Absent if that is unknown. */
   readonly broken?: number
   /** Further sentences, such as the order of a reload. */
   readonly notes: readonly string[]
-  /** Sentences about the real failovers that support it. */
+  /** Sentences about the real failovers that support the prediction. */
   readonly precedents?: readonly string[]
-  /** Of a reload or a reboot: what differs afterwards. */
+  /** For a reload or a reboot: what differs afterwards. */
   readonly changes?: readonly Change[]
-  /** Of planned work: all steps in their order. */
+  /** For planned work: all steps in their order. */
   readonly steps?: readonly Step[]
-  /** What it could not see. A gap that could change the verdict is a concern too. */
+  /** What the prediction could not check. A gap that could change the verdict is a concern too. */
   readonly unseen: readonly Gap[]
 }
 
+/** A prediction, with the simulated situation after its events. */
 export interface Played extends Prediction {
   readonly after: Situation
 }
 
 export type Question =
-  /** Without a tracker or a program, the director or real server dies. Without a host, clients are hurt already. */
+  /** Without a tracker or a program, the director or real server dies. Without a host, clients are already affected. */
   | { readonly kind: 'fail'; readonly host: string; readonly tracker?: Tracked; readonly program?: string }
   | { readonly kind: 'stop' | 'reboot' | 'reload' | 'restart'; readonly host: string }
 
@@ -59,12 +60,12 @@ export function stateOf({ concerns }: Pick<Prediction, 'concerns'>): State {
   return worst(['OK', ...concerns.map(({ state }) => state)])
 }
 
-/** The user may go on. */
+/** True if the verdict lets the user proceed: OK or WARNING. */
 export function isAllowed(prediction: Pick<Prediction, 'concerns'>): boolean {
   return ['OK', 'WARNING'].includes(stateOf(prediction))
 }
 
-/** The worst first. */
+/** Sorts concerns, worst first. */
 export function sortConcerns(concerns: readonly Concern[]): Concern[] {
   return concerns.toSorted((one, other) => severity(one.state) - severity(other.state))
 }
@@ -85,12 +86,12 @@ export function describeQuestion(question: Question): string {
   return `${tracker.name} ${tracker.kind === 'interface' ? 'goes down' : 'fails'} on ${host}`
 }
 
-/** Beside a bad verdict, they would mislead. */
+/** Returns the real failovers that support the predictions. Returns none if a verdict is bad, because they would then mislead. */
 export function listPastFailovers(predictions: readonly Prediction[]): string[] {
   return predictions.every(isAllowed) ? unique(predictions.flatMap(({ precedents = [] }) => precedents)) : []
 }
 
-/** Each subject once. */
+/** Returns the gaps of all predictions, each subject once. */
 export function listUnseen(predictions: readonly Prediction[]): Gap[] {
   return uniqueBy(
     predictions.flatMap(({ unseen }) => unseen),
@@ -102,12 +103,12 @@ export function countBroken(parts: readonly Pick<Prediction, 'broken'>[]): numbe
   return addUpKnown(parts.map(({ broken }) => broken))
 }
 
-/** undefined if one of the numbers is unknown. */
+/** Returns the sum, or undefined if one of the numbers is unknown. */
 export function addUpKnown(numbers: readonly (number | undefined)[]): number | undefined {
   return numbers.includes(undefined) ? undefined : sumOf(numbers, each => each ?? 0)
 }
 
-/** The largest of the values, but at least 0. */
+/** Returns the largest of the values, but at least 0. */
 export function findMax<Item>(items: readonly Item[], numberOf: (item: Item) => number | undefined): number {
   return items.reduce((max, each) => Math.max(max, numberOf(each) ?? 0), 0)
 }

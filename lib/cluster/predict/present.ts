@@ -1,4 +1,7 @@
-/** "Safe" would be false if clients are hurt already, and the event does not cure that. */
+/**
+ * Judges whether the problems that already affect clients last after a simulated event.
+ * The verdict "safe" would be false if they do.
+ */
 
 import { elsewhere, joinAbout, orderBy, unique } from '@lvs/checks/core'
 import { severity } from '@lvs/plugin'
@@ -10,19 +13,20 @@ import { hasTrait } from '#rules/rule-index.ts'
 import type { Move } from './moves.ts'
 import { findCause, unpredictable } from './words.ts'
 
+/** What an event does to a problem that already affects clients. */
 type Fate = 'cured' | 'lasts' | 'unknown'
 
-/** A director reports these, but a server causes them. */
+/** The rules that a director reports, but that a server causes. */
 const ofServer: readonly Problem['rule'][] = ['server-outlier', 'real-server-restless']
 
-/** Each failure asks for them. */
+/** Caches the result of `listHurting`, because each simulated failure needs it. */
 const known = new WeakMap<Cluster['problems'], readonly Problem[]>()
-/** The failures of all real servers have the same moves. */
+/** Caches a judge for each list of moves. The failures of all real servers have the same moves. */
 const judgesAfter = new WeakMap<readonly Move[], Map<readonly Problem[], Judge>>()
 
 type Judge = (leaving: string | undefined) => readonly Concern[]
 
-/** What clients feel now. The failures that a connection has shown come first. */
+/** Returns the problems that affect clients at present. Those that a connection has shown come first. */
 export function listHurting({ problems, faults }: Cluster): readonly Problem[] {
   return known.getOrInsertComputed(problems, () => {
     const felt = new Set(
@@ -40,8 +44,8 @@ export function listHurting({ problems, faults }: Cluster): readonly Problem[] {
 }
 
 /**
- * @param moves where each VIP is after the event
- * @param leaving the real server that the event takes out
+ * Returns a concern if present problems last after the event.
+ * `moves` says where each VIP is afterwards, and `leaving` is the real server that the event takes out.
  */
 export function judgePresent(moves: readonly Move[], cluster: Cluster, leaving?: string): readonly Concern[] {
   const hurting = listHurting(cluster)
@@ -50,7 +54,7 @@ export function judgePresent(moves: readonly Move[], cluster: Cluster, leaving?:
   return judges.getOrInsertComputed(hurting, () => makeJudge(hurting, moves, cluster))(leaving)
 }
 
-/** All real servers that cause no problem get the same answer. */
+/** Builds the function that judges the loss of one real server. All servers that cause no problem share one result. */
 function makeJudge(hurting: readonly Problem[], moves: readonly Move[], cluster: Cluster): Judge {
   const next = new Map(moves.flatMap(({ vips, after }) => vips.map(vip => [vip, after] as const)))
   const fates = new Map(hurting.map(each => [each, findFate(each, next, cluster)]))
@@ -100,7 +104,7 @@ function describeRest(lasts: readonly Problem[], unknown: readonly Problem[], cl
   return [{ rule: 'service-would-fail', state, text, ...common }]
 }
 
-/** The one real server behind a problem. Health checks keep clients away from it when it is gone. */
+/** Returns the one real server behind a problem. When it is gone, health checks keep clients away from it. */
 function findCulprit(problem: Problem, cluster: Cluster): string | undefined {
   const { place, servers, clients } = problem
   // A proxy has done what it can about a dead server, so nothing gets better if that is gone.
@@ -145,7 +149,10 @@ function findFate(problem: Problem, next: ReadonlyMap<string, readonly string[]>
   return (['lasts', 'unknown', 'cured'] as const).find(each => fates.includes(each)) ?? 'lasts'
 }
 
-/** Only evidence shows that another director does better: a request that only it answers, or a fault of the one that the VIP leaves. */
+/**
+ * Decides whether a problem ends when its VIP moves.
+ * That needs evidence: a request that only the new director answers, or a fault of the one that the VIP leaves.
+ */
 function judgeMove(problem: Problem, from: readonly string[], to: string, cluster: Cluster): Fate {
   const [service] = problem.services ?? []
   const answers = from.includes(to) ? undefined : service?.answersOn(to).or(undefined)
@@ -158,7 +165,7 @@ function judgeMove(problem: Problem, from: readonly string[], to: string, cluste
   return related.some(({ host, place }) => from.includes(host) && place === 'director') ? 'cured' : 'unknown'
 }
 
-/** The problems that may be the reason for a failed request. A program on the directors needs no IPVS. */
+/** Returns the problems that may be the reason for a failed request. A program on the directors needs no IPVS. */
 function listRelated({ services: [service] = new Set() }: Problem, cluster: Cluster): Problem[] {
   const isOnThePath = ({ services, vips, servers, breaks = [] }: Problem) =>
     service === undefined ||

@@ -1,4 +1,4 @@
-/** The death of a program that serves a VIP. If a tracker notices it, the failure of that tracker is its prediction. */
+/** Predicts the death of a program that serves a VIP. If a tracker notices it, the failure of that tracker is its prediction. */
 
 import { findBalancer, type OwnProgram } from '@lvs/checks/balancers'
 import { elsewhere, fix, groupAlike, unique } from '@lvs/checks/core'
@@ -17,18 +17,19 @@ import { listPrograms } from './services/places.ts'
 import { explainStay } from './stay.ts'
 import { findCause, joinServices, makeGap } from './words.ts'
 
+/** Whether a tracker notices the death of a program. */
 type Sight = 'notices' | 'may notice' | 'blind'
 
 /** An instance that is MASTER, and whose VIPs need a program. */
 interface Dependent {
   readonly instance: string
-  /** Those of its VIPs that the program serves. */
+  /** The services on the VIPs of the instance that the program serves. */
   readonly services: readonly Service[]
-  /** With those of its sync group. */
+  /** The trackers of the instance and of its sync group. */
   readonly trackers: readonly (Watch & { readonly sight: Sight; readonly isFailing: boolean })[]
 }
 
-/** One prediction for each program of a director whose death no tracker can notice. */
+/** Returns one prediction for each program of a director whose death no tracker can notice. */
 export function predictUntracked(host: string, cluster: Cluster): Prediction[] {
   return listKnownPrograms(host, cluster).flatMap(program => {
     const blind: Dependent[] = listDependents(host, program, cluster).filter(({ trackers }) =>
@@ -43,7 +44,10 @@ export function predictUntracked(host: string, cluster: Cluster): Prediction[] {
   })
 }
 
-/** The programs whose death only a script or a file could show. The name of a tracker is taken at its word. */
+/**
+ * Returns a gap for each program whose death only a script or a file could show.
+ * A tracker that is named after the program is trusted.
+ */
 export function listUnprovenTrackers(host: string, cluster: Cluster): Gap[] {
   return listKnownPrograms(host, cluster).flatMap(program =>
     listDependents(host, program, cluster).flatMap(({ trackers }) => {
@@ -61,14 +65,18 @@ export function listUnprovenTrackers(host: string, cluster: Cluster): Gap[] {
   )
 }
 
-/** A proxy with unreadable files only may serve its ports. Without a standby, no tracker would help. */
+/**
+ * Returns the programs that are known to serve the ports of a director.
+ * A proxy with unreadable files does not count, because it only may serve them.
+ * Empty without a standby, because no tracker would help then.
+ */
 export function listKnownPrograms(host: string, { findDirector, directors, trees }: Cluster): OwnProgram[] {
   const isProven = ({ name, hasUnknownPools }: OwnProgram): boolean =>
     !hasUnknownPools || trees.some(({ director, balancer }) => director === host && balancer.name === name)
   return directors.length < 2 ? [] : (findDirector(host)?.programs ?? []).filter(isProven)
 }
 
-/** The programs of the scripts that always find themselves among the processes. */
+/** Returns the paths of the scripts that always find themselves among the processes. */
 export function listSelfFinding(host: string, { problems }: Cluster): Set<string | undefined> {
   return new Set(
     problems.flatMap(each =>

@@ -1,4 +1,7 @@
-/** A failover to a replica with old data loses writes. An earlier test of the failover does not change that. */
+/**
+ * Warns if a failover makes a database replica with old data the target of the writes, which loses data.
+ * An earlier test of the failover does not change that.
+ */
 
 import { adviseOnReplication } from '@lvs/checks/advice'
 import { describeReplication, elsewhere, inspect, isBroken } from '@lvs/checks/core'
@@ -17,7 +20,7 @@ import { groupArrivals } from './path/standby-faults.ts'
 import type { Subject } from './services/subjects.ts'
 import { aboutServices, cannotPredict } from './words.ts'
 
-/** One of these replicas gets the writers of the service. */
+/** The replicas of which one gets the writes of a service after an event. */
 interface Succession {
   readonly service: Service
   readonly candidates: readonly Replica[]
@@ -47,7 +50,10 @@ function listTakeovers(moves: readonly Move[], { services }: Cluster): Successio
   )
 }
 
-/** The database chooses a new leader, or the balancer begins to use a backup. */
+/**
+ * Lists the replicas that take over from a lost server: the database chooses a new leader, or the balancer begins to use a
+ * backup.
+ */
 function listPromotions(courses: readonly ServiceCourse[], lost: Subject, { index }: Cluster): Succession[] {
   return courses.flatMap(({ key, cause, before, after }) => {
     const [service] = index.findServices(key)

@@ -1,4 +1,4 @@
-/** May I restart keepalived on this director now? */
+/** Predicts whether it is safe to restart keepalived on a director. */
 
 import { daemon, elsewhere, fix, inspect } from '@lvs/checks/core'
 import type { VipCourse } from '@lvs/checks/simulation'
@@ -25,12 +25,12 @@ import { addNewServers } from './reload/step.ts'
 import { judgeSchedulers } from './services/schedulers.ts'
 import { aboutServices, fitToHost, formatSeconds, nameServices, unpredictable } from './words.ts'
 
-/** keepalived needs about so many seconds to end and to start. */
+/** The approximate seconds that keepalived needs to stop and to start. */
 const pause = 2
-/** Harm that ends within so many seconds is `degraded`. */
+/** Failures that end within this many seconds count as `degraded`. */
 const brief = 120
 
-/** @param newServers those of its edited files */
+/** Predicts a restart of keepalived. `newServers` are the real servers that its edited files add. */
 export function predictRestart(
   cluster: Cluster,
   host: string,
@@ -65,7 +65,7 @@ export function predictRestart(
   return { ...prediction, steps: listSteps(prediction, cluster) }
 }
 
-/** The stop only hurts for as long as its VIPs are away. */
+/** Merges the predictions of the stop and the start. The stop only affects clients for as long as the VIPs are away. */
 function join(down: Played, up: Played): Played {
   const { host } = down.question
   const later = indexCourses(up.vips)
@@ -83,7 +83,7 @@ function join(down: Played, up: Played): Played {
       return concern
     return { ...concern, state: 'WARNING', text: `${concern.text} for up to ${formatSeconds(seconds)}` }
   }
-  // The start shows which of the present troubles last.
+  // The start shows which of the present problems last.
   const stop = { ...down, concerns: down.concerns.filter(each => !each.values?.isPresent).map(limit) }
   const start = {
     ...up,
@@ -107,7 +107,10 @@ function join(down: Played, up: Played): Played {
   return { ...whole, ...outcome, vips, services, broken: up.broken ? whole.broken : broken, after: up.after }
 }
 
-/** An outage may be the reason for the restart. The model does not know each cause, so it cannot tell whether that lasts. */
+/**
+ * Turns a present problem into a doubt. An outage may be the reason for the restart, and the model does not know every
+ * cause, so it cannot predict whether the outage lasts.
+ */
 function doubtCure(concern: Concern, { question, vips }: Played): Concern {
   if (!concern.values?.isPresent || !vips.some(({ after }) => after.includes(question.host))) return concern
   const services = joinWords(concern.about.services?.map(key => nameServices([{ key }])) ?? [], 3)
@@ -115,7 +118,7 @@ function doubtCure(concern: Concern, { question, vips }: Played): Concern {
   return { ...concern, ...unpredictable, text }
 }
 
-/** Without a standby no virtual server moves, so nothing else notices that the edited file lacks one. */
+/** Reports virtual servers that the edited file lacks. Without a standby no virtual server moves, so nothing else notices that. */
 function judgeRemoved({ question: { host }, vips, services }: Prediction, cluster: Cluster): Concern[] {
   const [director, next] = [findSimulated(cluster.situation, host), cluster.findDirector(host)?.next]
   if (director === undefined || next === undefined) return []

@@ -1,4 +1,4 @@
-/** Why a VIP stays on a director where its service fails, or would do so: the reason, its sentence and its advice. */
+/** Explains why a VIP stays, or would stay, on a director where its service fails: a sentence and advice for each reason. */
 
 import { explainObstacle, nameTrackers, type Subject } from '@lvs/checks/advice'
 import { type Action, describeAge, fix, inspect } from '@lvs/checks/core'
@@ -10,7 +10,7 @@ import { findCauseOn } from './words.ts'
 
 export type Trackers = readonly [TrackerState, ...TrackerState[]]
 
-/** keepalived does not notice the failure, so no election begins. */
+/** A reason why keepalived does not notice a failure, so that no election begins. */
 export type Unnoticed =
   | { readonly kind: 'untracked' | 'track-unknown' }
   | { readonly kind: 'script-unused'; readonly script: string }
@@ -84,10 +84,13 @@ function explainScript(kind: 'not-run' | 'not-yet' | 'hangs', tracker: TrackerSt
   return [`keepalived does not run ${script}: ${why}`, action]
 }
 
-/** A script with a longer interval may not have run since the failure. */
+/** The longest interval of a script that counts as prompt. A slower one may not have run since the failure. */
 const promptSeconds = 5
 
-/** @param isLogged otherwise only the role shows that they have not failed */
+/**
+ * Explains that the trackers do not fail although the service does.
+ * Unless `isLogged` is true, only the role shows that they have not failed.
+ */
 function explainBlind(trackers: Trackers, isLogged: boolean): Explained {
   const scripts = trackers.filter(({ kind }) => kind === 'script')
   const verb =

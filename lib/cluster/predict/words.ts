@@ -1,4 +1,4 @@
-/** The words and the advice that several concerns share. */
+/** The wording and the advice that several concerns share. */
 
 import { fitToDirectors, type Setting, setSysctls } from '@lvs/checks/advice'
 import {
@@ -21,12 +21,12 @@ import type { Service } from '#model/parts.ts'
 import type { Concern } from '#model/problem.ts'
 import type { ServiceCourse } from '#simulation/ipvs/course.ts'
 
-/** `0.6 s`, `45 s`, `5 min` */
+/** Formats seconds as `0.6 s`, `45 s` or `5 min`. */
 export function formatSeconds(seconds: number): string {
   return seconds < 10 ? `${Number(Math.max(0.1, seconds).toFixed(1))} s` : describeAge(seconds)
 }
 
-/** `lvs1:/etc/keepalived/keepalived.conf:14`. A copy is on this host, so it needs no name. */
+/** Formats a place as `lvs1:/etc/keepalived/keepalived.conf:14`. A copy is on this host, so it needs no host name. */
 export function formatPlace(
   { findDirector, ownFiles }: Cluster,
   director: string,
@@ -36,7 +36,7 @@ export function formatPlace(
   return `${isThere ? `${director}:` : ''}${file}:${line}`
 }
 
-/** `192.0.2.10:80, 192.0.2.10:53/udp and fwmark 1`, or the names of their websites. */
+/** Names services as `192.0.2.10:80, 192.0.2.10:53/udp and fwmark 1`, or by their websites. */
 export function nameServices(services: readonly Pick<ServiceCourse, 'key' | 'websites'>[]): string {
   const names = services.flatMap(
     ({ key, websites }) => websites ?? shortenKey(key).replace(/^FWM /, 'fwmark '),
@@ -59,7 +59,10 @@ export function aboutServices(
 
 export const findCause: Action = inspect('Find the cause', 'lvs-checks status')
 
-/** A prediction is not a finding, so no reporter adds the lasting step. */
+/**
+ * Returns the steps that set sysctls on all directors, including the one that makes them permanent.
+ * A prediction is not a finding, so no reporter adds that step.
+ */
 export function setOnDirectors(settings: readonly Setting[], text = 'Run on all directors'): Action[] {
   return addLastingSteps([setSysctls(settings, text)]).map(elsewhere)
 }
@@ -70,7 +73,7 @@ export function checkDrift(director: string): Action {
   return elsewhere(inspect(`On ${director}, run`, 'check_ipvs_drift'))
 }
 
-/** Writes the command for the container or the unit of keepalived on this director. */
+/** Adapts a command to the container or the unit of keepalived on this director. */
 export function fitToHost({ findDirector }: Cluster, host: string, action: Action): Action {
   return fitToDirectors([{ host, manager: findDirector(host)?.manager }], () => action)[0] ?? action
 }
@@ -116,7 +119,7 @@ export function describeUnknownHolder(names: string): string {
   return `the next owner of ${names} is unknown`
 }
 
-/** `1 open connection breaks` */
+/** Returns a sentence such as `1 open connection breaks`. */
 export function describeBroken(connections: number): string {
   return `${count(connections, 'open connection')} ${plural(connections, 'breaks', 'break')}`
 }

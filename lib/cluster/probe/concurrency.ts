@@ -2,10 +2,13 @@ import { Turns, waitAtMost, waitUntilIdle } from '@lvs/checks/probe'
 
 const atOnce = 12
 
-/** Milliseconds. A check that takes longer only waits for the network, and must not hold up the others. */
+/**
+ * Milliseconds after which the next item begins.
+ * A check that takes longer only waits for the network, and must not hold up the others.
+ */
 const patience = 100
 
-/** The same if this process has nothing else to do. */
+/** Like `patience`, for when this process has nothing else to do. */
 const idlePatience = 20
 
 /** Works on all items, but begins only a few at a time. The results are in the order of the items. */

@@ -4,12 +4,12 @@ import { askProgram, type Probes, readKernelCounters } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { parseEstablished } from '#parsers/established.ts'
 
-/** Of the whole host. With more, counting them would cost more than all checks together. */
+/** The most connections of the whole host that are counted. With more, counting would cost more than all checks together. */
 const maxConnections = 20_000
 
 /**
- * The established connections of the services on these TCP ports, by formatService(). undefined if the host has too many, or
- * if ss fails. The kernel skips the connections of other ports.
+ * Counts the established connections of the services on these TCP ports, keyed by `formatService`.
+ * Returns undefined if the host has too many, or if ss fails. The kernel skips the connections of other ports.
  */
 export async function countConnections(
   ports: readonly number[],

@@ -1,4 +1,4 @@
-/** How much is left of the disks, the ports and the tasks that a program may use. */
+/** Measures how much is left of the disks, the ports and the tasks that a program may use. */
 
 import { findMount, formats, type Mount, parseMounts, translatePath } from '@lvs/checks/parsers'
 import {
@@ -25,15 +25,15 @@ export interface Use {
 
 /** A file system with less than a tenth left. */
 export interface TightDisk {
-  /** Where the host has mounted it, or else the way through its process. */
+  /** The mount point on the host, or else the path through the root of the process. */
   readonly place: string
   readonly lacks: 'space' | 'inodes'
-  /** Bytes or inodes. */
+  /** The free bytes or inodes. */
   readonly left: number
   readonly total: number
-  /** Almost nothing is left. */
+  /** True if almost nothing is left. */
   readonly isFull: boolean
-  /** Those of the given folders that it contains. */
+  /** Those of the given directories that are on this file system. */
   readonly folders: readonly string[]
 }
 
@@ -57,7 +57,7 @@ export function findLack({
   return tight && { ...tight, isFull: tight.left < Math.min(tight.total / 50, enough[tight.lacks].full) }
 }
 
-/** As this process sees them. */
+/** Finds the nearly full file systems to which a process may write, as that process sees them. */
 export async function findTightDisks(
   pid: number,
   folders: readonly string[],
@@ -82,7 +82,7 @@ export async function findTightDisks(
   return (await Promise.all(found)).flat()
 }
 
-/** The TCP sockets of this network namespace. */
+/** Counts the TCP sockets of this network namespace. */
 export async function countSockets(probes: Probes): Promise<{ open: number; closed: number }> {
   const read = (name: string) => readKernelFile(`/proc/net/${name}`, 65_536, formats.socketCounts, probes)
   const text: string = (await Promise.all([read('sockstat'), read('sockstat6')]))
@@ -96,16 +96,16 @@ export async function countSockets(probes: Probes): Promise<{ open: number; clos
 export interface PortUse extends Use {
   readonly peer: string
   readonly range: readonly [first: number, last: number]
-  /** Most of them are closed, but wait in the state TIME-WAIT. */
+  /** True if most of these connections are closed, but wait in the state TIME-WAIT. */
   readonly areClosed: boolean
 }
 
-/** A list of all sockets would cost a busy host too much. */
+/** The number of ports to sample. Listing all sockets would cost a busy host too much. */
 const sampledPorts: number = 200
 
 /**
- * Each destination can use the whole range once. undefined unless one of them has taken this share of it.
- * @param sockets the number of all TCP sockets
+ * Finds the destination that uses at least `share` of the local port range, or returns undefined.
+ * Each destination can use the whole range once. `sockets` is the number of all TCP sockets.
  */
 export async function findCrowdedPorts(
   share: number,
@@ -137,13 +137,13 @@ export async function findCrowdedPorts(
   return uses.filter(({ used }) => used >= limit * share).toSorted((one, other) => other.used - one.used)[0]
 }
 
-/** Of the service or the container of a process. */
+/** The resource use of the service or the container of a process. */
 export interface GroupUse {
-  /** undefined without a limit. */
+  /** The used and the allowed tasks. undefined without a limit. */
   readonly tasks?: Use | undefined
   /** The processes that the kernel has killed for lack of memory, since the start of the group. */
   readonly kills?: number | undefined
-  /** Bytes. */
+  /** The memory limit in bytes. */
   readonly memoryLimit?: number | undefined
 }
 

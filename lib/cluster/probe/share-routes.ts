@@ -1,21 +1,23 @@
+/** Lets the many checks in one process share their queries for routes, addresses and neighbours, so that ip starts less often. */
+
 import { unique } from '@lvs/checks/core'
 import { type CommandOutcome, type Probes, pause, success } from '@lvs/checks/probe'
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 
-/** Milliseconds between two programs that answer the same kind of question. */
+/** Milliseconds between two programs that answer the same kind of query. */
 const intervalMs = 250
-/** After so many questions at once, the interval is longer. The checks of a large cluster wait for seconds anyway. */
+/** After this many queries at once, the interval is longer. The checks of a large cluster wait for seconds anyway. */
 const crowd = { questions: 10, intervalMs: 600 }
-/** Seconds. If such a program hangs, each check asks for itself, within its own time limit. */
+/** The time limit of a shared program, in seconds. If it hangs, each check runs its own query, within its own time limit. */
 const patience = 2
 const matchRoute = 'route get fibmatch'
 
 type Answers = ReadonlyMap<string, CommandOutcome>
 
 /**
- * Each silent service asks ip for its route, the interfaces and the neighbours. With thousands of open connections, starting a
- * program blocks this process for 10 ms or more. So questions that follow each other closely wait for one common program.
- * Each answer is still read after its question.
+ * Returns a `command` probe in which queries to ip that follow each other closely wait for one common program. Each silent
+ * service queries its route, the interfaces and the neighbours, and with thousands of open connections, starting a program
+ * blocks this process for 10 ms or more. Each response is still read after its query.
  */
 export function batchQuestions(probes: Probes, deadline: Deadline): Probes['command'] {
   const limit = () => withinSeconds(patience, deadline)
@@ -35,7 +37,7 @@ export function batchQuestions(probes: Probes, deadline: Deadline): Probes['comm
   }
 }
 
-/** The first question is answered at once. Later ones are collected until the interval is over. */
+/** Returns a function that batches queries. The first is answered at once. Later ones are collected until the interval is over. */
 function makeBatches(
   answer: (questions: readonly string[]) => Promise<Answers>,
   deadline: Deadline,
@@ -58,7 +60,10 @@ function makeBatches(
   }
 }
 
-/** ip prints a line for each route, and names the number of each question that has none. */
+/**
+ * Looks up the routes to many addresses with one call of ip.
+ * It prints a line for each route, and names the number of each query that has none.
+ */
 async function matchRoutes(
   addresses: readonly string[],
   probes: Probes,
@@ -88,7 +93,7 @@ async function matchRoutes(
   )
 }
 
-/** Hundreds of services share the routes of the monitoring host. */
+/** Returns probes that share the routes of the monitoring host between hundreds of services. */
 export function shareRoutes(probes: Probes, deadline: Deadline): Probes {
   const kept = new Map<string, { readonly until: number; readonly read: ReturnType<Probes['readFile']> }>()
   const readFile: Probes['readFile'] = (path, limit, piece) => {
@@ -102,5 +107,8 @@ export function shareRoutes(probes: Probes, deadline: Deadline): Probes {
   return { ...probes, readFile, command: batchQuestions(probes, deadline) }
 }
 
-/** Each check of a VIP looks in these files whether this host has it. Checks that start within so many milliseconds share one look. */
+/**
+ * The files in which each check of a VIP looks up whether this host has it.
+ * Checks that start within `ms` milliseconds share one read.
+ */
 export const sharedRoutes = { files: ['/proc/net/fib_trie', '/proc/net/ipv6_route'], ms: 100 }

@@ -1,6 +1,7 @@
 /**
- * A start of ip costs Node.js more than ip itself, and an agent runs a dozen such programs. A shell needs a tenth of that.
- * So one shell starts them, one after the other. In each unusual case, the program runs as a child of this process instead.
+ * Runs short read-only programs through one shell, one after the other.
+ * Starting ip costs Node.js more than ip itself, and an agent runs a dozen such programs. A shell needs a tenth of that.
+ * In any unusual case, the program runs as a child of this process instead.
  */
 
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process'
@@ -22,8 +23,8 @@ import {
 import { type Deadline, raceDeadline } from '@lvs/plugin'
 
 /**
- * It reads one word in each line, and never interprets them. An empty line starts the program. After its success, a zero
- * byte ends both outputs. After a failure, the shell ends.
+ * The script of the shell. It reads one word from each line, and never interprets them. An empty line starts the program.
+ * After its success, a zero byte ends both outputs. After a failure, the shell exits.
  */
 const script: string = String.raw`while IFS= read -r word; do
   if [ -n "$word" ]; then set -- "$@" "$word"; continue; fi
@@ -31,20 +32,23 @@ const script: string = String.raw`while IFS= read -r word; do
   printf '\0'; printf '\0' >&2; set --
 done`
 
-/** They only read, so they may run twice. They start no other program, and print no zero byte. */
+/**
+ * The commands that the shell may run. They only read, so they may run twice.
+ * They start no other program, and print no zero byte.
+ */
 const readers: RegExp = /^(?:ip (?!netns )|ss |tc |journalctl |arping -V$)/
 const plainWord: RegExp = /^[ -~]+$/
-/** A slow program must not hold up the others. */
+/** How long a command waits for the shell before it runs as a child. A slow program must not hold up the others. */
 const patienceMs: number = 100
 
-/** Its shell ends with this process. It does not serve again after a failure. */
+/** Runs programs through a shared shell, which ends with this process. The shell is not used again after a failure. */
 export class Starter {
   readonly #suitable: RegExp
   readonly #turns = new Turns(1)
   #shell: ChildProcessWithoutNullStreams | undefined
   #hasFailed: boolean = false
 
-  /** @param suitable matches the command lines for the shell */
+  /** `suitable` matches the command lines that the shell may run. */
   constructor(suitable: RegExp = readers) {
     this.#suitable = suitable
   }

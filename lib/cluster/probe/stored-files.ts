@@ -1,4 +1,7 @@
-/** This table declares each file that the cluster saves for later runs. The names are released, so they never change. */
+/**
+ * Declares each file that the cluster code saves in the state directory for later runs.
+ * The names are released, so they never change.
+ */
 
 import { type Declaration, type ListedFile, nameFile, noteGap, type Storing } from '@lvs/checks/probe'
 import { storeGap } from '@lvs/plugin/runner'
@@ -10,7 +13,7 @@ const day: number = 24 * hour
 
 export const clusterFiles = {
   // Agents save these files.
-  /** Two builds may have the same version, so a description does not stay for ever. */
+  /** The cached description of this director. It expires, because two builds may have the same version. */
   ownDescription: { name: 'own-description', schema: 'text', readers: 'owner', lifetime: hour },
   ownSettings: {
     name: 'own-settings-*',
@@ -23,7 +26,7 @@ export const clusterFiles = {
   description: { name: '*', schema: 'text', readers: 'monitoring' },
   descriptionCalls: { name: '*-calls', schema: 'text', readers: 'monitoring' },
   nrpeVersion: { name: 'nrpe-*', schema: 'text', readers: 'monitoring' },
-  /** root pastes this command. */
+  /** The command that generates the monitoring objects. root pastes it. */
   objectsCommand: { name: '*', schema: 'text', readers: 'not root' },
   usedPools: { name: 'pools-*', schema: 'wire', readers: 'monitoring' },
   settings: {
@@ -32,15 +35,18 @@ export const clusterFiles = {
     readers: 'monitoring',
     lifetime: clusterLimits.journalDays * day,
   },
-  /** An agent may be silent for a while, so an answer outlasts its request. */
+  /** The responses of the websites. An agent may be silent for a while, so a response outlasts its request. */
   websites: { name: 'websites-*', schema: 'wire', readers: 'owner', lifetime: 3 * day, maxBytes: 16 * MB },
   certificates: { name: 'certificates-*', schema: 'wire', readers: 'owner', maxBytes: 16 * MB },
   /** Snapshots and outputs for the other services. Each reader limits their age with --shared. */
   shared: { name: '*', schema: 'text', readers: 'owner', maxBytes: 64 * MB },
-  /** The history and the pager keep a limited number of files. */
+  /** The history. Like the pager, it keeps a limited number of files. */
   history: { name: 'history.*', schema: 'text', readers: 'owner', maxBytes: 8 * MB },
   pager: { name: 'pager.*', schema: 'text', readers: 'owner' },
-  /** Two runs may end in the wrong order. Most kinds of occurrences expire sooner. */
+  /**
+   * The occurrences. `maxAhead` allows for two runs that end in the wrong order.
+   * Most kinds of occurrences expire before `lifetime`.
+   */
   sightings: {
     name: 'sightings-*',
     schema: 'wire',
@@ -57,7 +63,7 @@ export const clusterFiles = {
   replicas: { name: 'replicas-*', schema: 'wire', readers: 'monitoring' },
 } as const satisfies Record<string, Declaration>
 
-/** Lists the files whose keys begin like this. Each `name` is a key for openStored(). */
+/** Lists the files whose keys begin with `start`. Each `name` is a key for `openStored`. */
 export async function listKeys(kind: Declaration, start: string, probes: Storing): Promise<ListedFile[]> {
   const prefix: string = nameFile(kind, '')
   const files = await probes.store.list(prefix + start, problem => noteGap(storeGap, problem, probes))

@@ -9,10 +9,10 @@ import type { RelayFacts } from './judge.ts'
 import type { RelayOptions } from './options.ts'
 
 const states: readonly State[] = ['OK', 'WARNING', 'CRITICAL', 'UNKNOWN']
-/** No check prints more. */
+/** The maximum length of the output. No check prints more. */
 const outputLimit = 65_000
 
-/** The result of one check on another host: from the shared snapshot, or else by ssh or NRPE. */
+/** Gets the result of one check on another host: from the shared snapshot, or else by ssh or NRPE. */
 export async function gatherRelay(
   checks: Loaders,
   options: RelayOptions,
@@ -36,7 +36,7 @@ export async function gatherRelay(
   return askRelay(words, (output, code) => read(output, code, check?.service), options, probes, deadline)
 }
 
-/** JSON and metrics have no room for a note. */
+/** Adds a note about the age of a result. JSON and metrics have no room for one. */
 function addAge(facts: RelayFacts, age: number): RelayFacts {
   if (facts.kind !== 'result' || !/^[A-Z]/.test(facts.output)) return facts
   const notes: string[] = noteAge(age, facts.state).map(note => `note: ${note}\n`)
@@ -48,7 +48,10 @@ function readVersion(output: string): RelayFacts | undefined {
   return version === undefined ? undefined : { kind: 'version', version }
 }
 
-/** A shell profile may print something first. The check begins with its state, or as --output selects. */
+/**
+ * Finds the result in the output of a check, which begins with its state, or as --output selects.
+ * A shell profile may print something before it.
+ */
 function readResult(
   output: string,
   exitCode: number | undefined,

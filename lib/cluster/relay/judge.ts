@@ -16,7 +16,7 @@ export function judgeRelay(facts: RelayFacts, { on, nrpe }: RelayOptions): Findi
   return report(kind, text, { values: { reason }, actions })
 }
 
-/** The output of the other host stays as it is, with its perfdata. */
+/** Returns the output of the other host unchanged, with its perfdata. */
 export function passOutput(facts: RelayFacts, { output }: RelayOptions): string | undefined {
   return facts.kind === 'result' && output === 'text' ? facts.output : undefined
 }

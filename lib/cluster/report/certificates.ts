@@ -30,7 +30,7 @@ export interface RatedCertificate extends Certificate {
   readonly state: State
 }
 
-/** The certificates that a check has seen, the worst first. */
+/** Rates the certificates that a check has seen by the days that they have left, worst first. */
 export function rateCertificates({ certificates, ended }: Cluster): RatedCertificate[] {
   const rated = certificates.flatMap(({ chain, ...each }): RatedCertificate[] => {
     if (chain === undefined) return []
@@ -47,7 +47,7 @@ export function rateCertificates({ certificates, ended }: Cluster): RatedCertifi
   )
 }
 
-/** The verdict for `--certificates only`. Its first line is the whole notification. */
+/** Returns the verdict for `--certificates only`. Its first line is the whole notification. */
 export function judgeCertificates(cluster: Cluster): Finding {
   const rated: RatedCertificate[] = rateCertificates(cluster)
   // The request of a service may have met the certificate of one of its websites.
@@ -87,7 +87,7 @@ export function judgeCertificates(cluster: Cluster): Finding {
     : state('OK', makeRobust(text + mentionGaps(unique(hidden))))
 }
 
-/** @param own the certificates of one service, the worst first */
+/** Reports an expiring certificate. `own` are the certificates of one service, worst first. */
 function reportExpiring(own: NonEmpty<RatedCertificate>, cluster: Cluster, more = ''): Finding {
   const [worst] = own
   const alike: RatedCertificate[] = own.filter(({ chain }) => chain.end === worst.chain.end)
@@ -118,7 +118,10 @@ function reportExpiring(own: NonEmpty<RatedCertificate>, cluster: Cluster, more 
   }
 }
 
-/** `certificate of www.example.com at 192.0.2.10:443`, `root certificate of www.example.com on web2` */
+/**
+ * Names a certificate, such as `certificate of www.example.com at 192.0.2.10:443` or
+ * `root certificate of www.example.com on web2`.
+ */
 function nameCertificate(
   certificate: RatedCertificate,
   cluster: Cluster,

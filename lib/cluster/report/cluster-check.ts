@@ -1,3 +1,5 @@
+/** Turns the model of a cluster into the result of check_lvs_cluster: its state, text and perfdata. */
+
 import { type Action, aboutAll, inspect } from '@lvs/checks/core'
 import { group, type Metric, state } from '@lvs/plugin'
 import { count, fitsFirstLine, formatAction, withVerb } from '@lvs/plugin/text'
@@ -20,7 +22,7 @@ import { formatMoment, makeTimeline } from './words/timeline.ts'
 
 const maxListed = 20
 
-/** The verdict on a whole cluster, with the advice about its site file. */
+/** Returns the verdict on a whole cluster, with the advice about its site file. */
 export function judgeCluster(cluster: Cluster, options: ClusterOptions): Finding {
   const finding: Finding = judgeFaults(
     isService(options) ? { ...waitForLasting(cluster), isForMail: true } : cluster,
@@ -35,7 +37,7 @@ export function judgeCluster(cluster: Cluster, options: ClusterOptions): Finding
   return notes.length === 0 ? finding : { ...finding, notes }
 }
 
-/** Notifications often show only the first line, so it contains the fix if it has room. */
+/** Reports the faults of a cluster. Notifications often show only the first line, so it contains the fix if there is room. */
 function judgeFaults(cluster: Cluster, options: ClusterOptions): Finding {
   const { about } = options
   const summary = summarizeCluster(cluster, about !== 'clients' && !options.standby)
@@ -97,7 +99,7 @@ function reportCause(fault: Fault, summary: Summary, prefix: string = ''): Findi
   }
 }
 
-/** A pipe would begin the perfdata. */
+/** Returns the next steps of a fault. Commands with a pipe are rewritten, because a pipe would begin the perfdata. */
 function listActions(fault: Fault, { cluster: { naming }, explain }: Summary): Action[] {
   return explain(fault).steps.map(({ action }) =>
     action.command?.includes('|') ? inspect(writeStep(action, writeCommandLine('status', naming))) : action,
@@ -135,7 +137,7 @@ function listTrafficMetrics(cluster: Cluster): Metric[] {
   ]
 }
 
-/** The verdict for `--standby`. All other faults have services of their own. */
+/** Returns the verdict for `--standby`. All other faults have monitoring services of their own. */
 function judgeStandbys({ cluster, causes }: Summary): Finding {
   const problems = causes
     .flatMap(problemsOf)

@@ -1,3 +1,5 @@
+/** Writes the text for one fault: who is affected, the cause, its effects, the suspect changes and the next steps. */
+
 import type { NonEmpty } from '@lvs/checks/core'
 import { type Folded, maxFirstLineLength } from '@lvs/plugin/text'
 import { findCutOff } from '#diagnose/cut-off.ts'
@@ -31,17 +33,17 @@ import {
   describeWeak,
 } from './words/suspects.ts'
 
-/** The words for one fault. */
+/** The text for one fault. */
 export interface Explanation {
   /** The first line: who is affected, then the cause. */
   readonly sentence: string
   /** The sentences that follow the first line. */
   readonly lines: readonly string[]
-  /** The same, each with its kind. */
+  /** The same as `lines`, each with its kind. */
   readonly body: readonly Line[]
-  /** Writes both again, with these words at the end of the first line. */
+  /** Writes the first line and the following ones again, with `end` appended to the first. */
   write(end: string): Folded
-  /** For a reader who already knows what clients get: the whole cause, then shorter wordings. */
+  /** The cause for a reader who already knows what clients get: the full wording, then shorter ones. */
   readonly reason: NonEmpty<string>
   /** The sentences that follow the reason, such as why the VIP stays. */
   readonly background: readonly Line[]
@@ -53,7 +55,7 @@ export interface Explanation {
   readonly details: Details
 }
 
-/** @param inquires also compare the settings, which takes the most time */
+/** Finds further details about a fault. With `inquires`, it also compares the settings, which takes the most time. */
 export function findDetails(fault: Fault, cluster: Cluster, inquires: boolean): Details {
   // Each detail would advise a change.
   if (fault.hurtsUsers && fault.hurting.every(({ isDoubted }) => isDoubted)) return {}
@@ -65,7 +67,7 @@ export function findDetails(fault: Fault, cluster: Cluster, inquires: boolean): 
   }
 }
 
-/** @param served the sentence about clients if none is hurt */
+/** Writes the text for a fault. `served` is the sentence about clients if none is affected. */
 export function explainFault(fault: Fault, cluster: Cluster, details: Details, served?: string): Explanation {
   const { consequences, uncertain, harms } = fault
   const { stay, disagreement, inquiry } = details
@@ -128,7 +130,7 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
       inquiry ? describeUnchanged(inquiry, cluster) : [],
     ),
   ]
-  // After the word CRITICAL, good news must not come first.
+  // After the word CRITICAL, the sentence that clients are served must not come first.
   const relief: string | undefined = fault.state === 'CRITICAL' ? served : undefined
   const start: string[] = (who === undefined ? [relief ? undefined : served] : [who.text, who.brief]).flatMap(
     each => (each === undefined ? [] : lowerFirst(each)),
@@ -181,7 +183,7 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
   }
 }
 
-/** A clear change replaces "the cause is unknown". */
+/** Describes a clear suspect change, which replaces "the cause is unknown". */
 function describeClearLead({ cause }: Fault, inquiry: Inquiry | undefined): NonEmpty<string> | undefined {
   const isBare: boolean = cause.servers === undefined && cause.values.comparison === undefined
   return inquiry?.isClear && cause.place === 'service' && isUnexplained(cause) && isBare
@@ -189,7 +191,7 @@ function describeClearLead({ cause }: Fault, inquiry: Inquiry | undefined): NonE
     : undefined
 }
 
-/** The undoing of a change comes first. But a known fix replaces it if it is only a guess. */
+/** Lists the main steps for a fault. Undoing a change comes first, but a known fix replaces that if the change is only a guess. */
 function listMainSteps(
   fault: Fault,
   cluster: Cluster,
@@ -220,7 +222,10 @@ function asAlternative(step: NextStep): NextStep {
   return step.label.startsWith('fix it') ? { ...step, label: `or ${step.label}` } : step
 }
 
-/** A request that differs from the health check has shown what ends this problem. */
+/**
+ * True if the fix of a problem is known to be a correction of the health check, because a request that differs from it has
+ * shown that.
+ */
 function correctsHealthCheck({ values, actions }: Problem): boolean {
   return actions[0]?.kind === 'fix' && (values.checkDiffers !== undefined || values.defect === 'status')
 }

@@ -1,3 +1,5 @@
+/** Turns the simulation of every single failure into the result of check_lvs_failover. */
+
 import { group, type Level, type Metric, state } from '@lvs/plugin'
 import { count, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
@@ -25,7 +27,7 @@ export function judgeFailover(cluster: Cluster): Finding {
   }
 }
 
-/** Nobody is hurt yet, so no weakness is CRITICAL. */
+/** Returns the level of a failover risk. No client is affected yet, so it is never CRITICAL. */
 function findLevel({ rule, state: forecast, isByDesign, isPlanned }: Weakness): Level {
   if (isPlanned || rule === 'weight-is-preference') return 'OK'
   if (forecast === 'UNKNOWN') return forecast
@@ -49,7 +51,7 @@ function reportWeakness(weakness: Weakness, command: string): Finding {
   }
 }
 
-/** It must be true for any state of the weaknesses. */
+/** Returns the summary line. It must be true whatever the states of the failover risks are. */
 function describeOutlook({ failures, weaknesses }: Outlook, planned: readonly string[]): string {
   const isSafe = weaknesses.every(({ state }) => state === 'OK')
   const maintenance =

@@ -1,4 +1,7 @@
-/** The numbers of a cluster, for metrics and pictures. A value that is unknown is absent, never 0. */
+/**
+ * Derives the failovers and the server tables of a cluster, for metrics and pictures.
+ * A value that is unknown is absent, never 0.
+ */
 
 import { isUsable, type Pool, type Server, summarizeServer } from '@lvs/checks/balancers'
 import { groupAlike, orderBy, uniqueBy } from '@lvs/checks/core'
@@ -12,39 +15,40 @@ export interface Takeover {
   /** Milliseconds since the epoch, on the clock of this host. */
   readonly time: number
   /**
-   * `failover`: it took over from another director. `start`: it became MASTER at its start, and no log shows an earlier one.
+   * `failover`: the MASTER took over from another director.
+   * `start`: it became MASTER at its start, and no log shows an earlier one.
    * `return`: it became MASTER later, but the other logs show no predecessor at that time.
    * `before the log`: it was already MASTER at this time, where its log begins.
    */
   readonly kind: 'failover' | 'start' | 'return' | 'before the log'
-  /** The time differs by some seconds from run to run. */
+  /** True if the time is an estimate, which differs by some seconds from run to run. */
   readonly isEstimate?: true
 }
 
 /** The servers of all pools of one service on one director, each once. */
 export interface Table extends Pick<Branch, 'director' | 'isActive'>, Pick<Pool, 'forwarded'> {
-  /** As formatService() writes it. */
+  /** The service, as `formatService` writes it. */
   readonly service: string
-  /** Absent without a sorry server. */
+  /** True if the sorry server gets clients. Absent without a sorry server. */
   readonly isSorryActive?: boolean
   readonly servers: readonly TableServer[]
 }
 
-/** Behind a proxy, its `entries` are its connections. */
+/** A server in the table of a service. Behind a proxy, its `entries` are its connections. */
 export interface TableServer extends Server {
   readonly isSorry: boolean
-  /** It is in the table with a weight above 0, so it gets new connections. */
+  /** True if the server is in the table with a weight above 0, so that it gets new connections. */
   readonly isUp: boolean
 }
 
 /** Milliseconds between the ends of a failover on two directors. */
 export const failoverMs = 15_000
-/** Logs and ages are only exact to a second. */
+/** The milliseconds that a MASTER may take to yield. Logs and ages are only exact to a second. */
 const yieldMs: number = 3_000
-/** A database may need so long to choose its next leader. */
+/** The milliseconds that a database may need to choose its next leader. */
 const vacancyMs = 120_000
 
-/** For each instance with exactly one MASTER, if a log shows when it took over. The newest one comes first. */
+/** Returns the last takeover of each instance with exactly one MASTER, if a log shows its time. The newest comes first. */
 export function listTakeovers({ directors, began, ended, isOneHost }: Cluster): Takeover[] {
   const all = directors.flatMap(director =>
     director.instances.or([]).map(instance => ({ director, ...instance })),
@@ -82,7 +86,10 @@ export function listTakeovers({ directors, began, ended, isOneHost }: Cluster): 
   return takeovers.toSorted((one, other) => other.time - one.time)
 }
 
-/** In the order of the layout, and the director with the clients first. Virtual servers that only a kernel has come last. */
+/**
+ * Returns the table of each service on each director: in the order of the layout, and the director with the clients first.
+ * Virtual servers that only a kernel has come last.
+ */
 export function listTables({ services, trees, findDirector }: Cluster): Table[] {
   const known = new Set(services.map(({ key }) => key))
   const configured = services.map(({ key, branches }) =>
@@ -108,7 +115,7 @@ function makeTable(service: string, { director, balancer, isActive, pools }: Bra
   return { service, director, isActive, isSorryActive, forwarded: pools[0]?.forwarded, servers }
 }
 
-/** A backup of a proxy can serve as well as the others, but a sorry server only apologises. */
+/** Lists the backends of a proxy. A backup does not count as a sorry server, because it can serve as well as the others. */
 function listBackEnds(all: readonly Server[]): TableServer[] {
   const known = all
     .filter(each => summarizeServer(each) !== 'unknown')
@@ -116,7 +123,7 @@ function listBackEnds(all: readonly Server[]): TableServer[] {
   return uniqueBy(known, each => each.name)
 }
 
-/** A sorry server may share its entry with a real server. */
+/** Lists the real servers, one for each address. A sorry server may share its entry with a real server. */
 function listRealServers(all: readonly Server[]): TableServer[] {
   return groupAlike(all, ({ address }) => address).map(same => {
     const [first] = same

@@ -1,4 +1,4 @@
-/** The present traffic as numbers, for the picture, the page, perfdata and metrics. A value that is unknown is absent, never 0. */
+/** Computes the rates of the present traffic, for the picture, the page, perfdata and metrics. */
 
 import {
   listPoolNames,
@@ -18,25 +18,26 @@ import { chooseTraffic } from '#balancers/traffic/select.ts'
 import type { OwnTree, Parts } from '#model/parts.ts'
 import { joinSeen, listActiveTrees, listPoolTraffic, listSeen } from '#model/traffic.ts'
 
+/** The present traffic as numbers. A value that is unknown is absent, never 0. */
 export interface Rates {
-  /** Connections show neither a status nor the time of an answer. */
+  /** What is counted. Connections show neither a status nor a response time. */
   readonly unit: 'request' | 'connection'
-  /** So many have ended within these seconds. */
+  /** The number that have ended within `seconds`. */
   readonly count: number
   readonly seconds: number
   readonly perSecond?: number | undefined
-  /** So many virtual servers share these numbers, because no log tells them apart. Only the first has `perSecond`. */
+  /** The number of virtual servers that share these numbers, because no log distinguishes them. Only the first has `perSecond`. */
   readonly sharedBy?: number | undefined
   readonly failed?: number | undefined
-  /** From 0 to 1. Absent without a request, and if only some servers of a pool show theirs. */
+  /** The share of failed requests, from 0 to 1. Absent without a request, and if only some servers of a pool show theirs. */
   readonly failedShare?: number | undefined
-  /** Many have got a 4xx that has not counted as a failure. */
+  /** True if many requests have got a 4xx that has not counted as a failure. */
   readonly hasRejected?: true | undefined
-  /** The usual time until an answer began. */
+  /** The usual time until a response began. */
   readonly ms?: number | undefined
 }
 
-/** From the best source of a program, a website, a pool or a server. */
+/** Measures the traffic of a program, a website, a pool or a server from its best source. */
 export function measureTraffic(part: OwnTree | Website | Pool | Server): Rates | undefined {
   if (!('servers' in part)) return measureSource(chooseTraffic(part.traffic))
   const sources: Traffic[] = listPoolTraffic(part)
@@ -68,7 +69,7 @@ function measureSource(traffic: Traffic | undefined): Rates | undefined {
   }
 }
 
-/** The sum of what is known. Connections only count if no source shows requests. */
+/** Adds up the known rates. Connections only count if no source shows requests. */
 export function sumRates(all: readonly (Rates | undefined)[]): Rates | undefined {
   const { request, connection } = Object.groupBy(
     all.flatMap(each => each ?? []),
@@ -109,7 +110,7 @@ function round(value: number): number {
   return Number(value.toPrecision(4))
 }
 
-/** All that the sources show. `connections` are those whose requests no source shows. */
+/** Measures all traffic that the sources show. `connections` are those whose requests no source shows. */
 export function measureCluster(cluster: Parts): Record<'requests' | 'connections', Rates | undefined> {
   const { request = [], connection = [] } = Object.groupBy(
     joinSeen(listActiveTrees(cluster).flatMap(listSeen)).flatMap(
@@ -122,7 +123,7 @@ export function measureCluster(cluster: Parts): Record<'requests' | 'connections
 
 export type RatesOfParts = ReadonlyMap<Website | Pool | Server, Rates | undefined>
 
-/** For the parts of `trees` and `services`. A standby only has our own requests, so it has no numbers. */
+/** Returns the rates of each website, pool and server. A standby only gets test requests, so it has none. */
 export function indexRates({ trees, services }: Parts): RatesOfParts {
   const branches = services.flatMap(each => each.branches).filter(({ isActive }) => isActive)
   const active = new Set<Website | Pool>(branches.flatMap(({ websites, pools }) => [...websites, ...pools]))
@@ -139,7 +140,7 @@ export function indexRates({ trees, services }: Parts): RatesOfParts {
   return rates
 }
 
-/** Returns the search for the pools that have the same logs as a pool or a server, in the given order. */
+/** Returns a function that finds the pools with the same logs as a pool or a server, in the given order. */
 export function indexSharing(pools: readonly Pool[]): (part: Pool | Server) => readonly Pool[] {
   const users = new Map<Traffic | undefined, Pool[]>()
   for (const pool of pools)
@@ -150,14 +151,14 @@ export function indexSharing(pools: readonly Pool[]): (part: Pool | Server) => r
   }
 }
 
-/** People add rates, but neither shares nor times. */
+/** Measures a part, but gives a shared rate to the first pool only. Readers add up rates, but neither shares nor times. */
 function measureOnce(part: Pool | Server, pool: Pool, sharing: readonly Pool[]): Rates | undefined {
   const rates: Rates | undefined = measureTraffic(part)
   if (rates === undefined || sharing.length === 0) return rates
   return { ...rates, sharedBy: sharing.length, perSecond: sharing[0] === pool ? rates.perSecond : undefined }
 }
 
-/** Returns the search for the pools of a website. It finds none if another website shares one of them. */
+/** Returns a function that finds the pools of a website. It finds none if another website shares one of them. */
 function indexOwnPools(websites: readonly Website[], pools: readonly Pool[]): (website: Website) => Pool[] {
   const owners = new Map<string, Set<string | undefined>>()
   for (const website of websites.filter(({ names }) => names.length > 0))

@@ -1,3 +1,5 @@
+/** Summarizes a cluster for all outputs: its state, its faults, the sentence for the first line, and further notes. */
+
 import { describeSkipped, isUsable } from '@lvs/checks/balancers'
 import { unique } from '@lvs/checks/core'
 import { type State, worst } from '@lvs/plugin'
@@ -37,31 +39,31 @@ export interface Summary {
   readonly state: State
   /** The first cause, or a description of the healthy cluster. */
   readonly sentence: string
-  /** The same without the gaps, for a reader who sees the notes too. */
+  /** The same as `sentence` without the gaps, for a reader who sees the notes too. */
   readonly headline: string
-  /** The traffic on which good news about clients rests. Empty if they are hurt. */
+  /** The traffic on which an OK result about clients is based. Empty if clients are affected. */
   readonly basis: readonly string[]
   readonly causes: readonly Fault[]
-  /** What follows from planned work. It does not change the state. */
+  /** The faults that result from planned work. They do not change the state. */
   readonly planned: readonly Fault[]
   /** The number of checks that are not OK. */
   readonly alarms: number
   /** What else the reader should know, each a sentence. */
   readonly remarks: readonly string[]
-  /** The same, each with its kind. */
+  /** The same as `remarks`, each with its kind. */
   readonly notes: readonly Line[]
   /** More remarks, about the directors whose configuration is unknown. */
   readonly unknowns: readonly string[]
-  /** The next failover. It omits what would only repeat a fault. */
+  /** The risks of the next failover, without those that would only repeat a fault. */
   readonly outlook: FailoverRisks | undefined
-  /** Returns the words for one of these faults. They are written once, at the first call. */
+  /** Returns the text for one of these faults. It is written once, at the first call. */
   explain(fault: Fault): Explanation
 }
 
 const maxPlanned = 10
 const maxInquiries: number = 10
 
-/** @param foresees also play each single failure */
+/** Summarizes a cluster. With `foresees`, it also simulates each single failure. */
 export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
   const { faults } = cluster
   const { causes = [], planned = [] } = Object.groupBy(faults, each =>
@@ -114,7 +116,10 @@ export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
   }
 }
 
-/** At night, this decides how urgent it is. undefined unless the services are known, and each that was asked has answered. */
+/**
+ * Returns the sentence that clients are served, which shows at night how urgent a fault is.
+ * Returns undefined unless the services are known and each that was tested has responded.
+ */
 function describeWell(cluster: Cluster, faults: readonly Fault[]): string | undefined {
   const isWell: boolean =
     listAsked(cluster).length > 0 &&
@@ -134,14 +139,14 @@ function describePlanned(
   return hosts.length === 0 ? [] : [`${withVerb(hosts)} in maintenance`, ...lines]
 }
 
-/** The sentence for a cluster without a fault. It counts only what was checked. */
+/** Returns the sentence for a cluster without a fault. It counts only what was checked. */
 function describeHealthy(cluster: Cluster): string {
   return cluster.isOnlyConfiguration
     ? describeAgreement(cluster)
     : describeRunning(cluster) + (describeLack(cluster) ?? describeReservation(cluster))
 }
 
-/** For `--configuration`. */
+/** Returns the sentence for `--configuration`. */
 function describeAgreement({ directors, vips, services }: Cluster): string {
   const names = joinWords(namesOf(directors))
   const content = `${count(vips.length, 'VIP')} and ${count(services.length, 'service')}`
@@ -201,7 +206,10 @@ function describeAnswers(asked: readonly Service[], cluster: Cluster, { strength
   return [`${count(asked.length, 'service')} ${verb}${behind}`]
 }
 
-/** One host sends no request through a VIP. A director sees its table, and a real server its sockets. */
+/**
+ * Describes the services of a single host, which sends no request through a VIP.
+ * A director sees its table, and a real server its sockets.
+ */
 function describeOwnServices({ services, directors: [director] }: Cluster): string[] {
   const { length } = services.filter(({ port }) => port !== 0)
   if (director === undefined) return length === 0 ? [] : [`it listens for ${count(length, 'service')}`]

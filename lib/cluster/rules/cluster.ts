@@ -6,13 +6,13 @@ interface TrafficValues {
   readonly requests?: number
   readonly failed?: number
   readonly seconds?: number
-  /** It is proven to have lasted so many seconds. */
+  /** The number of seconds that the problem is proven to have lasted. */
   readonly lasted?: number
   /** The numbers of each server, as a sentence. */
   readonly numbers?: string
 }
 
-/** What check_lvs_cluster itself reports. All other rules in its output are those of the checks that it runs. */
+/** The rules that check_lvs_cluster itself reports. All other rules in its output are those of the checks that it runs. */
 export const clusterRules = {
   'agent-silent': {
     state: 'UNKNOWN',

@@ -6,7 +6,7 @@ import type { Obstacle as BootObstacle } from '#probe/boot/effect.ts'
 import type { Loss, Outcome, OutcomeReason } from '#simulation/ipvs/course.ts'
 import type { RuleId } from './findings.ts'
 
-/** Only planned work has these. Those of failures are the rules of check_lvs_failover. */
+/** The concerns that only planned work has. Those of failures are the rules of check_lvs_failover. */
 export type ConcernId =
   | 'boot-unknown'
   | 'change-by-hand-stays'
@@ -42,7 +42,7 @@ export type ConcernId =
   | 'vip-would-be-removed'
   | 'vmac-would-move'
 
-/** Why a prediction has a concern. The pager stores these ids, so they must not change. */
+/** Why a prediction has a concern. The saved alarm state contains these ids, so they must not change. */
 export type ReasonId =
   | RuleId
   | Doubt['kind']
@@ -87,21 +87,21 @@ export interface ConcernValues {
   readonly reason?: ReasonId
   /** The director that the reason is about. */
   readonly director?: string
-  /** Where the way of the clients ends. */
+  /** Where the path of the clients ends. */
   readonly hop?: string
-  /** Clients feel it already. */
+  /** True if clients are already affected. */
   readonly isPresent?: boolean
   readonly outcome?: Outcome
   readonly cause?: OutcomeReason | `flows ${string}`
   readonly loss?: Loss
   readonly quorum?: number
-  /** Of a mistake in a file. */
+  /** The rule id of a mistake in a file. */
   readonly rule?: string
-  /** Of a later failure. */
+  /** The concern that a later failure would have. */
   readonly concern?: RuleId | ConcernId
   readonly state?: State
 
-  /** Only people read the rest. */
+  /** This value and the following ones are only read by people, not by code. */
   readonly seconds?: number
   readonly broken?: number
   readonly young?: number

@@ -3,11 +3,14 @@ import type { Rules } from '@lvs/checks/rules'
 import { clusterRules } from './cluster.ts'
 
 const weakness = (when: string) => ({ state: 'WARNING', basis: 'risk', breaks: [], when }) as const
-/** @param design the case in which the cluster is built that way */
+/** Defines a failover risk that is only advice in the case `design`, in which the cluster is built that way. */
 const weaknessUnless = (design: string, when: string) =>
   ({ ...weakness(when), cases: { [design]: 'advice' } }) as const
 
-/** Each id is that of a concern in lib/cluster/predict/. Nobody is hurt yet, so none is CRITICAL. */
+/**
+ * The rules of check_lvs_failover. Each id is that of a concern in lib/cluster/predict/.
+ * No client is affected yet, so none is CRITICAL.
+ */
 export const failoverRules = {
   'vip-would-stay': weaknessUnless(
     'with only one director',

@@ -14,12 +14,12 @@ export const tables = {
 /** The id of a rule of any check, also of the cluster. */
 export type RuleId = RuleIdOf<typeof tables>
 
-/** The values of a problem whose rule may be any. */
+/** The values that a problem of any rule may have. */
 export type KnownValues = ValuesOf<typeof tables>
 
 export type Finding = FindingOf<RuleId, KnownValues>
 
-/** For the final result of a check, which no code reads any more. */
+/** Casts any values to `KnownValues`. Only for the final result of a check, whose values no code reads. */
 export function forReaders(values: object | undefined): KnownValues | undefined {
   return values
 }

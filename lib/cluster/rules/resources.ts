@@ -1,6 +1,9 @@
 import type { Rules } from '@lvs/checks/rules'
 
-/** A limit that an agent has found on its own host. It is a WARNING before it is reached, and on a standby. */
+/**
+ * The shared fields of the rules about a resource limit that an agent has found on its own host.
+ * It is a WARNING before the limit is reached, and on a standby.
+ */
 const shortage = {
   state: 'CRITICAL',
   basis: 'observed',
@@ -9,7 +12,7 @@ const shortage = {
   traits: ['of own host'],
 } as const
 
-/** What the programs behind the ports run out of, and what the kernel loses. */
+/** The rules about resources that the programs behind the ports run out of, and about packets that the kernel loses. */
 export const resourceRules = {
   'disk-full': {
     ...shortage,

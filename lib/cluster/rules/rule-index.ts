@@ -3,7 +3,7 @@ import { checkRules, type Links, linksOf, type Rule, type Rules, type Trait } fr
 import type { ConcernId } from './concerns.ts'
 import { type RuleId, tables } from './findings.ts'
 
-/** undefined for a rule that only a later agent knows. */
+/** Returns the definition of a rule, or undefined if only a later version of the agent knows it. */
 export function findRule(check: string, id: string): Rule | undefined {
   const table: Rules = Object.hasOwn(tables, check) ? tables[check as keyof typeof tables] : {}
   return Object.hasOwn(table, id) ? table[id] : undefined
@@ -16,7 +16,10 @@ export function findLinks(
   return linksOf(findRule(check, rule), variant)
 }
 
-/** Any mistake in keepalived.conf can keep keepalived and the other checks from understanding the file. */
+/**
+ * True if the rule reports a mistake in keepalived.conf.
+ * Any such mistake can keep keepalived and the other checks from understanding the file.
+ */
 export function isMistakeInFile(check: string, rule: string): boolean {
   return (
     check === 'check_keepalived_config' &&
@@ -24,14 +27,17 @@ export function isMistakeInFile(check: string, rule: string): boolean {
   )
 }
 
-/** The text of keepalived.conf does not mean to keepalived what it seems to say. */
+/** True if the rule reports that keepalived parses keepalived.conf differently from what the text seems to say. */
 export function isMisreading(check: string, rule: string): boolean {
   return check === 'check_keepalived_config' && Object.hasOwn(parserRules, rule)
 }
 
 const traits = new Map<Trait, ReadonlySet<string>>()
 
-/** Checks may share an id, and a problem may name the rule of another one as its reason. So this asks all tables. */
+/**
+ * True if a rule with this id has the trait.
+ * It searches all tables, because checks may share an id, and a problem may name the rule of another check as its reason.
+ */
 export function hasTrait(id: RuleId | ConcernId | undefined, trait: Trait): boolean {
   const listIds = () =>
     Object.values<Rules>(tables).flatMap(table =>

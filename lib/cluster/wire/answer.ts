@@ -1,4 +1,7 @@
-/** What an agent reports: the results of its checks, and a view of its host. `catch` drops a value that only a later agent knows. */
+/**
+ * The schema of the JSON that an agent sends: the results of its checks, and a view of its host.
+ * `catch` drops a value that only a later agent knows.
+ */
 
 import type { About } from '@lvs/checks/core'
 import { type Readiness, socketStates } from '@lvs/checks/facts'
@@ -63,7 +66,10 @@ export const problemSchema = z.object({
   phrase: lenient(phrase),
   /** The actions in one line. */
   hint: text.optional(),
-  /** For monitoring hosts before 0.10.0, which do not know `about`: `192.0.2.21`, `192.0.2.10 80`, `FWM 1`. */
+  /**
+   * The addresses that the text names, for monitoring hosts before 0.10.0, which do not know `about`:
+   * `192.0.2.21`, `192.0.2.10 80`, `FWM 1`.
+   */
   mentions: z.array(name).max(200),
   about: lenient(about.partial()),
   clients: z.enum(['all fail', 'some fail', 'slow', 'nothing yet', 'unknown']).optional().catch('unknown'),
@@ -78,12 +84,12 @@ export type ProblemData = Required<Pick<SentProblem, 'about' | 'clients' | 'valu
 export const sentReport = z
   .object({
     check: id,
-    /** Tells this call from others of the same check: `192.0.2.10 80`. */
+    /** Distinguishes this call from others of the same check: `192.0.2.10 80`. */
     target: text,
     state,
-    /** Its statements that are not OK. */
+    /** The findings that are not OK. */
     problems: z.array(problemSchema).max(50),
-    /** Absent before 0.12.0: older-facts.ts infers it. */
+    /** What the check has observed. Absent before 0.12.0: older-facts.ts infers it. */
     observed: lenient(observedSchema),
     /** The states that its call gives to rules. */
     states: lenient(field.states),
@@ -94,7 +100,10 @@ export const sentReport = z
         unit: z.enum(['', 's', 'ms', 'us', '%', 'B', 'c']),
       }),
     ),
-    /** The check could not read the packet filter, but that is excused. This command helps; it is empty if none does. */
+    /**
+     * Set if the check could not read the firewall, but was told to accept that: the command that grants the permission, or
+     * empty if none helps.
+     */
     filterGrant: lenient(name),
     /** Its advice about the shares of connections, and about real servers close to their uthreshold. */
     shares: lenient(z.array(problemSchema).max(3)),
@@ -125,7 +134,7 @@ export const reportSchema = sentReport.safeExtend({
       limits: limitsSchema,
       vip: chainSchema.optional(),
       realServers: z.array(z.object({ address: name, chain: chainSchema.optional() })),
-      /** Its result if only an expired certificate counted. Absent while none is about to expire. */
+      /** The result if only an expired certificate counted. Absent while none is about to expire. */
       withoutWarning: z
         .object({ state, problems: z.array(problemSchema).max(50), observed: observedSchema.optional() })
         .optional(),
@@ -163,12 +172,12 @@ const standing = z.object({
   preemptDelay: seconds.optional(),
   group: name.optional(),
   trackers: z.array(tracker).max(maxTrackers),
-  /** Its seconds count since the instance became MASTER. */
+  /** The notify script that the instance runs as MASTER. `seconds` counts since it became MASTER. */
   notify: z
     .object({ keyword: id, program, starts: program.optional(), seconds: seconds.optional(), refusal })
     .optional(),
 } satisfies KeysOf<Omit<Candidate, 'conduct'> & { effectivePriority: unknown }>)
-/** How an instance stands in the election, according to its configuration and the log. */
+/** The priority, preemption and trackers of an instance in the VRRP election, according to its configuration and the log. */
 export type Standing = TypeOf<typeof standing>
 
 const cause = z
@@ -176,13 +185,16 @@ const cause = z
   .extend({ seconds })
 /** `ended`: if this director took over, when it gave the role back. */
 const upset = cause.extend({ ended: seconds })
-/** The beginning of a disturbance of the roles. */
+/** An event that began a series of role changes, with its cause. */
 export type Upset = TypeOf<typeof upset>
 
 const past = z.object({
-  /** Within --since of check_lvs_director, oldest first. */
+  /** The events that began role changes, within --since of check_lvs_director, oldest first. */
   upsets: z.array(upset).max(200),
-  /** It has not been MASTER for so long, or for longer if that is not exact. `last` has made it FAULT or has stopped it. */
+  /**
+   * For how long the instance has not been MASTER: at least `seconds`, if that is not exact.
+   * `last` is the event that has made it FAULT or has stopped it.
+   */
   idle: z.object({ seconds, isExact: z.boolean(), last: cause.optional() }).optional(),
   /** How it became MASTER. undefined if the log shows another role, and from agents before 0.10.0. */
   master: lenient(
@@ -201,15 +213,16 @@ const instance = z.object({
   name,
   /** According to its VIPs and the log. `stopped`: keepalived is not running. */
   role: z.enum(['MASTER', 'BACKUP', 'FAULT', 'stopped', 'unknown']),
+  /** The VIPs of the instance that this director has. */
   held: names,
   notHeld: names,
-  /** Its VIPs have come to this director while its checks ran. */
+  /** True if the VIPs have come to this director while its checks ran. */
   isJustTaken: flag,
-  /** Absent if keepalived may use another configuration than its files contain. */
+  /** The priority, preemption and trackers. Absent if keepalived may use another configuration than its files contain. */
   standing: lenient(standing),
   /** The addresses from which it may send multicast adverts. */
   sources: lenient(z.array(name).max(20)),
-  /** undefined without a log, and from agents before 0.10.0. */
+  /** What the log shows about the instance. Absent without a log, and from agents before 0.10.0. */
   past: lenient(past),
 })
 export type Instance = TypeOf<typeof instance>
@@ -218,7 +231,7 @@ const senders = z.array(name).max(100)
 const advertFilter = z.object({
   /** Networks and addresses. The smallest one that contains a sender stands for it. */
   senders,
-  /** Each problem only exists if another director of the instance is among its senders. */
+  /** The firewall rules that drop adverts. Each problem only exists if another director of the instance is among its senders. */
   drops: z.array(z.object({ instance: name, senders, problem: problemSchema })).max(20),
 })
 export type AdvertFilter = TypeOf<typeof advertFilter>
@@ -229,7 +242,7 @@ const localService = z
     isHeld: z.boolean(),
     socket: z.enum(socketStates).catch('unknown'),
   } satisfies KeysOf<Readiness>)
-  /** The established ones, on the holder. Absent if they are unknown, and from agents before 0.10.0. */
+  /** `connections`: the established ones, on the VIP owner. Absent if they are unknown, and from agents before 0.10.0. */
   .extend({ connections: lenient(z.int().min(0)) })
 export type LocalService = TypeOf<typeof localService>
 
@@ -242,7 +255,7 @@ const counters = z.object({
     bytesIn: amount,
     bytesOut: amount,
   } satisfies KeysOf<Forwarded>),
-  /** Those of each real server, in the order of its row in the table. null: it has just been removed. */
+  /** The connections of each real server, in the order of its row in the table. null: it has just been removed. */
   connections: z.array(amount.nullable()).optional(),
 })
 /** The traffic of a virtual server, since it was added to the table. */
@@ -305,48 +318,54 @@ const history = z.object({
 export type History = TypeOf<typeof history>
 
 export const sentView = z.object({
-  /** undefined if it is not a director, or if the check cannot read its addresses. */
+  /** The VRRP instances. Absent if the host is not a director, or if the check cannot read its addresses. */
   instances: z.array(instance).max(2_000).optional(),
   table: z.array(row).optional(),
-  /** undefined without IPVS, and from agents before 0.10.0. */
+  /** The IPVS settings and connections. Absent without IPVS, and from agents before 0.10.0. */
   kernel: lenient(kernel),
-  /** undefined without the permission for ipvsadm, and from agents before 0.10.0. */
+  /** The traffic counters of the virtual servers. Absent without the permission for ipvsadm, and from agents before 0.10.0. */
   counters: lenient(z.array(counters)),
-  /** According to its list of connections. Idle virtual servers are missing. Absent from agents before 0.12.0. */
+  /**
+   * The traffic of the real servers, according to the IPVS list of connections. Idle virtual servers are missing.
+   * Absent from agents before 0.12.0.
+   */
   forwarded: serverTrafficSchema,
   /** The addresses of a director that are not VIPs of its keepalived.conf. undefined if they are unknown, or too many. */
   addresses: lenient(names),
   /** The MAC addresses of a director, without virtual ones. Older agents do not send them. */
   macs: lenient(z.array(name).max(100)),
-  /** undefined for keepalived.service, and from agents before 0.10.0. */
+  /** How keepalived is run. Absent for keepalived.service, and from agents before 0.10.0. */
   manager: field.managerSchema,
   /** The VIPs that a director without VRRP has. Absent from agents before 0.12.0. */
   ownVips: lenient(names),
   /** VIPs outside its networks. */
   routed: lenient(names),
-  /** undefined without IPv4 VIPs that have a subnet, and from agents before 0.11.0. */
+  /** The interfaces with their IPv4 addresses. Absent without IPv4 VIPs that have a subnet, and from agents before 0.11.0. */
   links: lenient(z.array(link).max(100)),
-  /** Its packet filter drops the multicast adverts of some senders. */
+  /** Set if the firewall drops the multicast adverts of some senders. */
   advertFilter: lenient(advertFilter),
-  /** The instances whose vmac may send IGMP. Absent without a vmac, without the whole packet filter, and from agents before 0.13.0. */
+  /**
+   * The instances whose vmac may send IGMP.
+   * Absent without a vmac, if the firewall was not read completely, and from agents before 0.13.0.
+   */
   igmpSenders: lenient(names),
-  /** Of a director with TUN. Absent from agents before 0.12.0. */
+  /** The tunnels of a director with TUN. Absent from agents before 0.12.0. */
   tunnels: lenient(z.array(sentTunnel).max(100)),
-  /** Of a real server whose check does not know the type of its tunnels. Absent from agents before 0.12.0. */
+  /** The tunnel endpoints of a real server whose check does not know the type of its tunnels. Absent from agents before 0.12.0. */
   tunnelEnds: lenient(tunnelEnds),
   /** Only for lvs_readiness: all networks whose packets this host accepts. Absent if a rule may redirect others. */
   accepted: lenient(z.array(z.object({ address: name, prefix: z.int().min(0).max(128) })).max(2_000)),
   /** The services that a director serves itself. */
   services: z.array(localService).max(2_000).optional(),
-  /** The programs behind them, with their back ends. Absent from agents before 0.11.0. */
+  /** The programs behind these services, with their backends. Absent from agents before 0.11.0. */
   programs: lenient(z.array(programSchema).max(50)),
-  /** Of a real server with HAProxy or nginx. Absent from agents before 0.12.0. */
+  /** What HAProxy or nginx on a real server has served. Absent from agents before 0.12.0. */
   served: lenient(z.array(servedSchema).max(2_000)),
-  /** Absent from agents before 0.12.0. */
+  /** The counts of TCP segments. Absent from agents before 0.12.0. */
   segments: lenient(segmentsSchema),
-  /** Those that belong to none of its `programs`. */
+  /** The data sources, such as logs, that belong to none of its `programs`. */
   sources: sourcesSchema,
-  /** With --since. */
+  /** The events of the keepalived log, with --since. */
   history: history.optional(),
 })
 
@@ -354,7 +373,7 @@ export const viewSchema = sentView.extend({
   host: name,
   /** When the monitoring host got it. */
   time: time.optional(),
-  /** They come beside the results. Absent from agents before 0.12.0. */
+  /** The settings of the host, which are sent beside the results. Absent from agents before 0.12.0. */
   settings: sectionsSchema.optional(),
   /** Why its agent has not checked its services. */
   whyNoServices: text.optional(),

@@ -1,4 +1,4 @@
-/** What an agent tells about its next boot. It contains names and places, but no content of a file. */
+/** The schema of what an agent reports about its next boot. It contains names and places, but no content of a file. */
 
 import type { TypeOf } from '@lvs/checks/parsers'
 import { type Outcome, success } from '@lvs/checks/probe'
@@ -8,13 +8,13 @@ import { type Obstacle, reasons } from '#probe/boot/effect.ts'
 import { explainExcess, readEnvelope } from './envelope.ts'
 import { flag, gap, type KeysOf, lenient, longText } from './fields.ts'
 
-/** A later agent may add keys and kinds. Any other change needs a new number. */
+/** The format number of the response. A later agent may add keys and kinds. Any other change needs a new number. */
 export const bootFormat = 1
 
 export const maxFacts = 2_000
 
 const text = longText.transform(clean)
-/** These become parts of commands and of files. */
+/** A name with safe characters only, because it becomes a part of commands and of files. */
 const word = z.string().regex(/^[\w:][\w .:/@+-]{0,99}$/)
 
 const need = z.object({
@@ -55,7 +55,7 @@ const obstacle = z.object({
 } satisfies KeysOf<Obstacle>)
 
 const fate = z.object({
-  /** `not found`: the host may restore it in a way that the agent has not seen. */
+  /** What a reboot does to the requirement. `not found`: the host may restore it in a way that the agent has not seen. */
   effect: z.enum(['restored', 'lost', 'not found']),
   /** What restores it, or would without the obstacle. Usually a file with its line. */
   place: text.optional(),
@@ -64,6 +64,7 @@ const fate = z.object({
   /** The position of a gap that may hide what restores it. */
   hiddenBy: z.int().min(0).optional(),
 })
+/** Whether a reboot restores a requirement, and by what. */
 export type Fate = TypeOf<typeof fate>
 
 const fact = need.extend(fate.shape)
@@ -82,7 +83,7 @@ const answer = z.object({
 })
 export type BootAnswer = TypeOf<typeof answer>
 
-/** `unknown` counts the facts that this version does not understand. */
+/** A boot response as the monitoring host has parsed it. `unknown` counts the facts that this version does not understand. */
 export type HeardBoot = BootAnswer & { readonly unknown: number }
 
 const heard = answer.extend({ facts: z.array(lenient(fact)).max(maxFacts) })

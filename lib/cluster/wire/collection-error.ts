@@ -1,4 +1,7 @@
-/** What the monitoring host has found out about the monitoring itself. The model judges it. */
+/**
+ * The schema of collection errors: problems of the monitoring itself that the monitoring host has found.
+ * The cluster model judges them.
+ */
 
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
@@ -8,13 +11,13 @@ const failure = { reason: text, actions: actions.optional() }
 
 export const collectionErrorSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('silent agent'), host: name, transport: name, ...failure }),
-  /** The reason is in its source. `isOld`: its agent does not know the question. */
+  /** A director has sent no description. The reason is in its source. `isOld`: its agent does not know the request. */
   z.object({ kind: z.literal('no description'), host: name, isOld: z.boolean(), usesSsh: z.boolean() }),
   z.object({ kind: z.literal('silent peer'), host: name, peer: name, ...failure }),
   z.object({
     kind: z.literal('outdated copies'),
     hosts: names,
-    /** Of the first one. */
+    /** The path of the first outdated copy. */
     file: longText,
     setting: longText,
     isInSiteFile: z.boolean(),

@@ -1,4 +1,4 @@
-/** Each answer of an agent is one line of JSON. A long one is compressed, in the key `packed`. */
+/** Unpacks the responses of agents. Each is one line of JSON. A long one is compressed, in the key `packed`. */
 
 import { inflateSync } from 'node:zlib'
 import { fix } from '@lvs/checks/core'
@@ -10,26 +10,26 @@ import { describeExcess } from './excess.ts'
 import { actions, longText } from './fields.ts'
 import type { MoreAnswers } from './write-answer.ts'
 
-/** The shell of a user of ssh may print something first. */
+/** Returns the JSON in the last line of the output. The shell of an ssh user may print something first. */
 export function findLine(output: string): string {
   const line: string = lastLine(output)
   return line.slice(Math.max(0, line.indexOf('{"')))
 }
 
-/** A later agent may add keys. Any other change needs a new number. */
+/** The format number of a kind of response. A later agent may add keys. Any other change needs a new number. */
 interface AnswerFormat {
   /** The key that contains the number. */
   readonly key: string
   readonly number: number
-  /** What a sentence calls the answer. */
+  /** What an error message calls the response. */
   readonly noun: string
 }
 
 const refusal = z.object({ text: longText, actions: actions.optional() }).optional()
 
 /**
- * The content of an answer, which its own schema must still check. Returns undefined if the output is not an answer.
- * @param format the results of checks have none, and their own schema reads their `problem`
+ * Returns the content of a response, which its own schema must still check, or undefined if the output is not a response.
+ * The results of checks have no `format`, and their own schema reads their `problem`.
  */
 export function readEnvelope(output: string, format?: AnswerFormat): Outcome<unknown> | undefined {
   try {
@@ -53,7 +53,10 @@ export function readEnvelope(output: string, format?: AnswerFormat): Outcome<unk
   }
 }
 
-/** A complete answer that is too large must not look like a damaged one. undefined for any other error. */
+/**
+ * Returns the failure for a response that exceeds a size limit, so that it does not look like a damaged one.
+ * Returns undefined for any other error.
+ */
 export function explainExcess(error: unknown): Failure | undefined {
   if (Object(error).code === 'ERR_BUFFER_TOO_LARGE')
     return failure(
@@ -64,7 +67,7 @@ export function explainExcess(error: unknown): Failure | undefined {
   return excess === undefined ? undefined : failure('missing', `in its answer, ${excess}`)
 }
 
-/** The answers that addAnswers() has put beside the results. Each still needs its own reader. */
+/** Extracts the responses that addAnswers() has put beside the results. Each still needs its own parser. */
 export function splitAnswers(output: string): MoreAnswers {
   try {
     const { describe, services, outputs, settings } = JSON.parse(findLine(output))

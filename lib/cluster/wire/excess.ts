@@ -1,7 +1,10 @@
 import { formatCount } from '@lvs/plugin/text'
 import * as z from 'zod'
 
-/** `reports is above the limit of 2,000 items`. undefined if a value is refused for another reason than its length. */
+/**
+ * Describes a validation error about a length: `reports is above the limit of 2,000 items`.
+ * Returns undefined for any other error.
+ */
 export function describeExcess(error: unknown): string | undefined {
   const issue = error instanceof z.ZodError ? error.issues[0] : undefined
   if (issue?.code !== 'too_big' || !['array', 'string'].includes(issue.origin)) return undefined

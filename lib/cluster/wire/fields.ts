@@ -1,4 +1,7 @@
-/** The values that several answers contain. This loads zod, so the usual run of an agent only imports types from here. */
+/**
+ * The schemas of values that several responses contain.
+ * This file loads zod, so the usual run of an agent only imports types from here.
+ */
 
 import type { Manager } from '@lvs/checks/probe'
 import * as z from 'zod'
@@ -6,21 +9,24 @@ import type { RuleId } from '#rules/findings.ts'
 import type { SentGap } from './older-gaps.ts'
 import type { SentAction } from './redirections.ts'
 
-/** For a type of a lower room that is sent as it is. If it gains a key, its schema does not compile until it has that too. */
+/**
+ * The keys of a schema for a type of a lower layer that is sent as it is.
+ * If the type gains a key, its schema does not compile until it has that too.
+ */
 export type KeysOf<Type> = Record<keyof Type & string, z.ZodType>
 
 export const text = z.string().max(2_000)
 export const name = z.string().max(300)
 export const names = z.array(name).max(20_000)
-/** Ids are keys of tables, so `constructor` is not one. */
+/** An id. Ids are keys of objects, so `constructor` and the like are refused. */
 export const id = z
   .string()
   .regex(/^[\w-]{1,60}$/)
   .refine(each => !(each in Object.prototype))
-/** A later version may have ids that this one lacks. */
+/** A rule id. A later version may have ids that this one lacks. */
 export const rule = id as z.ZodType<RuleId>
 export const state = z.enum(['OK', 'WARNING', 'CRITICAL', 'UNKNOWN'])
-/** From --state. */
+/** The states that --state gives to rules. */
 export const states = z.array(z.object({ rule: id, state })).max(1_000)
 export const flag = z.literal(true).optional()
 export const amount = z.number().min(0)
@@ -31,7 +37,7 @@ export const time = amount.max(1e13)
 /** A number that a check has found. */
 export const measured = z.number()
 
-/** It may contain a path. */
+/** A text that is long enough to contain a path. */
 export const longText = z.string().max(5_000)
 
 const olderComparison = 'check_keepalived_config --peer FILE'
@@ -96,7 +102,7 @@ export const managerSchema = lenient(
     .partial(),
 )
 
-/** Reads what an earlier run has stored as JSON. undefined for a damaged text. */
+/** Parses JSON that an earlier run has saved. Returns undefined for a damaged text. */
 export function readStored<Value>(schema: z.ZodType<Value>, stored: string): Value | undefined {
   try {
     return schema.parse(JSON.parse(stored))

@@ -1,3 +1,5 @@
+/** Determines from the views of the directors which of them has a floating address: one that a script moves, not keepalived. */
+
 import type { Instance, View } from './answer.ts'
 import type { FloatingAddress } from './layout.ts'
 
@@ -5,9 +7,9 @@ import type { FloatingAddress } from './layout.ts'
 export interface Occurrence {
   readonly host: string
   readonly instance: Instance
-  /** undefined: its agent does not list its addresses. */
+  /** True if the address is on an interface. undefined: the agent does not list its addresses. */
   readonly isBound: boolean | undefined
-  /** It gets the packets of the address. If all directors have it, or none, only the role can tell. */
+  /** True if the director gets the packets of the address. If all directors have it, or none, only the role shows that. */
   readonly isHeld: boolean | undefined
 }
 

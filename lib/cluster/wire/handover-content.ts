@@ -1,4 +1,7 @@
-/** The parts of the store on which an open alarm may rest. Without them, another node would report a false recovery. */
+/**
+ * The saved state that an open alarm may depend on, which one monitoring node hands over to the next.
+ * Without it, the other node would report a false recovery.
+ */
 
 import { inflateSync } from 'node:zlib'
 import type { TypeOf } from '@lvs/checks/parsers'
@@ -9,14 +12,15 @@ import { occurrencesSchema } from './occurrences.ts'
 import { storedAnswersSchema } from './websites.ts'
 
 const contentSchema = z.object({
+  /** The occurrences: when each problem was first and last seen. */
   sightings: occurrencesSchema.shape.list,
-  /** Of the websites that fail. */
+  /** The last responses of the websites that fail. */
   answers: storedAnswersSchema,
   usedPools: names,
 })
 export type HandoverContent = TypeOf<typeof contentSchema>
 
-/** A missing or damaged line hands nothing over. */
+/** Unpacks the content of a handover line. A missing or damaged line hands nothing over. */
 export function unpackHandover(packed: string | undefined): HandoverContent {
   const nothing: HandoverContent = { sightings: [], answers: [], usedPools: [] }
   if (packed === undefined) return nothing

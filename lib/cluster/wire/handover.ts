@@ -1,4 +1,7 @@
-/** The line in which a service hands its part of the store to another node. handover-content.ts reads its content, which needs zod. */
+/**
+ * The output line in which a service hands its saved state over to another monitoring node. handover-content.ts reads its
+ * content, which needs zod.
+ */
 
 import type { Kind } from '@lvs/plugin'
 import { clusterLimits } from '#core/limits.ts'
@@ -9,16 +12,16 @@ import type { Occurrences, Question } from './occurrences.ts'
 
 export const handoverLabel: string = 'for the next node: '
 
-/** A Handover is the line of the last output. It lacks both keys if that output has none. */
+/** The handover line of the last output. Both keys are absent if that output has none. */
 export interface Handover {
-  /** When a node has taken the service over. Its store has the same number, so it knows its own lines. */
+  /** When a node has taken the service over. Its state directory has the same number, so it recognizes its own lines. */
   readonly term?: number
   readonly packed?: string
 }
 
 const line: RegExp = new RegExp(String.raw`^${handoverLabel}(\d{1,13})\.([\w-]+)$`)
 
-/** Icinga 2 passes an empty text on a single node, which hands nothing over. */
+/** Parses the value of `--handover`. On a single node, Icinga 2 passes an empty text, which hands nothing over. */
 export const handoverLine: Kind<Handover | null> = {
   placeholder: 'LINE',
   expected: 'a line of the last output, or none',
@@ -35,7 +38,7 @@ interface HandoverOptions {
   readonly handover?: Handover | null | undefined
 }
 
-/** Whether these occurrences continue the last result of the service. That is always so on a single node. */
+/** True if these occurrences continue the last result of the service. That is always so on a single node. */
 export function hasTakenOver(
   occurrences: Occurrences | undefined,
   { about, handover }: HandoverOptions,
@@ -50,7 +53,10 @@ export function addHandover(finding: Finding, handover: Handover | null | undefi
   return { ...finding, memory: finding.memory === undefined ? own : `${finding.memory}\n${own}` }
 }
 
-/** The text returns in a command line. If it gets too long, each list keeps its beginning. */
+/**
+ * Compresses the content for the handover line, which returns in a command line.
+ * If it gets too long, each list keeps its beginning.
+ */
 export function packHandover({ sightings, answers, usedPools }: HandoverContent): string {
   const longest: number = Math.max(sightings.length, answers.length, usedPools.length)
   for (let size: number = longest; ; size = Math.floor(size / 2)) {

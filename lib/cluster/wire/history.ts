@@ -1,30 +1,30 @@
 /**
- * The history in the store. Each file is a saved snapshot, and its name is its only index. So a run never rewrites what
- * another one may be writing.
+ * The snapshot history in the state directory. Each file is a saved snapshot, and its name is its only index.
+ * So a run never rewrites what another one may be writing.
  */
 
 import type { State } from '@lvs/plugin'
 import { clusterFiles } from '#probe/stored-files.ts'
 
-/** For each history. `look` is the bytes of one look. */
+/** The limits of each history: `looks` is the number of snapshots, and `look` the bytes of one snapshot. */
 export const historyLimits = { looks: 200, bytes: 32_000_000, look: clusterFiles.history.maxBytes }
 
-/** They have separate histories, because only the monitoring system knows the downtimes. */
+/** Who has recorded a snapshot. The two have separate histories, because only the monitoring system knows the downtimes. */
 export type Recorder = 'check' | 'status'
 
-/** What all looks of a period have in common. Times are milliseconds since the epoch. */
+/** What all snapshots of a period have in common. Times are milliseconds since the epoch. */
 export interface Heading {
-  /** Stands for the cluster. */
+  /** Identifies the cluster. */
   readonly key: string
   readonly recorder: Recorder
-  /** It gives the order, because a clock may jump. A missing number was removed. */
+  /** The sequence number of the period. It gives the order, because a clock may jump. A missing number was removed. */
   readonly number: number
   readonly start: number
-  /** Seconds until the next look is due. */
+  /** Seconds until the next snapshot is due. */
   readonly interval: number
   /** PLANNED is OK, with a host in maintenance. */
   readonly state: State | 'PLANNED'
-  /** A checksum. */
+  /** A checksum of the result. */
   readonly verdict: string
 }
 
@@ -33,10 +33,10 @@ interface StoredSnapshot {
   readonly bytes: number
 }
 
-/** Looks with the same verdict, without a gap between them. The store keeps the first and the last one. */
+/** Snapshots with the same result, without a gap between them. The state directory keeps the first and the last one. */
 export interface Period extends Heading {
   readonly end: number
-  /** Oldest first. */
+  /** The saved snapshots, oldest first. */
   readonly looks: readonly (StoredSnapshot & { readonly time: number })[]
 }
 
@@ -48,7 +48,7 @@ export function nameSnapshot(heading: Heading, time: number): string {
 const pattern: RegExp =
   /^([\w.-]{1,120})\.(check|status)\.(\d{1,15})\.(\d{1,13})\.(\d{1,7})\.(OK|PLANNED|WARNING|CRITICAL|UNKNOWN)\.([\da-f]{1,8})\.(\d{1,13})\.json$/
 
-/** The periods in the order in which they were recorded. It ignores other files. */
+/** Groups the files into periods, in the order in which they were recorded. Other files are ignored. */
 export function listPeriods(files: readonly StoredSnapshot[]): Period[] {
   const periods = new Map<string, Heading & { end: number; looks: Period['looks'][number][] }>()
   for (const file of files) {
@@ -73,17 +73,17 @@ export function listPeriods(files: readonly StoredSnapshot[]): Period[] {
   return [...periods.values()].sort((one, other) => one.number - other.number || one.start - other.start)
 }
 
-/** Milliseconds. Runs take different times, and two of them may record in the wrong order. */
+/** The tolerance of the schedule in milliseconds. Runs take different times, and two of them may record in the wrong order. */
 const slack: number = 60_000
 
-/** Whether a look at this time comes on schedule after the period. */
+/** True if a snapshot at this time comes on schedule after the period. */
 export function isOnSchedule({ end, interval }: Period, time: number): boolean {
   return time > end - slack && time <= end + interval * 1_500 + slack
 }
 
 export type Gap = 'removed' | 'clock' | 'pause'
 
-/** Why looks are missing between two periods. undefined if none is missing. */
+/** Returns why snapshots are missing between two periods, or undefined if none is missing. */
 export function findGap(before: Period, after: Period): Gap | undefined {
   if (after.number > before.number + 1) return 'removed'
   if (isOnSchedule(before, after.start)) return undefined

@@ -1,4 +1,4 @@
-/** The cluster as it is configured. */
+/** The schema of the layout: the directors, real servers, VIPs and services of a cluster as it is configured. */
 
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
@@ -6,9 +6,9 @@ import { amount, flag, name, names, port, text } from './fields.ts'
 
 const pageRequest = z.object({
   isTls: z.boolean(),
-  /** Without its query. */
+  /** The path without its query. */
   path: text,
-  /** undefined: it sends an address. */
+  /** The name in the Host header. undefined: the request sends an address. */
   host: text.optional(),
 })
 export type PageRequest = TypeOf<typeof pageRequest>
@@ -19,7 +19,7 @@ const healthCheck = z.object({
   address: name.optional(),
   port: port.optional(),
   timeout: amount.optional(),
-  /** Only if it is known to ask for exactly one page. */
+  /** The page, only if the check is known to request exactly one. */
   page: pageRequest.optional(),
   comparesPage: z.boolean().optional(),
 })
@@ -31,13 +31,13 @@ const server = z.object({
   method: z.enum(['DR', 'NAT', 'TUN']),
   weight: z.number().optional(),
   isSorry: flag,
-  /** undefined if they are unknown, or differ between the directors. */
+  /** The health checks. undefined if they are unknown, or differ between the directors. */
   checks: z.array(healthCheck).optional(),
 })
 export type ConfiguredServer = TypeOf<typeof server>
 
 const service = z.object({
-  /** As formatService() writes it. */
+  /** The key of the service, as formatService() writes it. */
   key: name,
   /** Where clients connect to. For a firewall mark, only the site file knows. */
   vip: name.optional(),
@@ -46,21 +46,21 @@ const service = z.object({
   isUdpMark: flag,
   /** undefined for a program on the directors, such as HAProxy. */
   scheduler: name.optional(),
-  /** Absent if keepalived provides it. */
+  /** Where the service is defined. Absent if keepalived provides it. */
   origin: z.enum(['rules file', 'table']).optional(),
   /** The service is only in the IPVS table. No file declares it, and no run has seen a client of it. */
   isUnused: flag,
   servers: z.array(server),
-  /** What the monitoring host asks for as a client; undefined unless it uses HTTP. */
+  /** The test request of the monitoring host; undefined unless it uses HTTP. */
   request: pageRequest.optional(),
-  /** What it asks instead. `one-way`: a datagram that needs no answer. */
+  /** The kind of a test request that is not HTTP. `one-way`: a datagram that needs no response. */
   question: z.enum(['dns', 'datagram', 'one-way']).optional(),
   sendsProxyHeader: flag,
-  /** It only connects. A proxy or a database accepts that even if it serves nobody. */
+  /** True if the test request only connects. A proxy or a database accepts that even if it serves nobody. */
   onlyConnects: flag,
   /** According to the site file, its servers are API servers of Kubernetes. */
   isKubernetes: flag,
-  /** Why it sends nothing to this UDP service. `older agent`: its description has the health check, but not its question. */
+  /** Why this UDP service gets no test request. `older agent`: its description has the health check, but not its query. */
   unasked: z.enum(['no question', 'secret', 'older agent']).optional(),
 })
 export type VirtualService = TypeOf<typeof service>
@@ -70,7 +70,7 @@ const host = z.object({
   name,
   addresses: names,
   isBehindNat: flag,
-  /** According to the site file, the monitoring host has no way there. */
+  /** True if, according to the site file, the monitoring host cannot reach this host. */
   isUnreachable: flag,
 })
 export type NamedHost = TypeOf<typeof host>
@@ -81,7 +81,7 @@ export type ConfiguredInstance = TypeOf<typeof instance>
 
 const floating = z.object({
   address: name,
-  /** It follows the MASTER of this instance; undefined: of the only one. */
+  /** The address follows the MASTER of this instance; undefined: of the only one. */
   instance: name.optional(),
   /** The directors that should have it on an interface. */
   bound: z.enum(['master', 'all', 'none']),

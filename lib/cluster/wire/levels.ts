@@ -1,12 +1,12 @@
 import type { State } from '@lvs/plugin'
 
-/** What is wrong, and how badly. A key stands for a service, or for a fault of a host. */
+/** The state of each alarm, by its key. A key stands for a service, or for a fault of a host. */
 export type Levels = ReadonlyMap<string, State>
 
-/** A known problem is news after a doubt, but a doubt adds nothing to a known problem. */
+/** The states from best to worst. A known problem after UNKNOWN notifies again, but UNKNOWN adds nothing to a known problem. */
 const order: readonly State[] = ['OK', 'UNKNOWN', 'WARNING', 'CRITICAL']
 
-/** A higher number is worse. A key without a level is OK. */
+/** Returns the rank of a state: a higher number is worse. A key without a level is OK. */
 export function weigh(level: State = 'OK'): number {
   return order.indexOf(level)
 }

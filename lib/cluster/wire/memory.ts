@@ -1,30 +1,32 @@
+/** The alarm state that one run of `--about` saves for the next, and its encoding as one line of output. */
+
 import type { Kind, State } from '@lvs/plugin'
 import { parseState } from '@lvs/plugin/runner'
 import type { Levels } from './levels.ts'
 
-/** The services of one question: the main one, and those with a number. */
+/** The number of services for one value of `--about`: the main one, and those with a number. */
 export const alarmCount = 3
 
 /** The result of a numbered service. */
 export interface Notice {
   readonly state: State
   readonly text: string
-  /** They follow the first line. */
+  /** The lines that follow the first one. */
   readonly lines?: readonly string[]
 }
 
-/** A LostKey is a key of a fault in which directors have lost servers. Other pools may share its cause. */
+/** The alarm key of a fault in which directors have lost servers. Other pools may share its cause. */
 export interface LostKey {
   readonly key: string
   /** When a run first saw it. Absent if another fault had notified about it before. */
   readonly began?: number | undefined
-  /** What it has shared with other keys. */
+  /** The cause that it has shared with other keys. */
   readonly part?: string | undefined
-  /** Since when it has outlasted that. */
+  /** Since when it has outlasted that shared cause. */
   readonly left?: number | undefined
 }
 
-/** What a run leaves for the next one. The monitoring system keeps it, or a receipt for it. */
+/** The alarm state that a run saves for the next one. The monitoring system keeps it, or a receipt for it. */
 export interface Memory {
   readonly stamp: string
   readonly seen: Levels
@@ -35,39 +37,43 @@ export interface Memory {
   readonly told: readonly Levels[]
   /** Keys that have left `told` since the last notification about an end. */
   readonly ended: readonly string[]
-  /** For the numbered services. */
+  /** The results for the numbered services. */
   readonly notices: readonly (Notice | undefined)[]
-  /** `seen` differs from the run before, so the next run must confirm it. */
+  /** True if `seen` differs from the run before, so the next run must confirm it. */
   readonly isChanging?: boolean
-  /** Absent up to 0.12.0. */
+  /** The keys of lost servers, to track shared causes. Absent up to 0.12.0. */
   readonly lost?: readonly LostKey[]
 }
 
-/** What the monitoring system knows about the services of one question. */
+/** The last results of the main service and the numbered services, as the monitoring system passes them in `--previous`. */
 export interface Previous {
-  /** The main service first. */
+  /** The states of the services, the main one first. */
   readonly states: readonly State[]
-  /** The main service is certain about its state, so it has notified if that is a problem. */
+  /** True if the state of the main service is HARD, so it has notified if that is a problem. */
   readonly isHard: boolean
   /**
-   * It changes with each notification of the main service. It may be empty while an acknowledgement holds them back.
+   * A value that changes with each notification of the main service.
+   * It may be empty while an acknowledgement holds them back.
    * `/CRITICAL` may follow: a user would not get the next notification with that state.
    */
   readonly stamp: string
-  /** undefined if the last output has none. */
+  /** The saved alarm state. undefined if the last output has none. */
   readonly memory: Memory | undefined
-  /** The line of the last output that stands for a memory in the store. */
+  /** The line of the last output that refers to alarm state in the state directory. */
   readonly receipt?: string | undefined
 }
 
-/** It begins the line of the output that contains the memory. */
+/** The prefix of the output line that contains the saved alarm state. */
 export const memoryLabel = 'for the next check: '
 
 const beforeMemory = new RegExp(`^(?:[^,]*,){${2 + alarmCount}}(?=${memoryLabel})`)
 export const maxMemoryBytes: number = 1_000_000
 
 export const receiptLabel: string = 'checked at '
-/** Nagios writes the end of a line as `\n`. The output contains no other backslash. */
+/**
+ * Matches the receipt in the value of `--previous`. Nagios writes the end of a line as `\n`.
+ * The output contains no other backslash.
+ */
 const receiptLine: RegExp = new RegExp(
   String.raw`(?:^(?:[^,]*,){${2 + alarmCount}}|\\n|\n)(${receiptLabel}[\d :.-]{23} UTC)`,
 )
@@ -76,7 +82,7 @@ export function writeReceipt(time: number): string {
   return receiptLabel + new Date(time).toISOString().replace('T', ' ').replace('Z', ' UTC')
 }
 
-/** @param line the memory for the receipt in --previous */
+/** Adds the saved alarm state to the options. `line` is the state that the receipt in --previous refers to. */
 export function withMemory<Options extends { readonly previous?: Previous }>(
   options: Options,
   line: string | undefined,
@@ -86,7 +92,7 @@ export function withMemory<Options extends { readonly previous?: Previous }>(
     : { ...options, previous: { ...options.previous, memory: readMemory(line) } }
 }
 
-/** `HARD,STAMP,CRITICAL,OK,OK,OUTPUT`, from the macros of the monitoring system. */
+/** Parses `HARD,STAMP,CRITICAL,OK,OK,OUTPUT`, from the macros of the monitoring system. */
 export const previousResults: Kind<Previous> = {
   placeholder: 'RESULTS',
   expected: `a state type, a stamp, ${alarmCount} states and the last output, with commas between them`,
@@ -101,7 +107,7 @@ export const previousResults: Kind<Previous> = {
   },
 }
 
-/** One line that no monitoring system and no shell changes. */
+/** Encodes the alarm state as one line that no monitoring system and no shell changes. */
 export function writeMemory(memory: Memory): string {
   const { stamp, seen, seenState, state, told, ended, notices, isChanging = false, lost = [] } = memory
   const pairs = notices.map(each => each && [each.state, each.text, ...(each.lines ?? [])])
@@ -120,7 +126,7 @@ export function writeMemory(memory: Memory): string {
   return memoryLabel + process.getBuiltinModule('node:zlib').deflateSync(json).toString('base64url')
 }
 
-/** undefined if the output has no memory, or a damaged one. */
+/** Decodes the alarm state in an output. Returns undefined if it is missing or damaged. */
 export function readMemory(output: string): Memory | undefined {
   // In a long output, it is the first line that `--previous` has. Names in other lines may look like it.
   const at = beforeMemory.exec(output)?.[0].length ?? output.lastIndexOf(memoryLabel)

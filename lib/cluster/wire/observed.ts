@@ -1,3 +1,5 @@
+/** The schema of the facts that a check has observed, which an agent sends beside its findings. */
+
 import type { CheckedVip, DirectResult, FailingTracker, Observed, RequestResult } from '@lvs/checks/facts'
 import * as z from 'zod'
 import { amount, type KeysOf, name, names, port, seconds } from './fields.ts'

@@ -1,4 +1,4 @@
-/** How long an occurrence counts. The quick scripts need that, so this file loads no schema. */
+/** How long an occurrence counts, and how it is identified. The quick scripts need that, so this file loads no schema. */
 
 import { maxPastSeconds } from '@lvs/checks/balancers'
 import { clusterFiles } from '#probe/stored-files.ts'
@@ -8,7 +8,7 @@ import type { Snapshot } from './snapshot.ts'
 
 const minuteMs: number = 60_000
 
-/** @param minKeptMs a trouble that has ended counts at least so long */
+/** True if an occurrence still counts. One that has ended counts for at least `minKeptMs`. */
 export function isCurrent(
   { kind, first, last, after }: Occurrence,
   now: number,

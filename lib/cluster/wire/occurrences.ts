@@ -1,4 +1,4 @@
-/** The one record of when the monitoring host has first and last seen something. */
+/** The schema of occurrences: the one record of when the monitoring host has first and last seen something. */
 
 import { trafficSources } from '@lvs/checks/balancers'
 import type { TypeOf } from '@lvs/checks/parsers'
@@ -31,43 +31,43 @@ const alarmSchema = z.object({
   lastHarm: time,
   minMs: amount.optional(),
   slowShare: amount.optional(),
-  /** The numbers of its sentence, and those from which a repair must differ. */
+  /** The counts for the text of the alarm (`shown`), and those from which a repair must differ (`proof`). */
   shown: windowSchema,
   proof: windowSchema,
   outliers: z.array(z.object({ name, proof: windowSchema })).max(clusterLimits.partsOfAlarm),
 })
-/** An Alarm is the last proof of harm to real clients. */
+/** The last evidence that real clients were affected. */
 export type Alarm = TypeOf<typeof alarmSchema>
 
 export const occurrenceSchema = z.object({
   kind: z.enum(kinds),
   subject: name,
-  /** The run before it, its first and its last run, and the run after it. */
+  /** The times of the run before the occurrence, of its first and its last run, and of the run after it. */
   before: time.optional(),
   first: time,
   last: time,
   after: time.optional(),
   /** Of a problem: the directors that had a VIP in the run before it. */
   active: names.optional(),
-  /** Of an outage. */
+  /** Of an outage: the pool that is down. */
   pool: name.optional(),
   isOfPage: flag,
-  /** Of a source: its host, who has asked that host, and in how many runs it has failed since. */
+  /** Of a source: its host, who has queried that host, and in how many runs it has failed since. */
   host: name.optional(),
   observer: name.optional(),
   misses: z.int().min(0).optional(),
-  /** Of a source: the services whose harm it has shown in its last run. */
+  /** Of a source: the services whose failures it has shown in its last run. */
   alarms: names.optional(),
   needsRequests: flag,
   alarm: lenient(alarmSchema),
 })
-/** An Occurrence stands for runs in a row that have seen the same thing. */
+/** Consecutive runs that have seen the same thing. */
 export type Occurrence = TypeOf<typeof occurrenceSchema>
 
-/** Seen is the part of an occurrence that one run knows. */
+/** The part of an occurrence that one run knows. */
 export type Seen = Omit<Occurrence, 'before' | 'first' | 'last' | 'after'>
 
-/** For each question, when this store has last taken it over from another node. */
+/** For each value of `--about`, when this node has last taken its services over from another node. */
 const termsSchema = z.object({ clients: time.optional(), redundancy: time.optional() })
 export type Terms = TypeOf<typeof termsSchema>
 export type Question = keyof Terms

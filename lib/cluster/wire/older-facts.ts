@@ -1,4 +1,7 @@
-/** Versions before 0.12.0 sent alarms and perfdata instead of facts. Only this file infers the facts from them. */
+/**
+ * Adds the observed facts to a report of a version before 0.12.0, which sent alarms and perfdata instead.
+ * Only this file infers the facts from them.
+ */
 
 import { parseEndpoint } from '@lvs/checks/core'
 import type { FailingTracker, Observed, RequestResult } from '@lvs/checks/facts'

@@ -1,10 +1,16 @@
-/** Versions before 0.14.0 know no kinds of gaps. They recognise two of them by words in the subject, which only this file knows. */
+/**
+ * Converts gaps from and for versions before 0.14.0, which know no kinds of gaps.
+ * They recognise two kinds by words in the subject, which only this file knows.
+ */
 
 import { firewallKind } from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
 import { storeGap } from '@lvs/plugin/runner'
 
-/** `title` is the real subject, if `subject` has the words for older monitoring hosts. fields.ts reads it. */
+/**
+ * A gap as an agent sends it.
+ * `title` is the real subject, if `subject` has the words for older monitoring hosts. fields.ts reads it.
+ */
 export type SentGap = Gap & { readonly title?: string }
 
 const olderKinds = [

@@ -1,6 +1,6 @@
 import { type Action, elsewhere, fix, inspect, runCommand } from '@lvs/checks/core'
 
-/** Agents before 0.10.0 send their actions as one line. */
+/** Splits the hint of an agent before 0.10.0, which sends its actions as one line. */
 export function splitOlderHint(hint: string | undefined): Action[] {
   return (hint?.split(/\. (?=[A-Z])/) ?? []).map(text => {
     if (text.startsWith('Run: ')) return runCommand(text.slice('Run: '.length))

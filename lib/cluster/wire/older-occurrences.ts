@@ -1,11 +1,14 @@
-/** 0.12.0 kept spells, onsets and outages apart, in its store and in its snapshots. */
+/**
+ * Converts between occurrences and the format of 0.12.0, which had the separate keys `spells`, `onsets` and `outages` in its
+ * state directory and in its snapshots.
+ */
 import { uniqueBy } from '@lvs/checks/core'
 import { identifyOccurrence, measureSince } from './occurrence-times.ts'
 import type { Occurrence } from './occurrences.ts'
 import type { SettingsPast } from './settings/schema.ts'
 import type { Snapshot } from './snapshot.ts'
 
-/** The spells and the onsets of such a snapshot already include its own run. */
+/** Reads the occurrences of a snapshot of 0.12.0. Its `spells` and `onsets` already include its own run. */
 export function readOlderOccurrences({ spells = [], past, outages = [], ended }: Snapshot): Occurrence[] {
   return [
     ...spells,

@@ -1,7 +1,13 @@
-/** Versions before 0.12.0 have quoted other programs. Their answers and saved snapshots lose that text when they are read. */
+/**
+ * Filters the responses and saved snapshots of versions before 0.12.0.
+ * These quoted other programs, and that text is removed when they are read.
+ */
 import { admit, admitOfKeepalived, admitStatus, nameError } from '@lvs/checks/parsers'
 
-/** The words of these versions before a quotation, and the quotation. Released sentences do not change. */
+/**
+ * Patterns that capture the words of these versions before a quotation, and the quotation, each with its filter.
+ * Released sentences do not change.
+ */
 const quotations: readonly (readonly [RegExp, (text: string) => string])[] = [
   [
     /(the health check gets error \d+, )(.{1,200}?)(?= for \d|\. \S+ (?:serves?|go)\b|\)(?:$|, and )|$)/g,
@@ -17,7 +23,7 @@ const quotations: readonly (readonly [RegExp, (text: string) => string])[] = [
   ],
 ]
 
-/** These parts are large, and quote nobody. */
+/** The keys to skip: their values are large, and contain no quotations. */
 const unquoted: ReadonlySet<string> = new Set([
   'layout',
   'model',
@@ -33,12 +39,12 @@ export function isOlder(version: unknown): boolean {
   return !/^(?:0\.(?:1[2-9]|[2-9]\d)|[1-9]\d*)\./.test(String(version))
 }
 
-/** An answer or a look, with only the known parts of its quotations. */
+/** Returns a response or a snapshot with only the known parts of its quotations. */
 export function admitOlder<Value>(value: Value): Value {
   return visit(value, text => text) as Value
 }
 
-/** @param replace removes the quotation of the enclosing problem */
+/** Filters the quotations in a value recursively. `replace` removes the quotation of the enclosing problem. */
 function visit(value: unknown, replace: (text: string) => string): unknown {
   if (typeof value === 'string' && !value.includes(' ')) return replace(value)
   if (typeof value === 'string')

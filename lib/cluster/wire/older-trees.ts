@@ -1,4 +1,7 @@
-/** Agents before 0.12.0 send one word and a sentence for each server. Only this file infers its observations from them. */
+/**
+ * Converts the proxy pools that agents send.
+ * Agents before 0.12.0 send one word and a sentence for each server, and only this file infers the observations from them.
+ */
 
 import {
   type Defect,
@@ -14,7 +17,7 @@ import type { SentProgram } from './program.ts'
 
 type SentPool = SentProgram['pools'][number]
 
-/** @param reports those of its director */
+/** Returns the pools and websites of a program, from an agent of any version. `reports` are those of its director. */
 export function readTree({ name, pools, websites }: SentProgram, reports: readonly Report[] = []): Tree {
   // Such an agent calls a server up if it accepts a connection.
   const isBlind: boolean = reports.some(({ unchecked = [] }) =>
@@ -87,7 +90,7 @@ function inferObservations(
   }
 }
 
-/** describeDefect() still has the words of these agents. */
+/** Parses the sentence of an older agent back to a defect. describeDefect() still has the words of these agents. */
 function readDefect(reason: string): Defect {
   const [, number, more] = /^the health check gets (?:status|error) (\d+)(?:, (.*))?$/.exec(reason) ?? []
   const detail: string | undefined = more ?? /^[^(]* \((.*)\)$/.exec(reason)?.[1]

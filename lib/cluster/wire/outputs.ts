@@ -1,7 +1,7 @@
 /** What a check of an agent would print by itself: its command line, its exit code and its text. */
 export type Output = readonly [words: readonly string[], exitCode: number, text: string]
 
-/** The command line that only asks whether the agent runs. */
+/** The command line that only tests whether the agent runs. */
 export const versionCall = ['check_lvs_cluster', '--version'] as const
 
 /**

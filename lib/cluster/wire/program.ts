@@ -1,4 +1,7 @@
-/** The programs that serve the VIPs of a director, with their trees. Agents before 0.12.0 only send pools, and one state for each server. */
+/**
+ * The schema of the programs that serve the VIPs of a director, with their websites, pools and servers.
+ * Agents before 0.12.0 only send pools, and one state for each server.
+ */
 
 import {
   type Access,

@@ -20,7 +20,7 @@ export function readAnswer(output: string): AgentAnswer | undefined {
   return isOlder(Object(sent.value).version) ? admitOlder(data) : data
 }
 
-/** The outputs of its checks may still quote another program, so they must not be stored. */
+/** True if the outputs of the checks come from an older agent and may quote another program. They must not be saved then. */
 export function hasRawOutputs(output: string, { reports }: AgentAnswer): boolean {
   if (!reports.some(({ problems }) => problems.some(({ values }) => values?.error !== undefined)))
     return false

@@ -1,11 +1,13 @@
-/**
- * Monitoring hosts before 0.12.0 print `>` as `›`, and `echo ip_vs › FILE` succeeds without writing the file.
- * So such a command has a key that they ignore, and they show only the words. fields.ts reads it.
- */
+/** Protects commands with a shell redirection from older monitoring hosts. */
 
 import type { Action } from '@lvs/checks/core'
 import { formatHint } from '@lvs/plugin/text'
 
+/**
+ * An action as an agent sends it.
+ * Monitoring hosts before 0.12.0 print `>` as `›`, and `echo ip_vs › FILE` succeeds without writing the file.
+ * So such a command goes into `terminalCommand`, which they ignore, and they show only the words. fields.ts reads it.
+ */
 export type SentAction = Action & { readonly terminalCommand?: string }
 
 export function moveRedirections<Problem extends { readonly actions?: readonly Action[] }>(

@@ -28,12 +28,12 @@ export const databaseSchema = z.object({
 } satisfies KeysOf<DatabaseResult>)
 
 export const replicaSchema = replicationSchema.extend({
-  /** As formatService() writes it. */
+  /** The key of the service, as formatService() writes it. */
   service: name,
   protocol: name,
   /** The name of its director, of its real server, or that behind the proxy. */
   name,
-  /** It runs on a director, and gets its clients with the VIP. */
+  /** True if the replica runs on a director, and gets its clients with the VIP. */
   isOnDirector: flag,
 })
 /** A database that gets the writers of a service after a failover, or has its readers. */

@@ -1,4 +1,4 @@
-/** The file of `status --save`. People pass it on, so it is hostile input. */
+/** Writes and reads the file of `status --save`. People pass it on, so it is treated as hostile input. */
 
 import { fix, type Hint, sumOf } from '@lvs/checks/core'
 import { list } from '@lvs/checks/parsers'
@@ -13,19 +13,22 @@ import * as field from './fields.ts'
 import { admitOlder, isOlder } from './older-text.ts'
 import { type Snapshot, type Source, snapshotSchema } from './snapshot.ts'
 
-/** A later version may add keys. Any other change needs a new number. */
+/** The format number. A later version may add keys. Any other change needs a new number. */
 const format = 1
 
-/** Bytes. Two directors with the largest descriptions need about half of it. */
+/** The maximum size of the file in bytes. Two directors with the largest descriptions need about half of it. */
 export const savedSnapshotLimit: number = 64_000_000
-/** Each object and each value costs far more memory than its characters. */
+/** Limits on the content. Each object and each value costs far more memory than its characters. */
 const max = { objects: 1_000_000, values: 4_000_000, clusters: 200, directors: 100 }
-/** A view shows each part on each director. A prediction plays each failure for all instances, and for all problems. */
+/**
+ * Limits on the work that a file can cause. A view shows each part on each director.
+ * A prediction simulates each failure for all instances, and for all problems.
+ */
 const maxPairs = { parts: 1_000_000, trackers: 1_000_000, problems: 50_000_000 }
 
 export interface SavedSnapshot {
   readonly look: Snapshot
-  /** The other clusters of a monitoring host. undefined if the question was about one cluster or host. */
+  /** The other clusters of a monitoring host. undefined if the run was about one cluster or host. */
   readonly others?: readonly Snapshot[]
   readonly remarks?: readonly string[]
   /** Seconds of the timeline. */
@@ -38,7 +41,7 @@ export function writeSavedSnapshot({ look, others, remarks, since }: SavedSnapsh
   return `${renderFacts({ format, version, look, others, remarks, since }, keepNumber)}\n`
 }
 
-/** JSON lacks these numbers. */
+/** The encoding of the numbers that JSON lacks. */
 const notFinite = z
   .object({ number: z.enum(['NaN', 'Infinity', '-Infinity']) })
   .transform(each => Number(each.number))
@@ -47,7 +50,7 @@ function isNotFinite(value: unknown): boolean {
   return typeof value === 'number' && !Number.isFinite(value)
 }
 
-/** The checks of this host pass no envelope, so their results may be longer than those of an agent. */
+/** Schemas with higher limits. The checks of this host pass no envelope, so their results may be longer than those of an agent. */
 const wider = new Map<z.core.$ZodType, z.ZodType>([
   [field.name, z.string().max(1_100)],
   [field.text, z.string().max(100_000)],
@@ -55,7 +58,10 @@ const wider = new Map<z.core.$ZodType, z.ZodType>([
   [field.measured, z.union([z.number(), notFinite])],
 ])
 
-/** The same schema for a file: it replaces no invalid value. A list may be ten times as long, and stops at its first error. */
+/**
+ * Derives the schema for a saved file, which replaces no invalid value.
+ * A list may be ten times as long, and stops at its first error.
+ */
 function adapt(schema: z.core.$ZodType): z.ZodType {
   const own = schema as z.ZodType
   if (own instanceof z.ZodCatch) return adapt(own.def.innerType)
@@ -91,6 +97,7 @@ const savedSnapshotSchema = (adapt(snapshotSchema) as z.ZodType<Snapshot>).super
 )
 
 const content = z.object({
+  /** The snapshot of the cluster. */
   look: savedSnapshotSchema,
   others: list(savedSnapshotSchema, max.clusters).optional(),
   remarks: list(adapt(field.text) as z.ZodString, 100).optional(),
@@ -196,7 +203,10 @@ function findExceeded(text: string): string | undefined {
   return values > max.values ? `${formatCount(max.values)} values` : undefined
 }
 
-/** The path of the first value that a schema has replaced or dropped. The lists of a configuration hide theirs from adapt(). */
+/**
+ * Returns the path of the first value that a schema has replaced or dropped.
+ * The lists of a configuration hide theirs from adapt().
+ */
 function findChange(read: unknown, sent: unknown): PropertyKey[] | undefined {
   if (typeof read !== 'object' || read === null) return read === sent || isNotFinite(read) ? undefined : []
   if (Array.isArray(read) && read.length !== Object(sent).length) return []

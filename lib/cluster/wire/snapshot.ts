@@ -1,3 +1,5 @@
+/** The schema of a snapshot: all that one run has collected about a cluster. */
+
 import { configurationSchema, type TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
 import { problemSchema, reportSchema, viewSchema } from './answer.ts'
@@ -21,7 +23,7 @@ const source = z.object({
   description: descriptionSchema.omit({ model: true }).optional(),
   /** Only without a description: the copy on the monitoring host. */
   copy: text.optional(),
-  /** It selects the lines with `@ID` in a new file. */
+  /** The id that selects the lines with `@ID` in a new file. */
   configId: name,
   /** The director has sent this model in this run, or has shown that keepalived still uses it. */
   isCurrent: flag,
@@ -33,17 +35,17 @@ export type Source = TypeOf<typeof source>
 
 const directAnswer = z.object({
   host: name,
-  /** As formatService() writes it. */
+  /** The key of the service, as formatService() writes it. */
   key: name,
   from: z.enum(['monitoring host', 'agent']),
   /** When it arrived. */
   time: time.optional(),
-  /** A rule of check_vip_service. */
+  /** Set if the request failed. `rule` is a rule of check_vip_service. */
   problem: z.object({ rule, symptom: text, doesHurt: z.boolean() }).optional(),
   certificateEnd: certificateEnd.optional(),
   database: databaseSchema.optional(),
 })
-/** The answer of one director for a service that it serves itself. */
+/** The response of one director for a service that it serves itself. */
 export type DirectAnswer = TypeOf<typeof directAnswer>
 
 const vipNeighbour = z.object({
@@ -62,10 +64,10 @@ const origin = z.object({
   host: name,
   from: z.enum(['director', 'earlier answer', 'copy', 'nothing']),
   file: text.optional(),
-  /** Its version. */
+  /** The version of keepalived. */
   keepalived: name.optional(),
   loaded: descriptionSchema.shape.loaded.optional(),
-  /** Seconds since the earlier answer. */
+  /** Seconds since the earlier response. */
   age: z.number().min(-1e10).max(1e10).optional(),
   /** Why the director has not described itself. */
   silence: text.optional(),
@@ -73,14 +75,14 @@ const origin = z.object({
   strangers: names.optional(),
   /** The ports on which its programs may serve a VIP. */
   ports: z.array(port).optional(),
-  /** It sends its adverts by multicast, and no other director is known. */
+  /** True if the director sends its adverts by multicast, and no other director is known. */
   isAlone: flag,
 })
 /** How the check knows the configuration of a director. */
 export type Origin = TypeOf<typeof origin>
 
 export const snapshotSchema = z.object({
-  /** Nothing was checked. */
+  /** Set if nothing was checked: the reason. */
   problem: problemSchema
     .pick({ text: true, hint: true, actions: true })
     .extend({ isCutOff: flag })
@@ -90,25 +92,25 @@ export const snapshotSchema = z.object({
   began: time,
   ended: time,
   reports: z.array(reportSchema),
-  /** Before 0.12.0, they were among the reports. */
+  /** The collection errors. Before 0.12.0, they were among the reports. */
   lapses: z.array(collectionErrorSchema).optional(),
-  /** One for each host that has answered. */
+  /** One view for each host that has responded. */
   views: z.array(viewSchema),
-  /** What the directors answer if they get the request to a VIP themselves. */
+  /** What the directors respond if they get the request to a VIP themselves. */
   direct: z.array(directAnswer).optional(),
-  /** The times of our own requests to the real servers of a service, if one of them was slow. */
+  /** The times of the test requests to the real servers of a service, if one of them was slow. */
   timings: serverTrafficSchema,
-  /** Absent if neither a proxy nor the site file names one. */
+  /** The requests to websites. Absent if neither a proxy nor the site file names one. */
   websites: websitesSchema.optional(),
-  /** Only if a VIP has failed. A VIP behind a router has no entry. */
+  /** The ARP or neighbour entries of the VIPs, only if a VIP has failed. A VIP behind a router has no entry. */
   neighbours: z.array(vipNeighbour).optional(),
-  /** Real servers of a large cluster whose agents were not asked, because nothing points to them. */
+  /** The number of real servers of a large cluster whose agents were not queried, because nothing points to them. */
   skipped: z.int().min(0).optional(),
   /** The names of the hosts in maintenance. */
   planned: names.optional(),
-  /** One for each director. */
+  /** For each director, how its configuration is known. */
   origins: z.array(origin).optional(),
-  /** From --state, or from the same option in the site file. */
+  /** The states that --state, or the same option in the site file, gives to rules. */
   states: states.optional(),
   /** Advice about the site file. */
   notes: z.array(text).optional(),
@@ -118,27 +120,33 @@ export const snapshotSchema = z.object({
   sources: z.array(source).optional(),
   /** Trackers whose weight is not meant to move a VIP. */
   preferences: names.optional(),
-  /** The services and VIPs for which the user vouches, as the site file names them. */
+  /** The services and VIPs whose failover the user has tested, as the site file names them. */
   failoverTested: names.optional(),
   /** Tracked scripts that only the leader of a database passes. */
   leaderScripts: names.optional(),
-  /** The pools that the site file calls unused, and those that earlier looks have seen in use. */
+  /** The pools that the site file calls unused, and those that earlier snapshots have shown in use. */
   unusedPools: names.optional(),
   usedPools: names.optional(),
-  /** The limits for traffic in the site file. */
+  /** The thresholds for traffic in the site file. */
   trafficSettings: z.array(trafficSettingSchema).optional(),
-  /** What earlier runs have seen. The model adds this run. */
+  /** The occurrences: what earlier runs have seen, and when. The model adds this run. */
   sightings: occurrencesSchema.optional(),
-  /** The occurrences could not be loaded or saved, so no mail may wait for a later run. */
+  /** True if the occurrences could not be loaded or saved, so no notification may wait for a later run. */
   hasNoStore: flag,
-  /** Runs with the same observer have the same rights on the hosts. It begins with `service` or `person`. */
+  /**
+   * Who has taken the snapshot. It begins with `service` or `person`.
+   * Runs with the same observer have the same rights on the hosts.
+   */
   observer: name.optional(),
-  /** 0.12.0 has these two instead of occurrences. The JSON of `status` derives them from the occurrences. */
+  /**
+   * 0.12.0 has `spells` (periods of lost servers, absences, downtimes and faults) and `outages` instead of occurrences.
+   * The JSON of `status` derives them from the occurrences.
+   */
   spells: z.array(occurrenceSchema).max(1_000).optional(),
   outages: z.array(z.object({ service: name, pool: name.optional(), isOfPage: flag, seconds })).optional(),
-  /** The changes of settings that earlier looks have seen. */
+  /** The changes of settings that earlier snapshots have shown. */
   past: pastSchema.optional(),
-  /** The seconds that the mail about a lost server waits. */
+  /** The seconds that the notification about a lost server waits. */
   grace: seconds.optional(),
   /** The replicas of the databases behind the services. */
   replicas: z.array(replicaSchema).optional(),
@@ -152,14 +160,14 @@ export const snapshotSchema = z.object({
   isStarved: flag,
 })
 
-/** All that one run has learnt about a cluster, as plain JSON without secrets. Equal looks give equal words. */
+/** All that one run has collected about a cluster, as plain JSON without secrets. Equal snapshots give equal output. */
 export interface Snapshot extends TypeOf<typeof snapshotSchema> {
-  /** With --describe or --boot: the answer. */
+  /** With --describe or --boot: the response. */
   readonly description?: string
-  /** Only in the look of another service: its age in seconds. */
+  /** Only in a snapshot that another service has taken: its age in seconds. */
   readonly age?: number
-  /** With --memory: the line that the last result has stored. */
+  /** With --memory: the line that the last result has saved. */
   readonly memory?: string
-  /** With --certificates only: those that earlier runs have seen. */
+  /** With --certificates only: the certificates that earlier runs have seen. */
   readonly lastCertificates?: readonly Certificate[]
 }

@@ -1,4 +1,4 @@
-/** The traffic of real clients. Agents before 0.12.0 send none. */
+/** The schema of the traffic of real clients. Agents before 0.12.0 send none. */
 
 import {
   failureKinds,
@@ -70,9 +70,11 @@ export const windowSchema = z.object({ ...bucketKeys, visitors })
 
 const traffic = z.object({
   source: z.enum(trafficSources),
+  /** The time buckets of the recent traffic. */
   stretches: z.array(bucket).max(maxBuckets),
   past: z.array(pastBucket).max(maxPastBuckets).optional(),
   usual: z.object({ share: share.optional(), ms: amount.optional() } satisfies KeysOf<Usual>).optional(),
+  /** The number of errors that are not counted, because only one or two visitors had them. */
   lone: amount.optional(),
   rejected: z.object({ code, share, isWide: flag }).optional(),
   slowShare: share.optional(),
@@ -91,10 +93,10 @@ const sourceReport = z.object({
   needsRequests: flag,
 } satisfies KeysOf<SourceReport>)
 
-/** Agents up to 0.12.0 send none. */
+/** The state of the data sources of a host, such as logs. Agents up to 0.12.0 send none. */
 export const sourcesSchema = lenient(z.array(sourceReport).max(maxSources))
 
-/** One for each source. */
+/** The traffic of one part, with one entry for each source. */
 export const trafficSchema = lenient(trafficList)
 
 const ofServer = z.object({
@@ -103,17 +105,17 @@ const ofServer = z.object({
   traffic: trafficList,
 } satisfies KeysOf<ServerTraffic>)
 
-/** Of the real servers of IPVS. */
+/** The traffic of the real servers of IPVS. */
 export const serverTrafficSchema = lenient(z.array(ofServer).max(20_000))
 
 /** What the proxy of a real server has recorded. A key is `192.0.2.10:80`, or with NAT only the port of the real server. */
 export const servedSchema = z.object({ keys: names, traffic: trafficList })
 export type Served = TypeOf<typeof servedSchema>
 
-/** The TCP segments of a host. It only asks the witnesses if it has resent many. */
+/** The TCP segments of a host. It only adds `pings` and `others` if it has resent many. */
 export const segmentsSchema = z.object({
   traffic,
-  /** One for each neighbour that answers. Only a server of the configuration has its address. */
+  /** The pings to each neighbour that responds. Only a server of the configuration has its address. */
   pings: z
     .array(z.object({ sent: amount, lost: amount, server: name.optional() }))
     .max(20)

@@ -1,4 +1,7 @@
-/** The two ends of the tunnels. A real server without keepalived.conf does not know which type the directors send. */
+/**
+ * The schema of the two ends of IPVS tunnels.
+ * A real server without keepalived.conf does not know which type the directors send.
+ */
 
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
@@ -39,7 +42,7 @@ const device = z.object({
   rpFilter: z.object({ all: amount, own: amount }).optional(),
 })
 
-/** What a real server can unpack. */
+/** The tunnel devices and ports with which a real server can decapsulate packets. */
 export const tunnelEnds = z.object({
   devices: z.array(device).max(100),
   /** undefined if they are unknown. */

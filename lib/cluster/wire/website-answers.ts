@@ -1,16 +1,19 @@
-/** What the answer of a website means. The look repeats the bad ones, and the model reports them. */
+/**
+ * Rates the responses and certificates of websites.
+ * Each snapshot repeats the requests with a bad response, and the model reports them.
+ */
 
 import { orderBy } from '@lvs/checks/core'
 import type { Visit, WebsiteAnswer } from './websites.ts'
 
 const dayMs: number = 86_400_000
 
-/** A monitoring system repeats a good request after so many milliseconds. A person gets new answers in each call. */
+/** The milliseconds after which a monitoring system repeats a good request. A person gets new responses in each call. */
 export const intervals = { page: 300_000, certificate: 3_600_000 } as const
 
 /**
- * The days before its end at which a certificate alarms. Issuers renew one when a third of its time is left, and some
- * certificates only last for hours.
+ * Returns the thresholds of a certificate, in days before it expires.
+ * Issuers renew one when a third of its time is left, and some certificates only last for hours.
  */
 export function findLimits({ start, end }: NonNullable<WebsiteAnswer['certificate']>): {
   readonly warning: number
@@ -20,13 +23,19 @@ export function findLimits({ start, end }: NonNullable<WebsiteAnswer['certificat
   return { warning, critical: warning / 2 }
 }
 
-/** Clients that accept a certificate for other names accept an expired one too. */
+/**
+ * True if the certificate is about to expire.
+ * One for other names does not count: clients that accept it accept an expired one too.
+ */
 export function isExpiring({ certificate }: Pick<WebsiteAnswer, 'certificate'>, now: number): boolean {
   if (certificate === undefined || certificate.isForeign) return false
   return certificate.end - now < findLimits(certificate).warning * dayMs
 }
 
-/** Some websites never have a valid certificate. So only a loss counts, and after a day it seems to be meant. */
+/**
+ * Returns what the certificate of a website has lost within the last day: its matching name, or trust.
+ * Some websites never have a valid certificate. So only a loss counts, and after a day it seems to be meant.
+ */
 export function findLoss({ standby, answer }: Visit): 'name' | 'trust' | undefined {
   if (standby !== undefined || answer?.certificate === undefined) return undefined
   const { time, certificate, named = 0, trusted = 0 } = answer
@@ -34,7 +43,7 @@ export function findLoss({ standby, answer }: Visit): 'name' | 'trust' | undefin
   return certificate.problem && certificate.end > time && time - trusted < dayMs ? 'trust' : undefined
 }
 
-/** `unproven`: it has never worked, and the proxy may refuse the monitoring host on purpose. */
+/** Rates the response to a request. `unproven`: it has never worked, and the proxy may refuse the monitoring host on purpose. */
 export function ratePage({ kind, answer }: Visit): 'good' | 'bad' | 'unproven' | undefined {
   if (answer === undefined) return undefined
   const { status = 0, failure, isProven } = answer
@@ -44,7 +53,7 @@ export function ratePage({ kind, answer }: Visit): 'good' | 'bad' | 'unproven' |
     : 'unproven'
 }
 
-/** Returns the search for the certificate that the VIP shows for the website of a visit. */
+/** Returns a function that finds the certificate that the VIP shows for the website of a request. */
 export function indexCertificates(visits: readonly Visit[]): (visit: Visit) => WebsiteAnswer['certificate'] {
   const atVip: Visit[] = visits.filter(({ standby, answer }) => standby === undefined && answer?.certificate)
   const oldestFirst: Visit[] = atVip.toSorted(orderBy(({ answer }) => answer?.time ?? 0))
@@ -52,7 +61,7 @@ export function indexCertificates(visits: readonly Visit[]): (visit: Visit) => W
   return ({ service, name }) => found.get(`${service} ${name}`)
 }
 
-/** The VIP has a certificate for this name, but the standby shows another one. */
+/** True if the VIP has a certificate for this name, but the standby shows another one. */
 export function lacksCertificate({ standby, answer }: Visit, ofVip: WebsiteAnswer['certificate']): boolean {
   return (
     standby !== undefined &&
@@ -66,7 +75,7 @@ export function identifyVisit({ service, name, path = '', standby = '' }: Visit)
   return `${service} ${name}${path} ${standby}`
 }
 
-/** Returns the test for the answers that cause an alarm. Each look repeats their requests. */
+/** Returns a predicate for the responses that cause an alarm. Each snapshot repeats their requests. */
 export function makeBadTest(visits: readonly Visit[], now: number): (visit: Visit) => boolean {
   const findAtVip = indexCertificates(visits)
   return visit =>

@@ -1,4 +1,4 @@
-/** The requests to the websites of a cluster, each with its last answer. One look only sends some of them. */
+/** The schema of the requests to the websites of a cluster, each with its last response. One run only sends some of them. */
 
 import { obstacles } from '@lvs/checks/balancers'
 import type { TypeOf } from '@lvs/checks/parsers'
@@ -10,50 +10,51 @@ import { flag, name, names, port, text, time } from './fields.ts'
 export const answerSchema = z.object({
   time,
   status: z.int().min(0).max(999).optional(),
-  /** The server has accepted the connection, but nothing more. */
+  /** Why the request failed after the server had accepted the connection. */
   failure: text.optional(),
   /** `isForeign`: it is meant for other names, as the default certificate of a proxy is. `problem`: why this host rejects it. */
   certificate: chainSchema
     .extend({ start: certificateEnd, isForeign: flag, problem: text.optional() })
     .optional(),
-  /** When it has last had a certificate for its name, and a trusted one. */
+  /** When the website has last had a certificate for its name, and a trusted one. */
   named: time.optional(),
   trusted: time.optional(),
-  /** Each failure counts, because an answer has been good, or has counted. */
+  /** True if each failure counts, because an earlier response has been good, or has counted. */
   isProven: flag,
-  /** It has once answered with a status below 400. */
+  /** True if the website has once responded with a status below 400. */
   hasWorked: flag,
-  /** When it has last answered with 4xx. */
+  /** When it has last responded with 4xx. */
   rejected: time.optional(),
-  /** That of its visit, when the answer came. */
+  /** The `generation` of the request when the response came. */
   generation: text.optional(),
   /** The status is from this earlier request. Since then, only the TLS handshake was repeated. */
   page: z.object({ time, generation: text.optional() }).optional(),
 })
 export type WebsiteAnswer = TypeOf<typeof answerSchema>
 
-/** The last answer for each visit. */
+/** The last response for each request. */
 export const storedAnswersSchema = z.array(z.tuple([z.string(), answerSchema]))
 
 const visit = z.object({
-  /** As formatService() writes it. */
+  /** The key of the service, as formatService() writes it. */
   service: name,
   vip: name,
   port,
   name,
-  /** Without its query. Absent if it only fetches the certificate. */
+  /** The path without its query. Absent if the request only fetches the certificate. */
   path: text.optional(),
   pool: name.optional(),
-  /** It goes to the own address of this director, and not to the VIP. */
+  /** Set if the request goes to the own address of this director, and not to the VIP. */
   standby: name.optional(),
   /** `listed`: the site file has this URL. `doubtful`: a healthy website may fail it. */
   kind: z.enum(['listed', 'discovered', 'doubtful']),
-  /** Its pool or its service is down, and has an alarm of its own. So it is not sent. */
+  /** True if the request is not sent, because its pool or its service is down, and has an alarm of its own. */
   isPaused: flag,
   /** Names the director that answers, and the load of its proxy. It changes with each failover and reload. */
   generation: text.optional(),
   answer: answerSchema.optional(),
 })
+/** A request to one website, with its last response. */
 export type Visit = TypeOf<typeof visit>
 
 export const skipReasons = [
@@ -69,17 +70,17 @@ export const skipReasons = [
 const skipped = z.object({ name, reason: z.enum(skipReasons) })
 export type SkippedWebsite = TypeOf<typeof skipped>
 
-/** A VIP or a standby that this look could not ask. */
+/** A VIP or a standby that this run could not reach. */
 const unreached = z.object({ service: name, standby: name.optional(), reason: text })
 export type Unreached = TypeOf<typeof unreached>
 
 export const websitesSchema = z.object({
   visits: z.array(visit).max(clusterLimits.visits),
-  /** The websites that the request of their service asks for. */
+  /** The websites that the test request of their service covers. */
   ofServices: names.optional(),
   skipped: z.array(skipped).max(clusterLimits.visits),
   unreached: z.array(unreached),
-  /** Another service reports the certificates that are about to expire. */
+  /** True if another service reports the certificates that are about to expire. */
   ignoresExpiring: flag,
 })
 export type Websites = TypeOf<typeof websitesSchema>

@@ -1,3 +1,5 @@
+/** Serializes the response of an agent, and shortens it until it fits into the size limit of NRPE. */
+
 import {
   hasHarm,
   limitSources,
@@ -27,7 +29,7 @@ export const logNotes = {
   stop: 'keepalived stopped',
 } as const
 
-/** NRPE silently cuts an answer at 64 KiB. */
+/** The maximum size of a response in bytes. NRPE silently cuts one at 64 KiB. */
 const limit = 60_000
 
 const droppedTraffic: SourceReport = {
@@ -38,10 +40,10 @@ const droppedTraffic: SourceReport = {
 }
 
 /**
- * What an agent tells the monitoring host: one line of JSON. A long answer is compressed. If that is not enough, it loses
- * the course of its traffic, its traffic, its counters, its connections, then its table, then its performance data, the ends of long lists and the less important problems.
- * read-answer.ts reads it.
- * @param reserved the bytes that will be added. It is compressed for them, but loses nothing.
+ * Writes the response of an agent as one line of JSON, which read-answer.ts reads. A long response is compressed. If that is
+ * not enough, it drops in turn the time series of its traffic, its traffic, its counters, its connections, its table, then
+ * its performance data, the ends of long lists and the less important problems.
+ * `reserved` is the number of bytes that will be added: the response is compressed for them, but loses nothing.
  */
 export function writeAnswer(
   { problem, began, ended, reports: own, views: [view] }: Snapshot,
@@ -110,7 +112,7 @@ export function writeAnswer(
   return `${JSON.stringify(packed === undefined ? tooLong : { packed })}\n`
 }
 
-/** @param owner the tree, website, pool or server that has it */
+/** Shortens or drops a list of traffic. `owner` is the tree, website, pool or server that has it. */
 type TrafficEdit = (all: readonly Traffic[], owner: object) => readonly Traffic[] | undefined
 
 const dropTraffic: TrafficEdit = () => undefined
@@ -119,7 +121,7 @@ const trafficEdits: readonly TrafficEdit[] = [
   (all, owner) => ('address' in owner ? undefined : all.map(shortenCourse)),
 ]
 
-/** The virtual servers whose traffic may show a fault. */
+/** Selects the virtual servers whose traffic may show a fault. */
 function selectRestless(all: readonly ServerTraffic[]): ServerTraffic[] {
   const isRestless = ({ traffic }: ServerTraffic): boolean =>
     traffic.some(
@@ -129,7 +131,7 @@ function selectRestless(all: readonly ServerTraffic[]): ServerTraffic[] {
   return all.filter(({ service }) => services.has(service))
 }
 
-/** Four buckets still show a repair, the last minute, and how long a fault has lasted. */
+/** Merges the time buckets into four, which still show a repair, the last minute, and how long a fault has lasted. */
 function shortenCourse(traffic: Traffic): Traffic {
   const groups = Map.groupBy(traffic.stretches, ({ age }) => [3, 55, 150].findIndex(end => age < end))
   const past = traffic.past?.some(hasHarm) ? shortenPast(traffic.past, 6) : undefined
@@ -143,7 +145,7 @@ function stringify(answer: object, edit: TrafficEdit): string {
   })
 }
 
-/** The answers for lvs_describe, lvs_services and the single checks, within that for lvs_status. Each is a line of JSON. */
+/** The responses for lvs_describe, lvs_services and the single checks, within that for lvs_status. Each is a line of JSON. */
 export type MoreAnswers = {
   readonly describe?: string
   readonly services?: string
@@ -151,7 +153,7 @@ export type MoreAnswers = {
   readonly settings?: string
 }
 
-/** Adds those that fit. Older monitoring hosts ignore their keys. */
+/** Adds the further responses that fit. Older monitoring hosts ignore their keys. */
 export function addAnswers(answer: string, more: MoreAnswers, isNrpe: boolean): string {
   return Object.entries(more).reduce((sent, [key, line]) => {
     const longer = `${sent.trimEnd().slice(0, -1)},"${key}":${line.trimEnd()}}\n`
@@ -163,7 +165,7 @@ function findMaxAnswerBytes(isNrpe: boolean): number {
   return isNrpe ? limit : outputLimits.other / 2
 }
 
-/** The settings get the room that is left. The largest sections only name the limit. */
+/** Adds the settings in the space that is left. The largest sections are replaced by a note about the limit until the rest fits. */
 export function addSettings(answer: string, sections: readonly Section[], isNrpe: boolean): string {
   if (sections.length === 0) return answer
   const longer: string = addAnswers(answer, { settings: renderFacts(sections) }, isNrpe)

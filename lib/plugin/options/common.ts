@@ -53,7 +53,7 @@ export const commonOptions = {
 /** The values of the options that every check has. */
 export type CommonValues = Values<typeof commonOptions>
 
-/** For options that only change sentences. */
+/** Declares that these options have no effect with `--output prometheus`, because they only change sentences. */
 export function idleOnMetrics<const Name extends string>(...options: readonly Name[]) {
   return { options, when: 'on metrics', applies: ({ output }: CommonValues) => output === 'prometheus' }
 }
@@ -63,7 +63,7 @@ export const commonIdle: readonly Idle<CommonValues>[] = [idleOnMetrics('verbose
 /** The names of -4 and -6. */
 export const families = ['use-ipv4', 'use-ipv6'] as const
 
-/** The problem with these options, as a sentence. */
+/** Returns the problem as a sentence if the common options contradict each other. */
 export function validateCommon(values: CommonValues): string | undefined {
   if (!values['use-ipv4'] || !values['use-ipv6']) return undefined
   return 'use only one of -4 and -6, or none for both'

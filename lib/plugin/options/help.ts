@@ -42,13 +42,13 @@ function renderMain(check: Manual, mode: ManualMode): string[] {
   ]
 }
 
-/** Keeps the first sentence and the default. */
+/** Shortens a help text to its first sentence and the default. */
 function shorten(help: string): string {
   const [first, ...others] = help.split(/(?<=\.) (?=[A-Z-])/)
   return [first, ...others.filter(each => each.startsWith('Default: '))].join(' ')
 }
 
-/** The options whose name or heading contains a word. */
+/** Renders the options whose name or heading contains a word. */
 function renderSubject(check: Manual, word: string): string[] {
   const isAbout = ([name, { section = '' }]: [string, Option]) =>
     `${section} --${name}`.toLowerCase().includes(word)
@@ -88,7 +88,7 @@ function renderOptions({ modes }: Manual, select: (table: Table) => Table): stri
   ]
 }
 
-/** Follows a heading: ` (--tcp)`. The first mode may have no flag. */
+/** Returns the suffix that names a mode after a heading, such as ` (--tcp)`. The first mode may have no flag. */
 export function labelMode(modes: readonly ManualMode[], mode: ManualMode): string {
   if (modes.length === 1) return ''
   if (mode.flag !== undefined) return ` (--${mode.flag}${mode === modes[0] ? ', the default' : ''})`
@@ -110,7 +110,7 @@ export function renderSections(table: Table, suffix: string): string[] {
   ])
 }
 
-/** `-w, --warning=RTA,PL%` */
+/** Formats the usage of an option, such as `-w, --warning=RTA,PL%`. */
 export function usageOf(name: string, option: Option): string {
   const short = option.short === undefined ? '    ' : `-${option.short}, `
   if (!takesValue(option)) return `${short}--${name}`

@@ -1,10 +1,12 @@
+/** Builds the notes about options that have no effect in a call, and about thresholds that can never trigger. */
+
 import { quote, withVerb } from '../text/text.ts'
 import { type AnyValues, type Option, type Table, takesValue } from './option.ts'
 import type { GivenOption } from './parse.ts'
 
 /**
- * Options that have no effect in some calls, although the result is right. The output then has a note. If the result would
- * mislead, `validate` refuses the call instead. test/checks/contract/pairs/ finds options that are in neither.
+ * Declares options that have no effect in some calls, although the result is right. The output then has a note. If the
+ * result would mislead, `validate` refuses the call instead. test/checks/contract/pairs/ finds options that are in neither.
  */
 export interface Idle<Values> {
   readonly options: readonly (keyof Values & string)[]
@@ -35,7 +37,7 @@ export function findIdle<Values extends AnyValues>(
   })
 }
 
-/** `--no-verify has no effect without TLS` */
+/** Builds notes such as `--no-verify has no effect without TLS`. */
 export function describeIdle<Values extends AnyValues>(
   rules: readonly Idle<Values>[],
   table: Table,
@@ -47,14 +49,14 @@ export function describeIdle<Values extends AnyValues>(
   )
 }
 
-/** `-w`, or the long name of an option without a letter. */
+/** Formats an option as `-w`, or by its long name if it has no letter. */
 export function formatOption(table: Table, name: string): string {
   return table[name]?.short === undefined ? `--${name}` : `-${table[name].short}`
 }
 
 /**
- * Notes about the thresholds and patterns of a call that can never trigger.
- * @param given the options as they were written. Only they show an empty value, because the parser drops it
+ * Returns notes about the thresholds and patterns of a call that can never trigger.
+ * `given` are the options as they were written. Only they show an empty value, because the parser drops it.
  */
 export function describeNeverTriggering(
   table: Table,
@@ -76,7 +78,7 @@ export function describeNeverTriggering(
   return [...new Set(notes)]
 }
 
-/** Notes about the values of an option that select nothing. @param what such as `tracked script` */
+/** Returns notes about the values of an option that match nothing. `what` names the thing to match, such as `tracked script`. */
 export function describeUnmatched(option: string, unmatched: readonly string[], what: string): string[] {
   return unmatched.map(each => `--${option} ${quote(each)} matches no ${what}`)
 }

@@ -80,7 +80,7 @@ export const file: Kind<string> = {
   expected: 'a file name',
 }
 
-/** A section of an INI file. Both have defaults. */
+/** A section of an INI file, and the file. Both have defaults. */
 export interface Locator {
   readonly section: string | undefined
   readonly file: string | undefined

@@ -1,7 +1,9 @@
+/** The types and constructors with which a check declares its options. */
+
 /** The values of the options of any check, by their long names. */
 export type AnyValues = Readonly<Record<string, unknown>>
 
-/** How to read the value of an option. `parse` returns undefined if the text is invalid. */
+/** The type of an option's value: how to parse it, and how to describe it. `parse` returns undefined if the text is invalid. */
 export interface Kind<T> {
   /** The word for the value in usage lines, such as `RTA,PL%`. */
   readonly placeholder: string
@@ -20,6 +22,7 @@ export interface Kind<T> {
   whyNeverTriggers?(value: T, options: AnyValues): string | undefined
 }
 
+/** What every option declares, whatever its type. */
 interface Described {
   readonly short?: string
   /** Its long names in other plugins. They cannot be abbreviated. */
@@ -32,13 +35,16 @@ interface Described {
   readonly main?: true
   /** The value is a secret: never shown in facts or generated examples. */
   readonly secret?: boolean
-  /** It is a limit or a setting, so a later value replaces an earlier one: `-t 10 $ARG1$`. */
+  /** A later value replaces an earlier one, as suits a threshold or a setting: `-t 10 $ARG1$`. */
   readonly lastWins?: true
   /** An empty value counts as if the option were not given: `-s '$ARG2$'`. A name allows that only beside this other option. */
   readonly mayBeEmpty?: true | string
-  /** If it is not given, an empty word counts as its value and is refused: the default would check another host. */
+  /** If the option is not given, an empty word counts as its value and is refused, because the default would check another host. */
   readonly claimsEmptyWord?: true
-  /** A value that only repeats this other option gives way to a second one: `-H ADDRESS -I ADDRESS -H NAME`. */
+  /**
+   * The name of another option. A value that only repeats that option's value yields to a second one:
+   * `-H ADDRESS -I ADDRESS -H NAME`.
+   */
   readonly mayRepeat?: string
   /** For the option that takes plain words: the other options that plain numbers stand for, with their values. */
   readNumbers?(numbers: readonly string[]): Readonly<Record<string, string>> | undefined
@@ -50,15 +56,15 @@ interface Described {
   readonly since?: string
 }
 
-/** Has no value. */
+/** An option without a value. */
 export interface Flag extends Described {
   readonly type: 'flag'
 }
-/** Counts how often it is used (`-vvv`). */
+/** An option that counts how often it is used (`-vvv`). */
 export interface Count extends Described {
   readonly type: 'count'
 }
-/** Takes one value. Another one is an error, unless the last one wins. */
+/** An option with one value. A second one is an error, unless the last one wins. */
 export interface Single<T> extends Described {
   readonly type: 'single'
   readonly kind: Kind<T>
@@ -66,7 +72,7 @@ export interface Single<T> extends Described {
   readonly fallback?: T
   readonly fallbackText?: string
 }
-/** Takes a value each time it is used. */
+/** An option that takes a value each time it is used. */
 export interface Many<T> extends Described {
   readonly type: 'many'
   readonly kind: Kind<T>
@@ -75,7 +81,7 @@ export interface Many<T> extends Described {
   /** Values on the command line replace those of --extra-opts. Otherwise they are added. */
   readonly replacesFile?: true
 }
-/** Takes a value only if it is attached: `-S`, `-S1.2`, `--ssl=1.2`. */
+/** An option that takes a value only if it is attached: `-S`, `-S1.2`, `--ssl=1.2`. */
 export interface Maybe<T> extends Described {
   readonly type: 'maybe'
   readonly kind: Kind<T>

@@ -16,11 +16,11 @@ export interface GivenOption {
   /** `-w` or `--warning`, as typed. */
   readonly typed: string
   readonly value: string | undefined
-  /** A plain word after a secret. If the quotes are missing, it is a part of this secret. */
+  /** True for a plain word after a secret. If the quotes are missing, it is a part of this secret. */
   readonly followsSecret?: true
 }
 
-/** Ends the scan at the first mistake. Does not leave this file. */
+/** The error that ends the scan at the first mistake. It is always caught in this file. */
 class Mistake extends Error {}
 
 /** An empty word that is not the value of an option. `'$ARG1$'` leaves one if the service sets no argument. */
@@ -37,10 +37,10 @@ const oldSpellings: ReadonlyMap<string, string> = new Map([
 ])
 
 /**
- * Parses the words after the program name. Accepted as getopt_long does: `-w 5`, `-w5`, `-vv`, `--warning 5`,
- * `--warning=5`, and any prefix of a long name that fits one option only, or only one of the oldest. A value may begin with `-`.
- * Empty words between the options are ignored.
- * @param positional the name of the option that takes words without an option
+ * Parses the words after the program name. It accepts what getopt_long does: `-w 5`, `-w5`, `-vv`, `--warning 5`,
+ * `--warning=5`, and any prefix of a long name that fits one option only, or only one of the oldest.
+ * A value may begin with `-`. Empty words between the options are ignored.
+ * `positional` is the name of the option that takes words without an option.
  */
 export function parseOptions<T extends Table>(
   table: T,
@@ -130,12 +130,12 @@ function resemblesOption(table: Table, word: string): boolean {
   return indexTable(table).byLetter.has(name.charAt(0)) || listFitting(table, name).length > 0
 }
 
-/** A word up to the end of the name of its option. The rest may be a password. */
+/** Cuts a word after the name of its option, because the rest may be a password. */
 function cutValue(word: string): string {
   return word.slice(0, /^\s*.*?(?:[^\S\n]|[=:]|$)/s.exec(toAscii(word, 'visible'))?.[0].length)
 }
 
-/** Names a lookalike in an invalid word, without the value in it. */
+/** Throws a mistake if an invalid word contains a lookalike character. The message leaves out the value in the word. */
 function refusePasted(table: Table, word: string): void {
   const start: string = cutValue(word)
   const [, name = ''] = /^ *-(\w[^ =]+)/.exec(word.startsWith('-') ? '' : toAscii(start)) ?? []
@@ -146,7 +146,7 @@ function refusePasted(table: Table, word: string): void {
     throw new Mistake(`${quote(typed)} ${explainLookalike(typed, isLong ? '--' : '-')}`)
 }
 
-/** A shell splits a text in typographic quotes into several words. */
+/** Throws a mistake if the shell has split a text in typographic quotes into several words. */
 function refuseSplitText({ typed, value = '' }: GivenOption, word: string, words: readonly string[]): void {
   const isOpen: boolean = hasTypographicQuotes(`${value}"`) && !hasTypographicQuotes(value)
   if (isOpen && [word, ...words].some(each => hasTypographicQuotes(value + each)))
@@ -180,7 +180,7 @@ function resolveEmptyWords(
   return isClaimed ? [...given, { name: positional, typed: `--${positional}`, value: '' }] : given
 }
 
-/** Removes the values that only a command definition has put there. */
+/** Removes the values that only a command definition has put there: allowed empty values, and those that repeat another option. */
 function dropFillers(table: Table, all: readonly GivenOption[]): GivenOption[] {
   const mayBeEmpty = ({ mayBeEmpty: beside }: Partial<Option> = {}): boolean =>
     beside === true || all.some(({ name }) => name === beside)
@@ -237,7 +237,7 @@ function askOptions(table: Table, written: string): string | undefined {
     .find(Boolean)
 }
 
-/** The options that were released first: users may have abbreviated one of them before the others existed. */
+/** Returns those of the options that were released first. Users may have abbreviated one of them before the others existed. */
 function findOldest(table: Table, names: readonly string[]): string[] {
   const releaseOf = (name: string) => table[name]?.since ?? ''
   const [first] = names.map(releaseOf).sort((one, other) => one.localeCompare(other, 'en', { numeric: true }))
@@ -267,7 +267,8 @@ function scanShort(table: Table, word: string, words: string[], synonyms: Synony
 }
 
 /**
- * `'$ARG1$'` makes one word of `-p 8080`. As in the other plugins, a text keeps the blank, and a number or a path works.
+ * Returns the value that is attached to a short option. `'$ARG1$'` makes one word of `-p 8080`.
+ * As in the other plugins, a text keeps the blank, and a number or a path works.
  * They do not read further options in this word either.
  */
 function readAttached(option: Option | undefined, attached: string): string | undefined {
@@ -278,7 +279,7 @@ function readAttached(option: Option | undefined, attached: string): string | un
   return valid ?? attached.trim()
 }
 
-/** Common mistakes are `-warning` for `--warning`, and a letter in the wrong case. */
+/** Builds the message for an unknown letter. Common mistakes are `-warning` for `--warning`, and a letter in the wrong case. */
 function unknownLetter(table: Table, word: string, letter: string, synonyms: Synonyms): string {
   const other = letter === letter.toLowerCase() ? letter.toUpperCase() : letter.toLowerCase()
   const long = Object.keys(table).find(name => word.length > 3 && name.startsWith(word.slice(1)))
@@ -337,7 +338,7 @@ interface Index {
   readonly unused: Readonly<Record<string, unknown>>
 }
 
-/** One process may read thousands of calls with the same table. */
+/** The cached index of each table. One process may read thousands of calls with the same table. */
 const indexes = new WeakMap<Table, Index>()
 
 function indexTable(table: Table): Index {
@@ -371,7 +372,7 @@ export function isValid(option: WithValue, text: string): boolean {
   return texts.every(each => option.kind.parse(each) !== undefined)
 }
 
-/** `80,443` stands for two ports. A text that is a value itself stays whole. */
+/** Splits a list such as `80,443` into its values. A text that is a valid value itself stays whole. */
 function splitList({ kind }: Many<unknown>, text: string): readonly string[] {
   const [first = '', ...others] = text.split(/, ?/)
   const isList = others.length > 0 && kind.parse(text) === undefined && kind.parse(first) !== undefined

@@ -1,8 +1,11 @@
-/** The layout of the first line of an alarm. It only looks at punctuation, as a line break looks at blanks. */
+/**
+ * Fits the text of an alarm into a short first line and continuation lines.
+ * It only looks at punctuation, as word wrapping looks at blanks.
+ */
 
 import { shorten } from '../text/text.ts'
 
-/** The length of the first line of an alarm. A phone shows so many characters of a notification. */
+/** The maximum length of the first line of an alarm. A phone shows this many characters of a notification. */
 export const maxFirstLineLength: number = 160
 
 /** A text that is split into a first line and a rest. */
@@ -12,13 +15,13 @@ export interface Folded {
   readonly rest: readonly string[]
 }
 
-/** A shorter clause is often only a subject. */
+/** The minimum length of a cut first line. A shorter clause is often only a subject. */
 const minClauseLength: number = 45
 const maxTextLength: number = 2_000
 
 /**
- * Fits a text into one line. The rest continues the wording of that line, and repeats nothing.
- * @param wordings the whole text, then shorter ways to say the same
+ * Fits a text into one line of at most `room` characters. The rest continues the wording of that line, and repeats nothing.
+ * `wordings` has the whole text first, then shorter ways to say the same.
  */
 export function fold(wordings: readonly [string, ...string[]], room: number): Folded {
   const [whole] = wordings
@@ -39,7 +42,7 @@ export function fold(wordings: readonly [string, ...string[]], room: number): Fo
     : { line, rest: [...continueSentence(chosen, start), ...later] }
 }
 
-/** The words that `start` lacks. Brackets that it has skipped come last. */
+/** Returns the continuation line with the words of a sentence that `start` lacks. Brackets that `start` has skipped come last. */
 function continueSentence(sentence: string, start: string): string[] {
   const skipped: string[] = []
   let remaining: string = sentence
@@ -70,7 +73,10 @@ export function splitSentences(text: string): string[] {
   return [-2, ...ends].map((end, at) => bounded.slice(end + 2, ends[at]))
 }
 
-/** Omits the last clauses and what stands in brackets. "but" and "expected" are no place for a cut: the fault follows them. */
+/**
+ * Shortens a sentence by omitting its last clauses and what stands in brackets.
+ * It does not cut before "but" or "expected", because the fault follows them.
+ */
 function cut(sentence: string, room: number): string {
   // One word between colons only announces what follows.
   const ends: number[] = findBreaks(sentence, /(?<!: \S{1,30})[:;] |, (?:and|although|because|so|which) /g)

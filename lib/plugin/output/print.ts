@@ -18,9 +18,8 @@ interface Unwritten {
 }
 
 /**
- * Prints a result, and returns the exit code of the process.
- * @param service begins the message about a failed write
- * @param patience how long a reader may block us, in ms
+ * Prints a result, and returns the exit code of the process. `service` begins the message about a failed write.
+ * `patience` is how long a reader may block the output, in ms.
  */
 export function printResult(service: string, result: Result, patience: number): Result['exitCode'] {
   const lost = write(1, result.stdout, patience)
@@ -36,7 +35,7 @@ export function printResult(service: string, result: Result, patience: number): 
   return (lost ?? lostRemarks) === undefined ? result.exitCode : afterFailedWrite(result.exitCode)
 }
 
-/** A failed write is never a success, but it must not hide an alarm. */
+/** Returns the exit code after a failed write. That is never a success, but it must not hide an alarm. */
 export function afterFailedWrite(exitCode: Result['exitCode']): Result['exitCode'] {
   return exitCode === exitCodes.OK ? exitCodes.UNKNOWN : exitCode
 }
@@ -64,7 +63,10 @@ function write(descriptor: number, text: string, patience: number): Unwritten | 
   return undefined
 }
 
-/** A busy worker of Nagios would cut the output. Our write has woken it, and it only sleeps again when it has read all. */
+/**
+ * Waits until a parent Nagios worker has read the output, because a busy one would cut it.
+ * The write has woken it, and it only sleeps again when it has read all.
+ */
 function waitForNagios(): void {
   const readParent = (name: string): string => readFileSync(`/proc/${process.ppid}/${name}`, 'latin1')
   try {
@@ -82,7 +84,10 @@ function sleep(ms: number): void {
 /** The signals that ask a process to end. */
 export const stopSignals = ['SIGTERM', 'SIGINT', 'SIGHUP'] as const
 
-/** After `>FILE`, half a script or half the metrics would look like the whole. A file with other content stays. */
+/**
+ * Empties the file of `>FILE` after a failed write, because half a script or half the metrics would look like the whole.
+ * A file with other content stays.
+ */
 function discardFragment({ written }: Unwritten): void {
   try {
     const about = fstatSync(1)

@@ -26,7 +26,7 @@ const families = {
   total: 'Performance data of a check: a counter.',
 } as const
 
-/** Prometheus expects base units. */
+/** The metric family and the divisor for each unit. Prometheus expects base units. */
 const units: Readonly<Record<Unit, readonly [keyof typeof families, divisor: number]>> = {
   '': ['value', 1],
   s: ['seconds', 1],
@@ -37,7 +37,7 @@ const units: Readonly<Record<Unit, readonly [keyof typeof families, divisor: num
   c: ['total', 1],
 }
 
-/** The result of one check. */
+/** The parts of a check's result that become metrics. */
 export interface Measured {
   readonly state: State
   readonly problems: readonly { readonly rule?: string }[]
@@ -56,10 +56,7 @@ export function describeFamilies<Prefix extends string>(prefix: Prefix): Record<
   return Object.fromEntries(named)
 }
 
-/**
- * The samples for the result of one check.
- * @param labels tell this call of a check from all others
- */
+/** Returns the samples for the result of one check. `labels` distinguish this call of a check from all others. */
 export function listSamples<Prefix extends string>(
   prefix: Prefix,
   { state, problems, metrics }: Measured,

@@ -1,3 +1,5 @@
+/** Renders the result tree of a check as plugin output or as JSON, within the size limits of NRPE and Nagios. */
+
 import { type Action, formatHint } from '../result/action.ts'
 import { cutLists, type Finding, metricsOf, statementsOf, worstFirst } from '../result/finding.ts'
 import { type Gap, mentionGaps, storeGap } from '../result/gap.ts'
@@ -17,20 +19,26 @@ export interface Style {
   readonly verbosity: number
   readonly colour: boolean
   readonly isTerminal?: boolean
-  /** It never becomes a notification, so its first line may be long. */
+  /** True if the output never becomes a notification, so that its first line may be long. */
   readonly isWhole?: boolean
   /** The command that explains a rule, if there is one. The output adds the id. */
   readonly explainCommand?: string
 }
 
-/** NRPE silently cuts the output at 64 KiB: we stop earlier, with the worst findings first. */
+/**
+ * The maximum size of the output in bytes.
+ * NRPE silently cuts it at 64 KiB, so the check stops earlier, with the worst findings first.
+ */
 const outputLimit = 60_000
-/** After a check has ended, a worker of Nagios reads only so many more bytes. */
+/** After a check has ended, a worker of Nagios reads only this many more bytes. */
 export const nagiosBlock = 4_096
-/** NRPE v2 and NSCA cut the first line at 1 KB, and the perfdata needs some of it. */
+/**
+ * The maximum length of the sentence in the first line.
+ * NRPE v2 and NSCA cut that line at 1 KB, and the perfdata needs some of it.
+ */
 const sentenceLimit = 400
 const lineLimit = 1_000
-/** Thousands of metrics must leave room for the problems. */
+/** The maximum size of the perfdata in bytes. Thousands of metrics must leave room for the problems. */
 export const perfdataLimit = 50_000
 /** The usual size of a perfdata item without its label. */
 const valueBytes = 12
@@ -70,7 +78,10 @@ export function countOmitted(labels: readonly string[]): number {
   return labels.length - fitting(labels, perfdataLimit, valueBytes).length
 }
 
-/** The first items that fit. Half an item would be read as a wrong value. @param extra bytes for each item */
+/**
+ * Returns the first items that fit into `limit` bytes, with `extra` bytes for each.
+ * It keeps whole items, because half an item would be read as a wrong value.
+ */
 function fitting(items: readonly string[], limit: number, extra = 1): readonly string[] {
   let size = 0
   const end = items.findIndex(item => {
@@ -134,7 +145,7 @@ export function publish(
   return { ...finding, text: formatPhrase(finding.text), hint: formatHint(finding.actions), children }
 }
 
-/** The worst findings of a tree, without details and metrics. @param longest of its lists */
+/** Reduces a tree to its worst findings, without details and metrics. `longest` is the maximum length of its lists. */
 function prune(finding: Finding, room: { left: number }, longest: number): PublishedFinding {
   const children = worstFirst(finding.children).flatMap(child =>
     room.left-- > 0 ? prune(child, room, longest) : [],
@@ -167,8 +178,8 @@ export function renderFacts(facts: unknown, replace?: (key: string, value: unkno
 }
 
 /**
- * The worst problem and the number of others; or the text of the root and the amount of advice, if all is OK. `--state`
- * must not hide a problem.
+ * Renders the summary: the worst problem and the number of others or, if all is OK, the text of the root and the amount of
+ * advice. A problem that `--state` has made OK replaces that text, so that it is not hidden.
  */
 function renderSentence(finding: Finding): string {
   if (finding.state === 'OK') {
@@ -183,7 +194,10 @@ function renderSentence(finding: Finding): string {
   return separateBrackets(shorten(describe(worst), sentenceLimit) + more)
 }
 
-/** The first line of an alarm is short. The tree of a group has the whole sentence anyway. */
+/**
+ * Fits the summary of an alarm into a short first line.
+ * A group gets no continuation lines, because its tree has the whole sentence anyway.
+ */
 function foldSentence(finding: Finding, { service, isWhole }: Style): Folded {
   const room: number = maxFirstLineLength - `${service} ${finding.state} - `.length
   if (finding.state === 'OK' || isWhole) return { line: renderSentence(finding), rest: [] }
@@ -201,7 +215,7 @@ function findWorst(finding: Finding): [worst: Finding, more: string] {
   return [worst, others.length > 0 ? ` (and ${others.length} more)` : '']
 }
 
-/** The text of a finding, then its place in a file. */
+/** Formats the text of a finding, followed by its place in a file. */
 function describe({ span, text }: Finding, write: (phrase: Phrase) => string = formatPhrase): string {
   const place: string | undefined = span && `${span.file}:${span.line}:${span.column}`
   return tidy(clean(addPlace(write(text), place)).trimStart())
@@ -236,7 +250,10 @@ function* renderBelow(finding: Finding, depth: number, style: Style, isEvidence 
   for (const child of worstFirst(finding.children)) yield* renderNode(child, depth, style, below)
 }
 
-/** Many healthy hosts run their checks on a read-only file system. So only -v shows a failure to save state. */
+/**
+ * Returns the gaps without a failure to save state, which only -v shows.
+ * Many healthy hosts run their checks on a read-only file system.
+ */
 function listMainGaps({ unchecked = [] }: Finding): Gap[] {
   return unchecked.filter(({ kind }) => kind !== storeGap.kind)
 }
@@ -258,7 +275,7 @@ function indent(depth: number): string {
   return '  '.repeat(depth)
 }
 
-/** A state in its colour, or another text in this colour. */
+/** Colours a state, or another text with the colour of this state. */
 export function paint(
   state: keyof typeof colours,
   style: Pick<Style, 'colour'>,

@@ -1,32 +1,41 @@
-/** A terminal can show each command. A mail of Nagios loses characters, and what remains would be another command. */
+/**
+ * Formats the commands in hints. A terminal can show any command.
+ * A notification of Nagios loses some characters, and what remains would be another command.
+ */
 
 import { type Action, formatAction } from '../result/action.ts'
 import { clean } from '../text/text.ts'
 
-/** The default of illegal_macro_output_chars. Without its `$`, an argument `$(…)` is a syntax error, so nothing runs. */
+/**
+ * The characters that Nagios removes by default (illegal_macro_output_chars).
+ * `$(` is allowed: without its `$`, such an argument is a syntax error, so nothing runs.
+ */
 const removedByNagios: RegExp = /[`~&|'"<>]|\$(?!\()/
 
-/** Keeps pipes and redirections. A name from outside is in quotes, so it stays escaped. */
+/** Cleans a command for output, but keeps pipes and redirections. A name from outside is in quotes, so it stays escaped. */
 export function cleanCommand(command: string): string {
   return command.replace(/'[^']*'|\\.|(?<= )([|>])(?= )|[^'\\|>]+|./gsu, (part, kept) => kept ?? clean(part))
 }
 
-/** A line for a terminal, which ends with this command. */
+/** Cleans a line for a terminal that ends with this command. */
 export function cleanStep(line: string, command: string = ''): string {
   return clean(line.slice(0, line.length - command.length)) + cleanCommand(command)
 }
 
-/** In the first line of a result, Nagios also replaces a semicolon, and its mail command misreads a backslash. */
+/**
+ * True if the command of an action survives in the first line of a result.
+ * There, Nagios also replaces a semicolon, and its mail command misreads a backslash.
+ */
 export function fitsFirstLine({ command = '' }: Action): boolean {
   return !removedByNagios.test(command) && !/[;\\]/.test(command)
 }
 
-/** `(1) modprobe ipip (2) ip link set tunl0 up` */
+/** Numbers several commands: `(1) modprobe ipip (2) ip link set tunl0 up`. */
 export function numberCommands(commands: readonly string[]): string {
   return commands.map((each, at) => (commands.length === 1 ? each : `(${at + 1}) ${each}`)).join(' ')
 }
 
-/** An action below the first line of a check. Even in a terminal, only the perfdata may follow a pipe. */
+/** Formats an action for the lines below the first line of a check. Even in a terminal, only the perfdata may follow a pipe. */
 export function showAction(action: Action, isTerminal: boolean): string {
   const { command = '' } = action
   if (isTerminal || !removedByNagios.test(command))

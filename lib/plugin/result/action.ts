@@ -1,6 +1,6 @@
 /** One thing to do about a problem. The output shows it as a hint. */
 export interface Action {
-  /** `look` changes nothing: it finds out more. */
+  /** `fix` changes something. `look` only inspects, to find out more. */
   readonly kind: 'fix' | 'look'
   /** One sentence that begins with the verb, without a full stop. */
   readonly text: string
@@ -10,13 +10,13 @@ export interface Action {
   readonly isAlternative?: true
 }
 
-/** An action as a sentence without a full stop, so that its command can be pasted. */
+/** Formats an action as a sentence without a full stop, so that its command can be pasted. */
 export function formatAction({ text, command, isAlternative }: Action): string {
   const words = isAlternative ? `Or ${text.charAt(0).toLowerCase()}${text.slice(1)}` : text
   return command === undefined ? words : `${words}: ${command}`
 }
 
-/** All actions in one line, as the key `hint` has them in JSON. */
+/** Joins all actions into one line, as the key `hint` has them in JSON. */
 export function formatHint(hint: readonly Action[] = []): string | undefined {
   return hint.map(formatAction).join('. ').replaceAll('?. ', '? ') || undefined
 }

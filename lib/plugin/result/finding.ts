@@ -29,7 +29,7 @@ export interface Finding<Id extends string = string> {
   readonly span?: Span
   /** A recommendation: nothing is wrong, so its state is OK. With `--strict` it is a WARNING. */
   readonly advice?: true
-  /** `--state` has changed the state; the sentence still describes the problem. */
+  /** True if `--state` has changed the state. The sentence still describes the problem. */
   readonly restated?: true
   /** What a problem is about, for the JSON: its host, and any lists of names. */
   readonly about?: { readonly host?: string }
@@ -84,8 +84,9 @@ export function group<F extends Finding>(text: Phrase, children: readonly F[], e
 }
 
 /**
- * Makes a statement whose state follows from a metric. One call for state and perfdata: no threshold is judged without
- * being plotted. If the value is out of range, the text ends with the expected one.
+ * Makes a statement whose state follows from a metric.
+ * One call gives both the state and the perfdata, so that every threshold is also plotted.
+ * If the value is out of range, the text ends with the expected one.
  */
 export function measure<F extends Finding = Finding<never>>(
   text: Phrase,
@@ -99,11 +100,11 @@ export function measure<F extends Finding = Finding<never>>(
   return state(verdict, whole, { ...extras, metrics: [metric, ...(extras.metrics ?? [])] })
 }
 
-/** What selects the state of a problem. Only a rule with thresholds or an option lets the judge choose it. */
+/** What selects the state of a problem. Only a rule with thresholds or with an option for its state lets the caller choose it. */
 export interface StateChoice<R extends Rule = Rule> {
   readonly case?: R extends { cases?: infer Cases } ? keyof Cases & string : never
   readonly state?: R extends { state: 'range' } | { stateOption: string } ? Level : never
-  /** Its thresholds decide the state, as in measure(). */
+  /** A metric whose thresholds decide the state, as in `measure`. */
   readonly metric?: R extends { state: 'range' } ? Metric : never
 }
 
@@ -150,7 +151,7 @@ export function worstFirst<F extends Finding>(findings: readonly F[]): F[] {
 
 /**
  * Applies `--state RULE=STATE` and `--strict` to a tree. Findings that are OK stay OK, unless they are advice.
- * @param isStrict advice is a WARNING
+ * With `isStrict`, advice is a WARNING.
  */
 export function override<F extends Finding>(
   finding: F,

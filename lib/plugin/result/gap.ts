@@ -3,22 +3,22 @@ import type { Action } from './action.ts'
 
 /** Something that a check could not check, because it has not read or understood a source. */
 export interface Gap {
-  /** Code that treats some gaps differently reads this, and never the subject: `firewall`. */
+  /** The category, such as `firewall`. Code that treats some gaps differently reads this, and never the subject. */
   readonly kind?: string | undefined
-  /** `traffic control` */
+  /** What was not checked, such as `traffic control`. */
   readonly subject: string
-  /** `tc qdisc show ended with exit code 1` */
+  /** Why it was not checked, such as `tc qdisc show ended with exit code 1`. */
   readonly reason: string
   readonly actions: readonly Action[]
 }
 
-/** The gap if a check cannot save its state. The check has still seen the present state of its host. */
+/** The gap for a check that cannot save its state. The check has still seen the current state of its host. */
 export const storeGap = { kind: 'state directory', subject: 'changes since earlier runs' } as const
 
-/** The most gaps in one result. */
+/** The maximum number of gaps in one result. */
 export const gapLimit = 10
 
-/** The end of a sentence that says that all is well: ` (not checked: traffic control)`. */
+/** Returns the suffix for the sentence of an OK result: ` (not checked: traffic control)`. */
 export function mentionGaps(subjects: readonly string[]): string {
   return subjects.length === 0 ? '' : ` (not checked: ${joinWords([...new Set(subjects)], 3)})`
 }

@@ -1,7 +1,7 @@
 import { alerts, formatNumber, formatRange, type Range } from './range.ts'
 import type { State } from './state.ts'
 
-/** Only units of the guidelines: Icinga ignores others, and reads `m` as minutes. */
+/** The unit of a metric. Only units of the guidelines are allowed: Icinga ignores others, and reads `m` as minutes. */
 export type Unit = '' | 's' | 'ms' | 'us' | '%' | 'B' | 'c'
 
 /** A measured value with its thresholds. If it could not be measured (undefined or NaN), perfdata has `U`. */

@@ -7,7 +7,7 @@ export type Phrase = string | { readonly parts: readonly (string | Placeholder)[
 /** A part of a phrase that a report about several hosts may replace. */
 export interface Placeholder {
   /**
-   * `host`: the host that the check runs on, or whose file it reads. `asker`: the host that asks from outside.
+   * `host`: the host that the check runs on, or whose file it reads. `asker`: the host that probes from outside.
    * `peer`, `pair`: the other host of a comparison, and both. `address`: an address whose host may have a known name.
    * `forecast`: the expected impact, which a long first line omits.
    */
@@ -40,7 +40,7 @@ export function joinPhrases(phrases: readonly (Phrase | number)[], separator = '
 
 type Parts = (string | Placeholder)[]
 
-/** Joins each text with the text before it. */
+/** Appends a phrase to `parts`, and merges adjacent texts. */
 function append(parts: Parts, phrase: Phrase | number | Placeholder): void {
   const last = parts.at(-1)
   if (typeof phrase !== 'object') {

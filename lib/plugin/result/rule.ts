@@ -17,7 +17,7 @@ export interface Rule {
 /** The rules of a check, by their ids. */
 export type Rules = Readonly<Record<string, Rule>>
 
-/** The id of the rule that a user means with this one, which may be a former id. */
+/** Returns the current id of the rule that a user has written, which may be a former id. */
 export function findRuleId(rules: Rules, written: string): string | undefined {
   return Object.hasOwn(rules, written)
     ? written

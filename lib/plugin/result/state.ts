@@ -12,7 +12,7 @@ export const exitCodes: Readonly<Record<State, 0 | 1 | 2 | 3>> = {
   UNKNOWN: 3,
 }
 
-/** Worst first. UNKNOWN must not hide a known outage, and WARNING must not hide that half of the facts are missing. */
+/** The states, worst first. UNKNOWN must not hide a known outage, and WARNING must not hide that half of the facts are missing. */
 const worstFirst: readonly State[] = ['CRITICAL', 'UNKNOWN', 'WARNING', 'OK']
 
 /** The rank of a state for sorting; 0 is the worst. Advice comes before what is simply OK. */

@@ -1,4 +1,4 @@
-/** From a command line to a call, or to the answer that there is nothing to check. */
+/** Turns a command line into a call, or into a result that runs no check: the help, the version, or a usage error. */
 
 import type { Call, Check, Mode } from '../check.ts'
 import { commonIdle, commonOptions, validateCommon } from '../options/common.ts'
@@ -15,7 +15,7 @@ import { exitCodes } from '../result/state.ts'
 import { advise } from '../text/nearest.ts'
 import { quote } from '../text/text.ts'
 
-/** A command line that checks nothing. Without a reason, it asks for the help or the version. */
+/** The result of a command line that runs no check. `reason` is the usage error, and is absent for the help or the version. */
 export type Refused = Result & { readonly reason?: string }
 
 /** The result of a refused command line, without the key that only programs read. */
@@ -83,10 +83,10 @@ export function readCall<C extends Check>(check: C, argv: readonly string[]): Ca
   }
 }
 
-/** Nagios and Icinga kill a check after 60 s, and its output is lost. */
+/** The maximum timeout that other options can imply. Nagios and Icinga kill a check after 60 s, and its output is lost. */
 const maxImpliedSeconds = 50
 
-/** Without -t, a call gets the time that its other options need, as in check_http and check_ping. */
+/** Extends the timeout to what the other options need, unless -t is given. check_http and check_ping do the same. */
 function extendTimeout(call: Call): Call['values'] {
   const { mode, values } = call
   const timeout: number = Math.min(maxImpliedSeconds, mode.neededSeconds?.(values) ?? 0)
@@ -127,7 +127,7 @@ function twoModes(check: Check, values: Readonly<Record<string, unknown>>): stri
   return given.length > 1 ? `use only one of ${given.join(' and ')}` : undefined
 }
 
-/** The word after --help selects a part of the help: `--help all`, `--help tls`. */
+/** Renders the help. The word after --help selects a part of it: `--help all`, `--help tls`. */
 function showHelp(check: Check, mode: Mode, argv: readonly string[]): Result {
   const [, word] = /(?:^| )(?:-h|--help)[ =](\S+)/.exec(argv.join(' ')) ?? []
   return { exitCode: exitCodes.UNKNOWN, stdout: renderHelp(check, mode, check.version, word) }
@@ -145,7 +145,7 @@ export function tableOf(check: Check, mode: Mode): Table {
   return ofModes.getOrInsertComputed(mode, () => ({ ...commonOptions, ...modeFlags(check), ...mode.options }))
 }
 
-/** All calls of a mode in which an option has no effect. */
+/** Returns all declarations of when an option of this mode has no effect. */
 export function idleOf(mode: Mode): readonly Idle<Call['values']>[] {
   return [...(mode.idle ?? []), ...commonIdle]
 }

@@ -5,7 +5,7 @@ import { type Signal, Switch } from './signal.ts'
 
 /** A running deadline. Its timer keeps the process alive until `stop` is called, or `using` ends it. */
 export interface RunningDeadline extends Deadline, Disposable {
-  /** Resolves `graceMs` after the deadline: the probes can report it themselves before. */
+  /** Resolves `graceMs` after the deadline, so that the probes can first report the timeout themselves. */
   readonly overdue: Promise<void>
   stop(): void
 }
@@ -13,14 +13,13 @@ export interface RunningDeadline extends Deadline, Disposable {
 /** Time for the probes to kill their children and return partial results. */
 export const graceMs = 500
 
-/** The lost time at the start of a run, by the signal of its deadline. Its checks inherit it. */
+/** The lost time (see lost-time.ts) at the start of a run, by the signal of its deadline. The checks of that run inherit it. */
 const lostAtStart = new WeakMap<Signal, number>()
 
 /**
- * Starts the deadline of one check.
- * @param seconds the time limit of the whole check
- * @param outer ends the check early (SIGTERM, a front end that shuts down)
- * @param isHurried nobody has chosen the limit. So the check gets back the time that an overloaded host takes from it
+ * Starts the deadline of one check. `seconds` is the time limit of the whole check.
+ * `outer` ends the check early, for example at SIGTERM or when a front end shuts down.
+ * `isHurried` means that nobody has chosen the limit, so the check gets back the time that an overloaded host takes from it.
  */
 export function startDeadline(seconds: number, outer: Signal, isHurried = false): RunningDeadline {
   const began = process.hrtime()
@@ -44,7 +43,7 @@ export function startDeadline(seconds: number, outer: Signal, isHurried = false)
     const owed: number = seconds * 1000 + lost - elapsed()
     if (lost < starvedMs) expire()
     else if (isHurried && owed > 0) timers.push(setTimeout(decide, owed))
-    // Timers fire first, although answers may have been waiting for seconds.
+    // Timers fire before I/O is read, although responses may have been waiting for seconds.
     else setImmediate(() => signal.aborted || expire())
   }
   const stop = (): void => {

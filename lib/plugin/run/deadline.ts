@@ -6,7 +6,8 @@ export interface Deadline {
   /** The time for the whole check, in seconds. */
   readonly seconds: number
   /**
-   * The check is one of many in a run, and nobody has chosen its time limit. It may end a wait early if the answer is clear.
+   * True if the check is one of many in a run, and nobody has chosen its time limit.
+   * It may then end a wait early if the result is clear.
    */
   readonly isHurried?: boolean
   /** Milliseconds since the check began, monotonic, with fractions. */
@@ -18,7 +19,8 @@ export interface Deadline {
 }
 
 /**
- * The value that `start` settles with, or that of `expire` if the deadline comes first. Nothing is started after it.
+ * Returns the value that `start` settles with, or that of `expire` if the deadline comes first.
+ * `start` is not called after the deadline.
  */
 export function raceDeadline<T>(
   { signal }: Deadline,
@@ -37,7 +39,10 @@ export function raceDeadline<T>(
   })
 }
 
-/** A deadline for one question, which must not use up the time of all others. It gets all of these seconds. */
+/**
+ * Returns a shorter deadline for one request, which must not use up the time of all others.
+ * It is not `isHurried`, so the request gets all of these seconds.
+ */
 export function withinSeconds(seconds: number, deadline: Deadline): Deadline {
   const [began, left] = [deadline.elapsed(), remaining(deadline) / 1000]
   return {

@@ -1,11 +1,11 @@
 /**
- * The time in which this thread should have run, but did not: the host was overloaded, swapped, or was paused.
- * A server is not to blame for it. Waiting for an answer is not lost time, and neither is computing.
+ * Measures the time in which this thread should have run, but did not: the host was overloaded, swapped, or was paused.
+ * A server is not to blame for it. Waiting for a response is not lost time, and neither is computing.
  */
 
 /** Milliseconds between two measurements. Most checks have ended before the first one. */
 const beatMs = 200
-/** Milliseconds. Thousands of connections may ask at once, and they share a reading. */
+/** How long a measurement is reused, in milliseconds. Thousands of connections may need it at once. */
 const sharedMs = 5
 
 interface Reading {
@@ -22,7 +22,7 @@ let hasBeaten = false
 let last: Reading | undefined
 let lost = 0
 
-/** Measures until the result is called. */
+/** Starts to measure the lost time, and returns the function that stops it. */
 export function watchLostTime(): () => void {
   if (watchers++ === 0) {
     last = read()
@@ -38,7 +38,7 @@ export function watchLostTime(): () => void {
   }
 }
 
-/** Milliseconds. Only the difference between two results has a meaning. */
+/** Returns the lost time so far, in milliseconds. Only the difference between two results has a meaning. */
 export function readLostTime(): number {
   if (last === undefined || process.uptime() * 1000 - last.time < sharedMs) return lost
   const now: Reading = read()

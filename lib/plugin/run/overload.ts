@@ -4,7 +4,10 @@ import type { Deadline } from './deadline.ts'
 /** The lost milliseconds from which a host counts as overloaded. A check on a host that is merely busy loses less. */
 export const starvedMs = 3_000
 
-/** The reason and the hint for all that an overloaded host cannot do. Other versions search for this text, so it must not change. */
+/**
+ * The reason and the hint for anything that fails because this host is overloaded.
+ * Other versions search for this text, so it must not change.
+ */
 export const overload: { readonly text: string; readonly hint: readonly Action[] } = {
   text: 'the host of the check is overloaded',
   hint: [{ kind: 'look', text: 'Find what keeps that host busy', command: 'top -b -n 1' }],

@@ -21,9 +21,9 @@ export function runPlugin(check: Check): Promise<never> {
 
 /**
  * Makes this process a plugin. Whatever `start` does, the process prints a first line to stdout and exits with 0 to 3.
- * @param service begins the line about a crash or a failed write
- * @param controller is aborted by a signal such as SIGTERM, and by a crash
- * @param patience how long a reader of stdout may block the process, in ms
+ * `service` begins the line about a crash or a failed write.
+ * `controller` is aborted by a signal such as SIGTERM, and by a crash.
+ * `patience` is how long a reader of stdout may block the process, in ms.
  */
 export async function runProcess(
   service: string,
@@ -49,7 +49,7 @@ export async function runProcess(
   }
 }
 
-/** The surroundings of a check that has this process for itself. */
+/** Returns the environment for a check that has this process to itself. */
 export function describeProcess<Probes>(service: string, probes: Probes): Surroundings<Probes> {
   const exit = (result: Result): never => finish(service, result)
   return { probes, colour: mayColour(), isTerminal: isTerminal(), exit, isOwnProcess: true }

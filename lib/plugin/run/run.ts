@@ -42,12 +42,13 @@ export function reportOverload(call: Call, reason: string): Result {
 }
 
 /**
- * Milliseconds from the start of a process to its check. After the first, even little computing takes long. After the second,
- * a long check would take longer than the 60 s after which Nagios kills it and reports CRITICAL. A -t above 30 s raises it.
+ * Limits for the milliseconds from the start of a process to its check. After `slow`, even little computing takes long.
+ * After `hopeless`, a long check would take longer than the 60 s after which Nagios kills it and reports CRITICAL.
+ * A -t above 30 s raises `hopeless`.
  */
 const startMs = { slow: 3_000, hopeless: 10_000 }
 
-/** Names the reason if this host is to blame. */
+/** Builds the UNKNOWN finding for a check without a result. It names the overload if this host is to blame. */
 function reportNoResult({ check, mode, values }: Call, text: string, isOverloaded: boolean): Finding {
   if (!isOverloaded) return state('UNKNOWN', `${check.name} ${text}`)
   const finding: Finding = state('UNKNOWN', `${check.name} ${text}: ${overload.text}`, {

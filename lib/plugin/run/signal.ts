@@ -12,7 +12,10 @@ export class Switch implements Signal {
   aborted = false
   readonly #listeners = new Set<() => void>()
 
-  /** It also aborts when the outer signal does, and after so many milliseconds. Its timer does not keep the process alive. */
+  /**
+   * Returns a signal that aborts after `ms` milliseconds, or when the outer signal does.
+   * Its timer does not keep the process alive.
+   */
   static within(ms: number, outer: Signal): Switch {
     const inner = new Switch()
     const abort = () => {

@@ -2,9 +2,9 @@ import { readLostTime } from './lost-time.ts'
 
 /** Milliseconds. A timer that fires later than this shows that the process was busy. */
 const usualDelay = 50
-/** Milliseconds that a server gets at least, once the process is free again. */
+/** The minimum extra milliseconds that a server gets, once the process is free again. */
 const leastRest = 500
-/** Milliseconds. A wait that has lost less time does not get it back. */
+/** A wait that has lost fewer milliseconds than this does not get them back. */
 const leastLoss = 1_000
 
 /** A timer that can be stopped. */
@@ -13,9 +13,9 @@ export interface Timer {
 }
 
 /**
- * The time limit for a server. Checks share a process, and one of them may compute for seconds. Then an answer waits unread, or
- * a request is not sent yet. That is not the server's fault, so it gets more time, once. It also gets back the time in which this
- * host has not run the process. The timer does not keep the process alive.
+ * Starts the timeout for a server's response. Checks share a process, and one of them may compute for seconds.
+ * Then a response waits unread, or a request is not sent yet. That is not the server's fault, so it gets more time, once.
+ * It also gets back the time in which this host has not run the process. The timer does not keep the process alive.
  */
 export function limitWaiting(ms: number, expire: () => void): Timer {
   const [began, lostBefore] = [process.uptime() * 1000, readLostTime()]

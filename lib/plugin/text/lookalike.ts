@@ -1,7 +1,7 @@
 /**
- * Characters that look like ASCII or are invisible. Web pages, word processors and Chinese input methods produce them.
- * They are legitimate in comments, names and other free text, so a reader only asks about syntax, or about a value
- * that it has refused.
+ * Finds characters that look like ASCII or are invisible. Web pages, word processors and Chinese input methods produce them.
+ * They are legitimate in comments, names and other free text, so a parser only looks for them in syntax, or in a value that
+ * it has refused.
  */
 
 /** A character that resembles an ASCII one, with its position. Word processors and input methods produce them. */
@@ -10,17 +10,23 @@ export interface Lookalike {
   readonly character: string
   /** The offset in the text. */
   readonly index: number
-  /** `a full-width ':' (U+FF1A)`. It does not contain the character, so nobody can copy it from a message. */
+  /**
+   * Its description, such as `a full-width ':' (U+FF1A)`.
+   * It does not contain the character, so nobody can copy it from a message.
+   */
   readonly name: string
   /** The ASCII character that belongs there. Empty for an invisible character. */
   readonly ascii: string
-  /** It is punctuation of a Chinese or other non-ASCII text, so it is probably meant. */
+  /** True if it is punctuation of a Chinese or other non-ASCII text, so that it is probably intended. */
   readonly isInText: boolean
 }
 
 type Character = Omit<Lookalike, 'index' | 'isInText'>
 
-/** The first matching row counts. Without `ascii`, the compatibility form of Unicode (NFKC) gives it. */
+/**
+ * The lookalike characters. The first matching row counts.
+ * Without `ascii`, the compatibility form of Unicode (NFKC) gives the replacement.
+ */
 const rows: readonly (readonly [characters: string, name: string, ascii?: string])[] = [
   ['\u00a0\u202f', 'a no-break space'],
   ['\u3000', 'a full-width space'],
@@ -53,7 +59,7 @@ function classify(character: string): Character {
   })
 }
 
-/** The characters that our output or Nagios replaces or removes. */
+/** The names of the characters that the output or Nagios replaces or removes. */
 const inWords: Readonly<Record<string, string>> = {
   '|': 'vertical bar',
   '<': 'less-than sign',
@@ -124,15 +130,15 @@ export function toAscii(text: string, only?: Lookalike['kind']): string {
   })
 }
 
-/** `Replace this character with ':'`, as a hint for a message that has named it. */
+/** Returns a hint such as `Replace this character with ':'`, for a message that has named the character. */
 export function writeFix({ ascii }: Pick<Lookalike, 'ascii'>): string {
   return ascii === '' ? 'Remove this character' : `Replace this character with ${show(ascii)}`
 }
 
 /**
  * Names the first lookalike of a text, to follow a subject such as "line 3" or "it":
- * `contains a full-width ':' (U+FF1A): replace it with ':'`. Undefined if the text has none.
- * @param dash what belongs in the place of a typographic dash
+ * `contains a full-width ':' (U+FF1A): replace it with ':'`. Returns undefined if the text has none.
+ * `dash` is what belongs in the place of a typographic dash.
  */
 export function explainLookalike(text: string, dash: string = '-'): string | undefined {
   const first: Lookalike | undefined = findLookalikes(text).next().value
@@ -142,9 +148,9 @@ export function explainLookalike(text: string, dash: string = '-'): string | und
 }
 
 /**
- * Like `explainLookalike`, for a text that a reader has refused. Blames a lookalike only if the text would be valid
+ * Like `explainLookalike`, for a text that a parser has refused. It blames a lookalike only if the text would be valid
  * without it, or if all the rest is ASCII: in a Chinese sentence, a full-width comma is probably not the mistake.
- * @param isSecret only the first reason counts, so that the result reveals syntax and no part of a password
+ * With `isSecret`, only the first reason counts, so that the result reveals syntax and no part of a password.
  */
 export function blameLookalike(
   text: string,

@@ -2,8 +2,8 @@ import { blameLookalike } from './lookalike.ts'
 import { listSome } from './text.ts'
 
 /**
- * The candidate that a mistyped word probably means; undefined if none is similar.
- * @param typos the most letters that may be wrong. A third of the word is never exceeded.
+ * Returns the candidate that a mistyped word probably means, or undefined if none is similar.
+ * `typos` is the maximum number of wrong letters. A third of the word is never exceeded.
  */
 export function nearest(
   word: string,
@@ -23,7 +23,7 @@ export function nearest(
 
 /**
  * Names the one or two candidates that a wrong word may mean, or else a few of them.
- * @param elsewhere where to find them, if they are many and none is similar
+ * `elsewhere` says where to find them, if they are many and none is similar.
  */
 export function advise(word: string, names: readonly string[], elsewhere?: string): string {
   const pasted: string | undefined = blameLookalike(word)

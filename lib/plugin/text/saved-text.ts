@@ -1,5 +1,5 @@
 /**
- * The text of a file that a person has saved: without a byte order mark, and with LF at the end of each line.
+ * Decodes a file that a person has saved, without a byte order mark, and with LF at the end of each line.
  * Editors on Windows and `>` of PowerShell write UTF-16. Other bytes that are not UTF-8 become `undecodable`.
  */
 export function decodeSavedText(bytes: Buffer): string {
@@ -8,7 +8,7 @@ export function decodeSavedText(bytes: Buffer): string {
     .replace(/\r\r?\n|\r/g, '\n')
 }
 
-/** Replaces a byte that is not UTF-8. The file does not show whether it is Latin-1, GBK or something else. */
+/** The character that replaces a byte that is not UTF-8. The file does not show whether it is Latin-1, GBK or something else. */
 export const undecodable = '\ufffd'
 
 function decode(bytes: Buffer): string {

@@ -1,4 +1,7 @@
-/** Quotes a word for a shell, if it needs quotes. A hint is split after a full stop, so the result never looks like two sentences. */
+/**
+ * Quotes a word for a shell, if it needs quotes.
+ * The result never looks like two sentences, because a hint is split after a full stop.
+ */
 export function quoteWord(word = ''): string {
   if (/^[\w@%+=:,./-]+$/.test(word)) return word
   return `'${word.replaceAll("'", "'\\''").replace(/\.(?= [A-Z])/g, ".''")}'`

@@ -47,13 +47,13 @@ export function quote(text: string, max = 80): string {
   return `'${shorten(clean(text.slice(0, max + 2)), max)}'`
 }
 
-/** `1 packet`, `5 packets`, `no packets`. */
+/** Formats a number with its noun: `1 packet`, `5 packets`, `no packets`. */
 export function count(number: number, noun: string, nouns = `${noun}s`): string {
   if (number === 0) return `no ${nouns}`
   return number === 1 ? `1 ${noun}` : `${number} ${nouns}`
 }
 
-/** `a, b, c, d, e and 7 more` */
+/** Lists the first items, and counts the rest: `a, b, c, d, e and 7 more`. */
 export function listSome(items: readonly string[], max = 5): string {
   if (items.length <= max + 1) return items.join(', ')
   return `${items.slice(0, max).join(', ')} and ${items.length - max} more`
@@ -70,7 +70,7 @@ export function plural(number: number, one: string, several: string): string {
   return number === 1 ? one : several
 }
 
-/** `192.0.2.10 is`, `192.0.2.10 and 192.0.2.11 are` */
+/** Lists names with the verb that agrees with them: `192.0.2.10 is`, `192.0.2.10 and 192.0.2.11 are`. */
 export function withVerb(names: readonly string[], one = 'is', several = 'are', max = 5): string {
   return `${joinWords(names, max)} ${plural(names.length, one, several)}`
 }

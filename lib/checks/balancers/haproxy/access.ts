@@ -13,7 +13,7 @@ export function listCertificateFiles(options: Line): string[] {
   return listFollowing(options, 'crt-list')
 }
 
-/** Its lines look like `/etc/ssl/shop.pem [verify required] shop.example.com !old.example.com`. */
+/** Parses a crt-list. Its lines look like `/etc/ssl/shop.pem [verify required] shop.example.com !old.example.com`. */
 export function readCertificateList(text: string): ListedCertificate[] {
   return text.split('\n').flatMap(row => {
     const [, settings = '', filters] =
@@ -24,7 +24,7 @@ export function readCertificateList(text: string): ListedCertificate[] {
   })
 }
 
-/** Completes the access to each website. It is absent unless the port speaks HTTP or TLS. */
+/** Completes `access` of each website from a bind line. It is absent unless the port speaks HTTP or TLS. */
 export function addAccess(
   websites: readonly ListedWebsite[],
   section: Section,

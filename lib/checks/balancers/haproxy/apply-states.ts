@@ -13,7 +13,7 @@ export interface Reported {
   readonly state: ServerState | undefined
 }
 
-/** @param age seconds since HAProxy has loaded its files */
+/** Applies the reported states to the servers of a pool. `age` is the seconds since HAProxy has loaded its files. */
 export function applyStates(pool: ConfiguredPool, all: readonly Reported[], age: number): ConfiguredPool {
   const hasBeenUp = ({ server, state }: Reported): boolean => {
     if (state === undefined || server.inUse === 'no') return false
@@ -62,7 +62,10 @@ function applyState(listed: ListedServer, state: ServerState, { needs }: Configu
   }
 }
 
-/** @param isFromLog a follower stays down after its restart, so the log keeps the reason from the time before */
+/**
+ * True if a server may only be down because it has the other database role. With `isFromLog`, a connection error counts too:
+ * a follower stays down after its restart, so the log keeps the reason from the time before.
+ */
 function mayHaveOtherRole({ defect, link }: ListedServer, isFromLog: boolean = false): boolean {
   const kind = defect?.kind
   // After a switchover, the new role must pass several health checks.

@@ -11,7 +11,7 @@ import type { CheckRequest, ConfiguredPool, ListedServer, WatchRequest } from '.
 const maxPools: number = 3
 const maxSeconds: number = 2
 
-/** Asks one server of each pool, because the others have the same health check. */
+/** Sends test requests to one failed server of each pool. One is enough, because the others have the same health check. */
 export function askAsClient(
   { pools, entrances = [], isEdited }: WatchRequest,
   probes: Probes,
@@ -38,7 +38,10 @@ export function askAsClient(
   return Promise.all(pools.map(complete))
 }
 
-/** With most 5xx, a server reports a fault that its other pages may not show. */
+/**
+ * True if the failed health check may be wrong about the server.
+ * Most 5xx do not count: with them, a server reports a fault that its other pages may not show.
+ */
 function mayBeMisjudged({ defect, link }: ListedServer): boolean {
   if (defect === undefined || link.isUntestable) return false
   const { kind, code = 0 } = defect
@@ -46,7 +49,10 @@ function mayBeMisjudged({ defect, link }: ListedServer): boolean {
   return kind === 'status' && (code < 500 || code === 501 || code === 505)
 }
 
-/** Sends at most two requests, because the server may be in trouble already. */
+/**
+ * Finds how the health check differs from a request that works.
+ * Sends at most two requests, because the server may be in trouble already.
+ */
 async function findContrast(
   { address, defect, link }: ListedServer,
   check: CheckRequest,
@@ -89,7 +95,7 @@ function describeBoth(check: CheckRequest, client: CheckRequest): Pick<Contrast,
   return { check: describeDifference(check, client), client: describeDifference(client, check) }
 }
 
-/** `GET /health without Host` */
+/** Describes a request by what differs from the other one: `GET /health without Host`. */
 function describeDifference({ method, path, version, host }: CheckRequest, other: CheckRequest): string {
   const words: string[] = [method, admitUrl(path).slice(0, 60)]
   if (version !== other.version) words.push(`HTTP/${version}`)

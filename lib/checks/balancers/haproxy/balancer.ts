@@ -14,12 +14,12 @@ function formatServer({ pool, server: { name } }: SwitchRequest['servers'][numbe
   return name.includes('/') ? name : `${pool.name}/${name}`
 }
 
-/** Without a health check, a server would stay down. */
+/** True if a health check tests the role of the server. Without one, a server that is set down would stay down. */
 function isAskedForRole({ pool, server }: SwitchRequest['servers'][number]): boolean {
   return pool.needs !== 'any' && !server.isUnchecked
 }
 
-/** For awk, on lines with a pool, a server and its sessions. @param name `SERVER`, or `POOL/SERVER` */
+/** Returns an awk condition for lines with a pool, a server and its sessions. `name` is `SERVER`, or `POOL/SERVER`. */
 function formatFilter(name: string): string {
   const [server, pool] = name.split('/').toReversed()
   return `${pool === undefined ? '' : `$1 == "${pool}" && `}$2 == "${server}" && $3`

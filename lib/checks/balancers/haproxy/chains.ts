@@ -1,4 +1,4 @@
-/** A pool may lead to another frontend of the same HAProxy, through a socket such as `abns@NAME`. */
+/** Follows chains of frontends. A pool may lead to another frontend of the same HAProxy, through a socket such as `abns@NAME`. */
 
 import { formatCount } from '@lvs/plugin/text'
 import type { ConfiguredPool } from '../proxy/proxy.ts'
@@ -60,7 +60,7 @@ export function followChains(
   return (section, bind, certified) => follow(followRules(section, bind, targets, certified), 0)
 }
 
-/** By the names of the pools whose servers all lead to one frontend. */
+/** Maps the name of each pool whose servers all lead to one frontend to that frontend. */
 function findLinks(fronts: readonly Section[], pools: readonly ConfiguredPool[]): Map<string, Link> {
   const sockets = new Map<string, Link>()
   for (const section of fronts)

@@ -9,11 +9,11 @@ export interface Bind extends Pick<Entrance, 'ports'> {
 
 /** The requests that meet one alternative of a condition. */
 export interface Match {
-  /** Empty for each name. */
+  /** The host names. Empty: any name. */
   readonly names: readonly string[]
-  /** As it is written. Absent for each path. */
+  /** The path as it is written. Absent: any path. */
   readonly path?: string | undefined
-  /** Each request with such a name and path meets it. */
+  /** True if each request with such a name and path meets the condition. */
   readonly isCertain: boolean
 }
 
@@ -31,7 +31,7 @@ export function fetchesPath(sample: string): boolean {
   return ofPath.test(sample)
 }
 
-/** The files that `-f` names in tests of the name. */
+/** Lists the files that `-f` names in tests of the host name. */
 export function listNameLists(line: Line): string[] {
   return line.some(fetchesName) ? listFollowing(line, '-f') : []
 }
@@ -54,7 +54,10 @@ function listValues(rest: Line): string[] {
   return rest.filter((word, at) => !word.startsWith('-') && !/^-[fmu]$/.test(rest[at - 1] ?? ''))
 }
 
-/** Returns the reader for the rules of a section. Its result is empty if no request on this bind line meets a rule. */
+/**
+ * Returns a function that evaluates the condition of a rule in this section.
+ * Its result is empty if no request on this bind line meets the rule.
+ */
 export function readConditions(
   { lines }: Section,
   bind: Bind | undefined,
@@ -143,14 +146,14 @@ function readTest(
 
 const acmePath: string = '/.well-known/acme-challenge/'
 
-/** @param method that of `-m` */
+/** Converts the value of an ACL to a host name or a wildcard. `method` is the match method of `-m`. */
 export function readName(value: string, method: string | undefined): string | undefined {
   if (method === 'beg') return readHostName(`${value}*`)
   if (method === 'end') return readHostName(value.startsWith('.') ? `*${value}` : value)
   return method === undefined || method === 'str' || method === 'dom' ? readHostName(value) : undefined
 }
 
-/** The lines of one ACL usually list the names of one website. */
+/** Merges the matches with host names into one. The lines of one ACL usually list the names of one website. */
 function joinNames(matches: readonly Match[]): Match[] {
   const { named = [], others = [] } = Object.groupBy(matches, ({ names }) =>
     names.length > 0 ? 'named' : 'others',
@@ -173,7 +176,10 @@ function intersect(one: readonly Match[], other: readonly Match[]): Match[] {
   return both.slice(0, maxAlternatives)
 }
 
-/** The clients of a website never ask for the path of ACME, so its opposite holds for all of them. */
+/**
+ * Negates a condition.
+ * The clients of a website never request the path of ACME, so the opposite of that path holds for all of them.
+ */
 function negate(matches: readonly Match[]): Match[] {
   if (matches.some(isEverything)) return []
   const isAcme = ({ path = '' }: Match): boolean => /\.well-known(?:\/?$|\/acme)/.test(path)

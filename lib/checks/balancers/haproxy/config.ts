@@ -36,7 +36,7 @@ import {
   type Targets,
 } from './websites.ts'
 
-/** @param lists the texts of the maps and lists that listNameFiles() has named */
+/** Parses haproxy.cfg. `lists` holds the texts of the maps and lists that listNameFiles() has named. */
 export function parseHaproxyConfig(
   text: string,
   lists: ReadonlyMap<string, string> = new Map(),
@@ -84,10 +84,10 @@ function isEnabled(section: Section): boolean {
   return inherit(section).findLast(([key]) => key === 'disabled' || key === 'enabled')?.[0] !== 'disabled'
 }
 
-/** With these, a backend needs no server. */
+/** The keywords with which a backend can respond itself, and so needs no server. */
 const ownAnswers = /^(?:error(?:files?|loc\d*)|http-error|http-request|tcp-request|redirect|stats|dispatch)$/
 
-/** Seconds. A longer time says nothing about a failover. */
+/** The maximum for `noticeSeconds`. A longer time says nothing about a failover. */
 const maxNoticeSeconds: number = 86_400
 
 /** What all servers of a pool have in common. */
@@ -99,11 +99,11 @@ interface Shared {
   readonly isRedis: boolean
   readonly isVault: boolean
   readonly check: CheckRequest | undefined
-  /** use-server sends clients to these, although they have weight 0. */
+  /** The servers to which use-server sends clients, even with weight 0. */
   readonly chosen: ReadonlySet<string | undefined>
 }
 
-/** A backend that answers itself is not a pool. */
+/** Reads a backend or listen section as a pool. A backend that responds itself is not a pool. */
 function readPool(section: Section, detours: Detours): ConfiguredPool | [] {
   const lines: Line[] = inherit(section)
   const findOption = (name: string): Line | undefined => {
@@ -149,14 +149,20 @@ function readPool(section: Section, detours: Detours): ConfiguredPool | [] {
   }
 }
 
-/** An expected status may let its standbys pass too. */
+/**
+ * True if the health check only passes on the active Vault server.
+ * An expected status other than 200 may let its standbys pass too.
+ */
 function asksVault(lines: readonly Line[]): boolean {
   const words: Line = [...select(lines, 'option', 'httpchk'), ...select(lines, 'http-check', 'send')].flat()
   const expected: Line[] = select(lines, 'http-check', 'expect')
   return words.some(asksForActiveVault) && expected.every(each => each.join(' ') === 'status 200')
 }
 
-/** Only the path of a health check, its command, or the answer that it expects can name a role. */
+/**
+ * Returns the database role that the health check of a pool tests for.
+ * Only its path, its command, or the response that it expects can name a role.
+ */
 function findNeed(lines: readonly Line[]): Pool['needs'] {
   const request: Line | undefined = select(lines, 'option', 'httpchk').at(-1)
   const paths: string[] = [
@@ -221,7 +227,7 @@ function readServer([name = '', address = '', ...own]: Line, usual: Line, pool: 
   }
 }
 
-/** `ipv4@*:80` becomes `127.0.0.1:80`, and `unix@/run/a.sock` its path. */
+/** Converts an address of haproxy.cfg to one to connect to: `ipv4@*:80` becomes `127.0.0.1:80`, and `unix@/run/a.sock` its path. */
 function toTarget(written: string): string {
   const address: string = written.replace(/^(?:ipv[46]|tcp[46]?|unix|uxst)@/, '')
   const [, host, port] = /^\[?([^/]{0,255}?)\]?:(\d{1,5})$/.exec(address) ?? []
@@ -272,7 +278,10 @@ function listBinds({ lines }: Section): { readonly address: string; readonly opt
   )
 }
 
-/** Only a page that demands nothing: a refused request would be an error in the log. */
+/**
+ * Lists the addresses of the stats page of a section, only if it has no access rules: a refused request would be an error in
+ * the log.
+ */
 function readPages(section: Section): ProxyConfig['statistics'] {
   const { lines } = section
   const page: string | undefined =
@@ -313,9 +322,10 @@ function listCertificates(
   return [...new Set([...named, ...listed])].flatMap(path => listNeeds(['crt', path], bases))
 }
 
-/** Reads the request of `option httpchk` (configuration.txt of HAProxy, chapter 4.2). */
-
-/** undefined unless the agent can send the same request, and that changes nothing on a server. */
+/**
+ * Reads the request of `option httpchk` (configuration.txt of HAProxy, chapter 4.2).
+ * Returns undefined unless the agent can send the same request, and that changes nothing on a server.
+ */
 function readHttpCheck(lines: readonly Line[]): CheckRequest | undefined {
   const option: Line | undefined = select(lines, 'option', 'httpchk').at(-1)
   const [send = [], ...more] = select(lines, 'http-check', 'send')
@@ -339,9 +349,7 @@ function readHttpCheck(lines: readonly Line[]): CheckRequest | undefined {
   return isPlain && (version === '1.0' || version === '1.1') ? { method, path, version, host } : undefined
 }
 
-/** The times of the health checks of HAProxy (configuration.txt of HAProxy: `inter`, `fall` and `timeout check`). */
-
-/** In seconds. */
+/** `timeout connect` and `timeout check`, in seconds. */
 type Timeouts = Readonly<Record<'connect' | 'check', number | undefined>>
 
 function readTimeouts(lines: readonly Line[]): Timeouts {
@@ -349,12 +357,15 @@ function readTimeouts(lines: readonly Line[]): Timeouts {
   return { connect: read('connect'), check: read('check') }
 }
 
-/** The seconds between two health checks. @param options those of a server */
+/** Returns the seconds between two health checks, from the options of a server. */
 function readInterval(options: Line): number {
   return readSeconds(findValue(options, 'inter')) ?? 2
 }
 
-/** The longest time in seconds until HAProxy gives up a server whose host is silent. Infinity without a health check of its own. */
+/**
+ * Returns the longest time in seconds until HAProxy marks a server whose host is silent as down (configuration.txt of
+ * HAProxy: `inter`, `fall` and `timeout check`). Infinity without a health check of its own.
+ */
 function timeToNotice(options: Line, { connect, check }: Timeouts): number {
   if (options.lastIndexOf('check') <= options.lastIndexOf('no-check')) return Infinity
   const interval: number = readInterval(options)
@@ -364,7 +375,7 @@ function timeToNotice(options: Line, { connect, check }: Timeouts): number {
   return Math.ceil(interval + timeout + (failures - 1) * (afterFailure + timeout))
 }
 
-/** Without a unit, a time is in milliseconds. */
+/** Converts a time of haproxy.cfg to seconds. Without a unit, it is in milliseconds. */
 function readSeconds(time: string = ''): number | undefined {
   const [, number, unit = 'ms'] = /^(\d{1,9})(us|ms|s|m|h|d)?$/.exec(time) ?? []
   const factor: number = { us: 1e-6, s: 1, m: 60, h: 3_600, d: 86_400 }[unit] ?? 1e-3

@@ -14,7 +14,7 @@ export interface PoolCounts {
   readonly servers: ReadonlyMap<string, Counts>
 }
 
-/** The columns of the answers. A 1xx is followed by another answer, unless it begins a tunnel. */
+/** The columns that count responses. A 1xx is followed by another response, unless it begins a tunnel. */
 const answers: readonly string[] = ['hrsp_2xx', 'hrsp_3xx', 'hrsp_4xx', 'hrsp_5xx', 'hrsp_other']
 /** rtime is a moving average of so many requests: TIME_STATS_SAMPLES in defaults.h. The manual wrongly gives 1,024. */
 const window: number = 512
@@ -42,7 +42,10 @@ export function countPool(backend: Row, servers: ReadonlyMap<string, Row>): Pool
   return { isHttp, whole, servers: new Map([...servers].map(([name, row]) => [name, count(row)])) }
 }
 
-/** eresp does not tell a timeout from a closed connection. An answer that breaks off in its body counts as two requests. */
+/**
+ * Counts the requests and failures of a server in HTTP mode. eresp does not distinguish a timeout from a closed connection.
+ * A response that breaks off in its body counts as two requests.
+ */
 function countRequests(row: Row): Counts {
   return {
     requests: add(row, ...answers, 'econ', 'eresp'),
@@ -55,7 +58,7 @@ function countRequests(row: Row): Counts {
   }
 }
 
-/** stot of a server counts each attempt. */
+/** Counts the connections and failures of a server in TCP mode. stot counts each attempt, so the retries are subtracted. */
 function countConnections(row: Row): Counts {
   return {
     requests: Math.max(0, add(row, 'stot') - add(row, 'wretr')),
@@ -63,7 +66,10 @@ function countConnections(row: Row): Counts {
   }
 }
 
-/** The mean time of the requests between two readings. After a repair, rtime itself needs thousands of requests to fall. */
+/**
+ * Estimates the mean response time of the requests between two samples.
+ * After a repair, rtime itself needs thousands of requests to fall.
+ */
 export function measureBucket(after: Counts, before: Counts): number | undefined {
   const [now, earlier] = [after.ms, before.ms ?? 0]
   // rtime is rounded, and the formula would multiply that error.

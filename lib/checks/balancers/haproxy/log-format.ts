@@ -5,11 +5,11 @@ import type { RequestLog } from '../proxy/proxy.ts'
 import type { RequestFailure } from '../traffic/traffic.ts'
 import { inherit, type Line, type Section } from './sections.ts'
 
-/** One line. Its client and its path must not leave the host. */
+/** One logged request. Its client and its path must not leave the host. */
 export interface RequestLine {
   readonly pool: string
   readonly server: string | undefined
-  /** undefined in TCP mode. -1 if the client has got none. */
+  /** The HTTP status. undefined in TCP mode. -1 if the client has got none. */
   readonly status: number | undefined
   readonly failure: RequestFailure | undefined
   readonly ms: number | undefined
@@ -18,7 +18,7 @@ export interface RequestLine {
 }
 
 const tcplog: string = '%ci:%cp [%t] %ft %b/%s %Tw/%Tc/%Tt %B %ts %ac/%fc/%bc/%sc/%rc %sq/%bq'
-/** httpslog only adds to its end. */
+/** The format of `option httplog`. httpslog only adds to its end. */
 const httplog: string =
   '%ci:%cp [%tr] %ft %b/%s %TR/%Tw/%Tc/%Tr/%Ta %ST %B %CC %CS %tsc %ac/%fc/%bc/%sc/%rc %sq/%bq %hr %hs %{+Q}r'
 const options: ReadonlyMap<string | undefined, string> = new Map([
@@ -53,7 +53,7 @@ function findFormat(lines: readonly Line[]): string | undefined {
   return variant === 'clf' ? '%ci %r' : options.get(value)
 }
 
-/** No client can choose the text of these variables. */
+/** The log variables with a number, and below those with a word. No client can choose their text. */
 const numbers = /^(?:[BU]|ST|T[acdhiqrtuwsR]|[abfrs]c|[bs]q|[bcfs]p|rt|lc|ms|pid)$/
 const words = /^(?:[bfsHt]|ft|[bcfs]i|tr[gl]?|T[l]?|tsc?|sslc|sslv)$/
 const groups: Readonly<Record<string, string>> = {
@@ -66,7 +66,10 @@ const groups: Readonly<Record<string, string>> = {
   tsc: 'state',
 }
 
-/** It ends before the first text of a client. Each field ends at one character, so it never backtracks far. */
+/**
+ * Converts a log format to a regular expression, which ends before the first text that a client can choose.
+ * Each field ends at one character, so it never backtracks far.
+ */
 function toTextPattern(format: string): string {
   const [start = '', ...rest] = format
     .replace(/%\{[^}]{0,20}\}o ?/, '')
@@ -92,7 +95,10 @@ function toTextPattern(format: string): string {
   return `^${parts.join('')}${optional.join('')}`
 }
 
-/** @param after the text between this variable and the next one */
+/**
+ * Returns the pattern for one log variable, or undefined if it cannot be matched safely.
+ * `after` is the text between this variable and the next one.
+ */
 function toFieldPattern(name: string, after: string, next: string | undefined): string | undefined {
   if (name === 'CC' || name === 'CS') return '-'
   if (/^\d/.test(after) || (after === '' && next !== undefined)) return undefined
@@ -109,7 +115,10 @@ const jsonValue: string = String.raw`(?:${jsonText}|[\w.+-]+|\[(?:${jsonText}|[\
 const jsonPath: string = '(?=(?:"(?:https?://[^ /"]{0,260})?(?<path>/[^ ?"]{0,200}))?)'
 const maxJsonLength: number = 16_384
 
-/** With +json, HAProxy only writes the fields with a name, and escapes each text. So a text of a client may come first. */
+/**
+ * Converts a log format with +json to a regular expression.
+ * HAProxy then only writes the fields with a name, and escapes each text. So a text of a client may come first.
+ */
 function toJsonPattern(format: string): string {
   const named = new Set<string>()
   const fields = [...format.matchAll(namedField).take(maxFields)].map(([, key = '', name = '']) => {
@@ -146,7 +155,7 @@ export function compileFormats(formats: readonly string[]): LinePattern[] {
 const usualPatterns: readonly string[] = [httplog, tcplog]
 let usual: LinePattern[] | undefined
 
-/** undefined for any other message. */
+/** Parses the log line of a request. Returns undefined for any other message. */
 export function parseRequestLine(
   message: string,
   patterns?: readonly LinePattern[],
@@ -164,7 +173,7 @@ export function parseRequestLine(
   return {
     pool: found.pool,
     server,
-    // The client has given up before the answer, which nginx logs in this way.
+    // The client has given up before the response. nginx logs that as 499.
     status: status !== undefined && /^C[QCH]/.test(found.state ?? '') ? 499 : status,
     failure: findFailure(found.state, status, server !== undefined, ms >= 0),
     ms: ms >= 0 ? ms : undefined,
@@ -173,7 +182,10 @@ export function parseRequestLine(
   }
 }
 
-/** @param state who has ended the request, and in which phase: `sH` */
+/**
+ * Classifies the failure of a request, if it has one.
+ * `state` is the termination state, such as `sH`: who has ended the request, and in which phase.
+ */
 function findFailure(
   state: string | undefined,
   status: number | undefined,

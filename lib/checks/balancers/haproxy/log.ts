@@ -16,10 +16,10 @@ export interface Message {
 const ownFile: string = '/var/log/haproxy.log'
 export const logFiles: readonly string[] = [ownFile, '/var/log/syslog', '/var/log/messages']
 
-/** A line of journalctl has about 200 bytes, but costs as much as three in a file. */
+/** The cost of one journal entry in bytes. A line of journalctl has about 200 bytes, but costs as much as three in a file. */
 const bytesOfEntry: number = 600
 
-/** Newest first. @param bytes so many of the end of a file */
+/** Reads the messages of the worker from the last `bytes` of a syslog file, newest first. */
 export async function readFileMessages(
   { worker }: Pick<RunningProxy, 'worker'>,
   bytes: number,
@@ -40,7 +40,10 @@ export async function readFileMessages(
   return []
 }
 
-/** Newest first. A file comes first, because it needs no program. */
+/**
+ * Reads the last messages from a file or else from the journal, newest first.
+ * A file is tried first, because it needs no program.
+ */
 export async function readLastMessages(
   proxy: Pick<RunningProxy, 'worker' | 'unit'>,
   bytes: number,
@@ -67,9 +70,9 @@ export async function findDenial(probes: Probes): Promise<Failure | undefined> {
 }
 
 /**
- * Other programs log the texts of strangers too, so the tag must follow the host.
- * @param worker undefined: any process
- * @param oldest the first message before this time is the last one
+ * Selects the messages of a worker from log lines, or those of any process if `worker` is undefined.
+ * The first message before `oldest` is the last one.
+ * The tag must follow the host, because other programs log untrusted texts too.
  */
 export function readMessages(
   lines: readonly string[],
@@ -95,7 +98,10 @@ export function readMessages(
   return messages
 }
 
-/** A date costs more than the rest of its line, so all lines of one second share it, and get its middle. */
+/**
+ * Returns a function that splits a line into its time and the rest. Parsing a date costs more than the rest of a line, so
+ * all lines of one second share the result, and get the middle of that second.
+ */
 function makeTimeReader(
   clock: LogClock,
 ): (line: string) => readonly [time: number, rest: string] | undefined {

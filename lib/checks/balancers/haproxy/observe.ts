@@ -43,7 +43,7 @@ import {
 } from './state.ts'
 import { addTraffic, followLogAlone, followStatistics } from './traffic.ts'
 
-/** Each busy proxy has a queue for a moment. */
+/** The pause before the second sample of the statistics. Each busy proxy has a queue for a moment. */
 const secondReadingMs: number = 1_500
 
 const queuesGap: string = 'the queues and limits of HAProxy'
@@ -122,7 +122,7 @@ export async function readPortsTraffic(
   })
 }
 
-/** @param second only of a busy HAProxy */
+/** Applies the statistics to the configured pools. `second` is a later sample, which is only taken of a busy HAProxy. */
 function applyStatistics(
   request: WatchRequest,
   first: HaproxyState,
@@ -157,7 +157,7 @@ function applyStatistics(
   })
 }
 
-/** A missing socket and a missing permission have remarks of their own. */
+/** Reports the statistics as a source. A missing socket and a missing permission have remarks of their own. */
 function reportStatistics(problem: Failure | undefined): SourceReport {
   return {
     ...reportSource('the statistics of HAProxy', problem),
@@ -165,7 +165,10 @@ function reportStatistics(problem: Failure | undefined): SourceReport {
   }
 }
 
-/** A page on a port comes last, because HAProxy logs each request for it. Another address may lead to the other director. */
+/**
+ * Reads the statistics from a socket, or else from a stats page on the loopback.
+ * A page comes last, because HAProxy logs each request for it. Another address may lead to the other director.
+ */
 async function readStatistics(
   { statistics }: ProxyConfig,
   probes: Probes,
@@ -194,16 +197,19 @@ async function readStatistics(
   return { refusal, problem: refusal ?? problem }
 }
 
-/** Finds the limits of connections that HAProxy has reached, or nearly. A single reading may show a short burst. */
-
+/** The share of a connection limit from which it counts as nearly reached. A single reading may show a short burst. */
 const nearly: number = 0.9
-/** A smaller maxconn of a server is meant to be reached: it only lets so many requests work at once. */
+/**
+ * The smallest maxconn of a server that counts.
+ * A smaller one is meant to be reached: it only lets so many requests work at once.
+ */
 const smallestLimit: number = 30
 
 function isBusy(state: HaproxyState): boolean {
   return listTight(state).length > 0 || state.pools.values().some(({ queued }) => queued)
 }
 
+/** Finds the connection limits that HAProxy has reached, or nearly, in both samples. A single sample may show a short burst. */
 export function compareLimits(
   first: HaproxyState,
   second: HaproxyState,
@@ -234,9 +240,11 @@ function listTight({ usage, pools }: HaproxyState): Usage[] {
   return [...usage, ...ofPools].filter(({ used, limit }) => used >= nearly * limit)
 }
 
-/** The state of each server according to the log, for a HAProxy without statistics. */
-
-/** A server begins as up, and HAProxy logs each change. So only a log that reaches back to its start shows that a silent one is in use. */
+/**
+ * Reads the state of each server from the log, for a HAProxy without statistics.
+ * A server begins as up, and HAProxy logs each change.
+ * So only a log that reaches back to its start shows that a server without a line is in use.
+ */
 async function readLoggedStates(
   { proxy, config, pools }: WatchRequest,
   refusal: Failure | undefined,
@@ -324,7 +332,10 @@ function selectSinceStart(
   return { lines: journal.filter(isOwn), isComplete: since < loaded && (isOnTime || start !== undefined) }
 }
 
-/** The last lines of this worker, newest first. A state needs no time, so any template of syslog will do. */
+/**
+ * Reads the last lines of this worker from a syslog file, newest first.
+ * A state needs no time, so any template of syslog will do.
+ */
 async function readLogFile({ worker }: RunningProxy, probes: Probes): Promise<LogLine[]> {
   for (const path of logFiles) {
     const end = await probes.readFileEnd(path, limits.proxyLog)

@@ -25,7 +25,10 @@ const vocabulary: Vocabulary = {
 
 const ordered: RegExp = /^(?:use_backend|redirect|(?:http|tcp)-(?:request|response|check))$/
 
-/** Both maps have the texts by their paths. A section may continue in the next file. */
+/**
+ * Lists the settings of the configuration files and of the maps and lists. Both arguments have the texts by their paths.
+ * A section may continue in the next file.
+ */
 export function listHaproxySettings(
   files: ReadonlyMap<string, string>,
   lists: ReadonlyMap<string, string>,
@@ -66,7 +69,7 @@ const namedOptions: RegExp = /^(?:crt-list|ca-file|check-sni|verifyhost)$/
 const matchMethod: RegExp = /^(?:str|beg|end|dom|sub)$/
 const plainConverter: RegExp = /^(?:lower|host_only|(?:field|word)\(1,:\))$/
 
-/** For each word, whether it names a website, a folder or an ACL, or introduces such a name. */
+/** Returns for each word whether it names a website, a directory or an ACL, or introduces such a name. */
 function markDeclared(words: Line, acls: ReadonlySet<string>): boolean[] {
   let isInCondition: boolean = false
   let isInBraces: boolean = false
@@ -87,7 +90,10 @@ function markDeclared(words: Line, acls: ReadonlySet<string>): boolean[] {
   })
 }
 
-/** `req.hdr(host),lower,map(/etc/haproxy/hosts.map)`. Other converters may take a key. */
+/**
+ * True for a sample fetch of the host name with harmless converters: `req.hdr(host),lower,map(/etc/haproxy/hosts.map)`.
+ * Other converters may take a key.
+ */
 function isSampleOfName(word: string): boolean {
   if (word.length > 300 || !fetchesName(word)) return false
   const [, ...converters] = word.split(/,(?![^(]*\))/)
@@ -97,14 +103,14 @@ function isSampleOfName(word: string): boolean {
   })
 }
 
-/** So many words name the setting: `timeout server`. */
+/** Returns how many words name the setting: two for `timeout server`. */
 function countNaming(words: Line): number {
   if (words[0] === 'no' || (words.length > 2 && vocabulary.withNames.test(words.slice(0, 3).join(' '))))
     return 3
   return ['timeout', 'option', 'acl'].includes(words[0] ?? '') ? 2 : 1
 }
 
-/** It only shows the names of websites. */
+/** Converts a map or a list to a setting. It shows only the names of websites. */
 function describeList(file: string, text: string): Setting {
   const block = text.split('\n').flatMap((row, at): Setting | [] => {
     const words: Line = splitLine(row)

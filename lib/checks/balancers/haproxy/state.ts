@@ -12,9 +12,9 @@ export interface ServerState
   /** `changing`: it is up, but its last health check has failed, or its first one has not ended. */
   readonly status: 'up' | 'changing' | 'no check' | 'down' | 'maintenance' | 'draining' | 'weight 0'
   readonly address?: string | undefined
-  /** Its counters show that it has been up. */
+  /** True if the counters show that the server has been up. */
   readonly wasUp?: boolean
-  /** The log only has the reason of the last change. */
+  /** True if the state is from the log, which only has the reason of the last change. */
   readonly isFromLog?: true
 }
 
@@ -27,13 +27,16 @@ interface PoolState {
 
 export interface HaproxyState {
   readonly pools: ReadonlyMap<string, PoolState>
-  /** Of the process, and of each frontend. */
+  /** The use of the connection limits of the process, and of each frontend. */
   readonly usage: readonly Usage[]
-  /** A page does not show it. */
+  /** The process id. The stats page does not show it. */
   readonly pid: number | undefined
 }
 
-/** The CSV of `show stat` or of the stats page, perhaps after `show info` and `show servers state`. undefined for any other text. */
+/**
+ * Parses the CSV of `show stat` or of the stats page, perhaps after `show info` and `show servers state`.
+ * Returns undefined for any other text.
+ */
 export function parseStatistics(text: string): HaproxyState | undefined {
   const start: number = text.indexOf('# pxname,svname,')
   const [title = '', ...rows] = text.slice(start + 2).split('\n')
@@ -74,10 +77,10 @@ export function parseStatistics(text: string): HaproxyState | undefined {
   return { pools, usage, pid: readNumber(/^Pid: (\d+)/m.exec(text)?.[1] ?? '') }
 }
 
-/** In srv_admin_state: the server, or the one that it tracks, was set to drain. */
+/** The bits of srv_admin_state which mean that the server, or the one that it tracks, was set to drain. */
 const drainBits: number = 0x08 | 0x10
 
-/** The CSV shows only DOWN for a drained server that has stopped. */
+/** Finds the drained servers in `show servers state`. The CSV shows only DOWN for a drained server that has stopped. */
 function findDrained(states: string): Set<string> {
   const rows = states.matchAll(/^\d{1,10} (\S{1,200}) \d{1,10} (\S{1,200}) \S{1,200} \d (\d{1,4}) /gm)
   return new Set(
@@ -124,7 +127,7 @@ function readServer(read: Row, isDrained: boolean): ServerState {
   return { ...numbers, status: status === 'UP' ? 'up' : 'changing' }
 }
 
-/** The log and the statistics have the same words for the result of a health check. */
+/** Converts the result of a failed health check to a defect. The log and the statistics have the same words for it. */
 function explainCheck(result: string, written: string, info: string): Defect {
   // It may quote the answer of the server, or what the health check sends.
   const words: string = info.replace(/ at (?:initial connection )?step .*/, '')
@@ -155,7 +158,7 @@ export interface StateChange {
   readonly state: ServerState
 }
 
-/** A line about the new state of a server: `Server web/app1 is DOWN, reason: Layer4 timeout, …` */
+/** Parses a log line about the new state of a server: `Server web/app1 is DOWN, reason: Layer4 timeout, …` */
 export function parseStateLine(line: string): StateChange | undefined {
   // Requests of clients are in the same log, so the words must begin the message.
   const message: string = line.slice(0, 1_000).replace(/^\[\w+\][ \d/]{0,20}\(\d+\) : /, '')

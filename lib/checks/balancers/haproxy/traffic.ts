@@ -1,4 +1,4 @@
-/** The traffic of the pools and servers of HAProxy. Its counters are cheap and complete, but its log shows more. */
+/** Measures the traffic of the pools and servers of HAProxy. Its counters are cheap and complete, but its log shows more. */
 
 import type { Deadline } from '@lvs/plugin'
 import { inspect } from '#core/action.ts'
@@ -38,7 +38,7 @@ import { findDenial, readLastMessages } from './log.ts'
 import { compileFormats, parseRequestLine } from './log-format.ts'
 import type { HaproxyState } from './state.ts'
 
-/** A smaller share of failures is not worth more of the log. */
+/** The share of failures from which more of the log is read. */
 const suspiciousShare: number = 0.01
 const silentLog: Failure = failure('missing', 'it has none of the requests that HAProxy has counted', [
   inspect('Check that syslog runs, that its disk has space, and that HAProxy logs its requests'),
@@ -55,7 +55,10 @@ export function addTraffic(
   return attachTraffic(pools, find)
 }
 
-/** @param first just read */
+/**
+ * Measures the traffic from the counters, and completes it from the log where that agrees with them.
+ * `first` is the sample of the statistics that was just read.
+ */
 export async function followStatistics(
   request: WatchRequest,
   first: HaproxyState,
@@ -111,7 +114,7 @@ export async function followStatistics(
       if (ofCounters === undefined || ofLog === undefined) return []
       // The end of a log may be too short to learn what is usual.
       const usual = { share: ofCounters.usual?.share, ms: ofCounters.usual?.ms ?? ofLog.usual?.ms }
-      // Only the log tells visitors apart.
+      // Only the log distinguishes visitors.
       const { past } = isComplete ? ofLog : ofCounters
       return [[key, isBetter ? { ...ofLog, usual } : { ...addDetails(ofCounters, ofLog), past }]]
     })
@@ -119,7 +122,7 @@ export async function followStatistics(
   return new Map([...counted, ...chosen, ...listUnplaced(request, logged)])
 }
 
-/** The whole log, but only if its past has failures that belong to no pool. */
+/** Returns the traffic of the whole log, but only if its history has failures that belong to no pool. */
 function listUnplaced({ pools, config }: WatchRequest, logged: Traffics): [string, Traffic][] {
   const count = (key: string): number => sumBuckets(logged.get(key)?.past ?? []).failed
   const unplaced: number = pools.reduce((left, { name }) => left - count(name), count(keyOfAll))
@@ -127,7 +130,10 @@ function listUnplaced({ pools, config }: WatchRequest, logged: Traffics): [strin
   return whole && unplaced >= minFailures && !config.requestLog?.isFiltered ? [[keyOfAll, whole]] : []
 }
 
-/** Nothing shows what a filter has removed. */
+/**
+ * Measures the traffic from the log, for a HAProxy without statistics.
+ * A filtered log is not used, because nothing shows what the filter has removed.
+ */
 export async function followLogAlone(
   request: WatchRequest,
   probes: Probes,
@@ -181,14 +187,20 @@ function looksHarmed(traffic: Traffic | undefined): boolean {
   return isSlow || findHarm({ ...traffic, past: undefined }, { limit: suspiciousShare }) !== undefined
 }
 
-/** A first look only sees a few seconds. The log shows whether the earlier failures are recent. */
+/**
+ * True if the total counters have failures that the measured period lacks.
+ * A first run only sees a few seconds, and the log shows whether the earlier failures are recent.
+ */
 function hasUnseenFailures(whole: Counts | undefined, traffic: Traffic | undefined): boolean {
   const { seconds, failed } = sumBuckets(traffic?.stretches ?? [])
   const all: number = whole === undefined ? 0 : countFailed(whole)
   return seconds < presentSeconds / 2 && all >= minFailures && all > failed
 }
 
-/** Our own requests are not marked in this log. So a few good ones must not pass for those of clients. */
+/**
+ * True if the traffic comes from real clients.
+ * Test requests are not marked in this log, so a few good ones must not pass for those of clients.
+ */
 function showsClients(traffic: Traffic | undefined): boolean {
   if (traffic === undefined) return false
   const { requests, failed } = sumPresent(traffic)
@@ -197,7 +209,7 @@ function showsClients(traffic: Traffic | undefined): boolean {
   )
 }
 
-/** Even a part of the log shows the status and the kind of the failures. */
+/** Adds the status and the kind of the failures from the log to the counted traffic. Even a part of the log shows them. */
 function addDetails(counted: Traffic, logged: Traffic): Traffic {
   const { failure } = sumPresent(logged)
   // The counters cannot tell a timeout from a closed connection, and a queue from a refusal.
@@ -207,17 +219,15 @@ function addDetails(counted: Traffic, logged: Traffic): Traffic {
   return { ...counted, stretches: buckets, rejected: logged.rejected }
 }
 
-/** Reads the requests in the log of HAProxy, and tests whether the log has all that the counters show. */
-
-/** The counters must have so many requests that have succeeded, to show that a filtered log has them too. */
+/** The number of successful requests that the counters must have, to show that a filtered log has them too. */
 const minServed: number = 20
 
 const logName: string = 'the log of HAProxy'
 
-/** By the names of pools, and by keyOfServer(). */
+/** The traffic by the names of pools, and by keyOfServer(). */
 type Traffics = ReadonlyMap<string, Traffic>
 
-/** That of a pool, then those of its servers. */
+/** The key of a pool, then those of its servers. */
 type Keys = readonly [pool: string, ...servers: string[]]
 
 interface Log {
@@ -291,7 +301,10 @@ async function followLog(
   return followRequests(log, probes, deadline)
 }
 
-/** A filter, a second log host or the rate limit of journald may have removed lines. */
+/**
+ * True if the log has all requests that the counters show for a pool.
+ * A filter, a second log host or the rate limit of journald may have removed lines.
+ */
 function agrees({ stretches }: Traffic, pool: string, log: Log, request: WatchRequest, now: number): boolean {
   const reach: number = (now - log.since) / 1000
   const present: TimeBucket[] = stretches.filter(

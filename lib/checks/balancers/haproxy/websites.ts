@@ -34,17 +34,17 @@ export interface Targets {
   readonly lists: ReadonlyMap<string, string>
 }
 
-/** Without a backend, HAProxy answers itself. */
+/** The requests that a rule matches, and their backend. Without a backend, HAProxy responds itself. */
 interface Choice extends Match {
   readonly backend?: string | undefined
-  /** It ends the connection without a proper answer. */
+  /** True if the rule ends the connection without a proper response. */
   readonly isDropped?: boolean | undefined
 }
 
-/** `be_%[req.hdr(host),lower,map_dom(/etc/haproxy/hosts.map,www)]` */
+/** Matches a backend that a map chooses: `be_%[req.hdr(host),lower,map_dom(/etc/haproxy/hosts.map,www)]`. */
 const mapped = /^([^%]*)%\[([^,\]]+),(?:[^\]]*,)?map(?:_(\w+))?\(([^,)]+)(?:,([^)]*))?\)\]$/
 
-/** The maps and lists that contain names or paths. Any other one may contain secrets. */
+/** Lists the maps and lists that contain names or paths. Any other one may contain secrets. */
 export function listNameFiles(text: string): string[] {
   const files = readSections(text).flatMap(({ lines }) =>
     lines.flatMap(line => {
@@ -59,7 +59,7 @@ export function listNameFiles(text: string): string[] {
   return [...new Set(files)].filter(each => each.startsWith('/'))
 }
 
-/** The rules with which HAProxy answers itself. After an `allow`, later ones may not apply. */
+/** Lists the rules with which HAProxy responds itself. After an `allow`, later ones may not apply. */
 function listAnswers({ lines }: Section): Line[] {
   const allowed: number = lines.findIndex(([key, action]) => key === 'http-request' && action === 'allow')
   return (allowed < 0 ? lines : lines.slice(0, allowed)).filter(
@@ -112,7 +112,10 @@ export function listDetours(fronts: readonly Section[]): Detours {
   return detours
 }
 
-/** @param certified the names of each certificate in its crt-list */
+/**
+ * Evaluates the rules of a frontend for one bind line, and returns its websites and their pools.
+ * `certified` holds the names of each certificate in its crt-list.
+ */
 export function followRules(
   section: Section,
   bind: Bind,
@@ -194,7 +197,10 @@ function narrow(choice: Choice, { names, path, isCertain }: Match): Choice {
   }
 }
 
-/** `isKnown`: no map with names is missing. `lost` has the entries whose backend does not exist. */
+/**
+ * Expands the target of use_backend to the backends that it may choose. `isKnown`: no map with names is missing.
+ * `lost` has the entries whose backend does not exist.
+ */
 function readTarget(
   target: string,
   { all, lists }: Targets,
@@ -230,7 +236,7 @@ function readTarget(
   return { found, lost, isKnown: true }
 }
 
-/** The first rule that a request meets decides. */
+/** Removes the choices that no request reaches. The first rule that a request meets decides. */
 function dropUnreached(choices: readonly Choice[]): Choice[] {
   const taken = new Set<string>()
   const reached: Choice[] = []
@@ -243,12 +249,12 @@ function dropUnreached(choices: readonly Choice[]): Choice[] {
   return reached
 }
 
-/** The rules for a path that count for each website. */
+/** The maximum number of path rules without a host name that count for each website. */
 const maxSharedPaths: number = 20
 
 /**
- * @param mentioned these names are websites too, although no rule may choose a pool for them
- * @param orphans a map leads them to a missing backend. They get a request, which only counts if one has worked before.
+ * Groups the choices into websites. The names in `mentioned` are websites too, although no rule may choose a pool for them.
+ * A map leads the `orphans` to a missing backend: they get a request, which only counts if one has worked before.
  */
 function groupWebsites(
   choices: readonly Choice[],

@@ -3,8 +3,7 @@ import { fix } from '#core/action.ts'
 import type { Balancer, ErrorFix } from '../balancer.ts'
 import { splitAddress } from '../tree.ts'
 
-/** The errors that a change of nginx or of its host ends. The logs of the back ends show none of them. */
-
+/** The errors that a change of nginx or of its host ends. The logs of the backends show none of them. */
 const errorFixes: readonly ErrorFix[] = [
   {
     status: 502,

@@ -11,7 +11,7 @@ import { listPasses, type Module, type Routing, readServerBlock } from './server
 
 export const deepestBlock: number = 30
 
-/** The directives of one file. undefined if its braces do not match, or are nested too deep. */
+/** Parses the directives of one file. Returns undefined if its braces do not match, or are nested too deep. */
 export function parseNginxFile(text: string, file?: string): Directive[] | undefined {
   const top: Directive[] = []
   const open: Directive[][] = [top]
@@ -39,8 +39,9 @@ export function parseNginxFile(text: string, file?: string): Directive[] | undef
 }
 
 /**
- * @param top with the directives of the included files in their places
- * @param prefix the folder of an nginx that was built from its source
+ * Reads the ports, websites, pools and logs of nginx from its directives.
+ * `top` has the directives of the included files in their places.
+ * `prefix` is the directory of an nginx that was built from its source.
  */
 export function readNginxConfig(top: readonly Directive[], prefix?: string): NginxConfig {
   const pools = new Map<string, ConfiguredPool>()
@@ -83,7 +84,10 @@ export function readNginxConfig(top: readonly Directive[], prefix?: string): Ngi
   }
 }
 
-/** A block with an error_log of its own gets the errors of its upstreams, and the main log does not. */
+/**
+ * Lists the paths of the error logs.
+ * A block with an error_log of its own gets the errors of its upstreams, and the main log does not.
+ */
 function listErrorLogs(top: readonly Directive[], modules: readonly Directive[]): string[] {
   const blocks: Directive[][] = modules.map(({ block = [] }) => block)
   const main: Directive[] = [...blocks, top].flatMap(each => select(each, 'error_log'))
@@ -113,7 +117,10 @@ function groupByPort(all: readonly Listening[]): Listening[][] {
   return groupAlike(all, ({ address, ports }) => `${address} ${ports}`)
 }
 
-/** Without default_server, the first server block of a port gets the requests for unknown names. */
+/**
+ * Returns the server block that gets the requests for unknown names: that with default_server, or else the first one of the
+ * port.
+ */
 function findDefault(same: readonly Listening[]): Directive | undefined {
   const named = same.find(({ options }) => options.includes('default_server') || options.includes('default'))
   return (named ?? same[0])?.server
@@ -160,14 +167,12 @@ function joinByPort(all: readonly Listening[], module: Directive): Entrance[] {
   })
 }
 
-/** What a server block of nginx expects from a client. */
-
-/** Only these options of `listen` matter. */
+/** The options of `listen` that matter for how a client connects. */
 const accessOptions: ReadonlySet<string> = new Set(['ssl', 'http2', 'proxy_protocol'])
 
 /**
- * undefined unless the port speaks HTTP or TLS.
- * @param options those of all `listen` lines for this address and port: nginx applies them to each of its server blocks
+ * Returns what a server block expects from a client, or undefined unless the port speaks HTTP or TLS.
+ * `options` are those of all `listen` lines for this address and port: nginx applies them to each of its server blocks.
  */
 function findAccess(
   { block: server = [] }: Directive,
@@ -189,7 +194,7 @@ function findAccess(
   }
 }
 
-/** With `return 444`, nginx closes the connection. */
+/** True if the server block has `return 444` for its root, with which nginx closes the connection. */
 function dropsRequests(server: readonly Directive[]): boolean {
   const roots: Directive[] = select(server, 'location').filter(({ words }) => words.at(-1) === '/')
   const [root] = roots.length > 1 ? roots.filter(({ words }) => words[1] === '=') : roots

@@ -1,20 +1,23 @@
-/** A map often lists all values of a variable. Then the file shows each pool that a target with this variable may choose. */
+/**
+ * Evaluates the `map` blocks of nginx. A map often lists all values of a variable.
+ * Then the file shows each pool that a target with this variable may choose.
+ */
 import { matchesName } from '../tree.ts'
 import { type Directive, select } from './directives.ts'
 
 export interface ValueMap {
-  /** Its keys are the names of websites. */
+  /** True if the keys are the names of websites. */
   readonly isByName: boolean
-  /** With the key `default`. */
+  /** The values by their keys, including `default`. */
   readonly values: ReadonlyMap<string, string>
   /** The keys with a wildcard, and the regular expressions. */
   readonly patterns: readonly string[]
 }
 
-/** By their variables. */
+/** The maps by their variables. */
 export type ValueMaps = ReadonlyMap<string, ValueMap>
 
-/** Each website is compared with each of them. */
+/** The maximum number of patterns in a map, because each website is compared with each of them. */
 const maxPatterns: number = 100
 
 export function readMaps(module: readonly Directive[]): ValueMaps {
@@ -40,8 +43,8 @@ export function findMap(target: string, maps: ValueMaps): ValueMap | undefined {
 }
 
 /**
- * The targets that the requests for this name may get. A target without a map, or with too large a one, stays as it is.
- * @param name undefined for any name
+ * Lists the targets that the requests for this name may get. `name` is undefined for any name.
+ * A target without a map, or with too large a one, stays as it is.
  */
 export function expandTarget(target: string, name: string | undefined, maps: ValueMaps): string[] {
   const map: ValueMap | undefined = findMap(target, maps)
@@ -52,7 +55,10 @@ export function expandTarget(target: string, name: string | undefined, maps: Val
   return [...values].map(value => target.replace(/\$\w+/, () => value))
 }
 
-/** nginx prefers the name itself, then a wildcard, then a regular expression. The check evaluates no regular expression. */
+/**
+ * Lists the keys of a map that may match a name. nginx prefers the name itself, then a wildcard, then a regular expression.
+ * The check evaluates no regular expression.
+ */
 function chooseKeys({ values, patterns }: ValueMap, name: string | undefined): string[] {
   const own: string | undefined = name && [name, `.${name}`].find(key => values.has(key))
   if (own) return [own]

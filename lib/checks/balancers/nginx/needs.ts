@@ -3,7 +3,7 @@ import { posix } from 'node:path'
 import type { Complaint, ProxyNeeds } from '../proxy/proxy.ts'
 import { type Directive, flatten, select } from './directives.ts'
 
-/** Those of Debian, of Red Hat, and of the packages from nginx.org. */
+/** The default temporary directories of Debian, of Red Hat, and of the packages from nginx.org. */
 const usualFolders = {
   client_body: ['/var/lib/nginx/body', '/var/lib/nginx/tmp', '/var/cache/nginx/client_temp'],
   proxy: ['/var/lib/nginx/proxy', '/var/lib/nginx/tmp', '/var/cache/nginx/proxy_temp'],
@@ -31,7 +31,11 @@ export function listNeeds(top: readonly Directive[]): ProxyNeeds {
   }
 }
 
-/** Each begins with the message, because a client chooses the later words. A failed `write() to` a log hurts no client. */
+/**
+ * The log messages that show a lack of each resource.
+ * Each pattern is anchored at the start, because a client chooses the later words.
+ * A failed `write() to` a log affects no client.
+ */
 const signs: Readonly<Record<Complaint['lacks'], RegExp>> = {
   disk: /^(?:open|mkdir|rename|p?writev?)\(\) "[^"]*"(?: to "[^"]*")? (?:failed \(28: |has written only )/,
   files: /^(?:(?:accept4?|socket)\(\)|open\(\) "[^"]*") failed \(24: /,

@@ -1,4 +1,7 @@
-/** nginx has no health checks. A connection shows whether a server is alive, and the error log what clients have got. */
+/**
+ * Finds the state of each server of nginx, which has no health checks.
+ * A connection shows whether a server is alive, and the error log what clients have got.
+ */
 
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 import { parseAddress } from '#core/address.ts'
@@ -24,11 +27,14 @@ import { addTraffic } from './logs/traffic.ts'
 /** So many errors of one upstream within a minute are not an accident, if the others have none. */
 const manyErrors: number = 3
 const maxLogs: number = 5
-/** nginx quotes the words of a client. It only quotes those of a server after "upstream sent". */
+/**
+ * Matches an error about the response of a server. nginx quotes the words of a client.
+ * It only quotes those of a server after "upstream sent".
+ */
 const ofAnswer: RegExp = /^[^"]*(?:upstream sent [^"]*".*)?while reading response header/
 const ofConfiguration: RegExp =
   /^[^,"]*(?:no resolver defined|redirection cycle|"[^"]*" (?:failed|is forbidden) \(13: )/
-/** The warnings of PHP look like errors of its server, but the request may succeed. */
+/** Matches the warnings of PHP. They look like errors of its server, but the request may succeed. */
 const ofApplication: RegExp = /^[^"]*FastCGI sent in stderr: /
 
 export async function observeNginx(
@@ -75,7 +81,7 @@ function findMainError(
   const own: NginxError[] = recent.filter(
     each => each.upstream !== undefined || /\[(?:alert|emerg)\]|\[crit\](?!.*SSL)/.test(each.text),
   )
-  // It only follows from the errors before.
+  // "no live upstreams" only follows from the errors before.
   const first: NginxError[] = own.filter(({ text }) => !/^[^,]*no live upstreams/.test(text))
   const mistakes: NginxError[] = recent.filter(({ text }) => ofConfiguration.test(text))
   const chosen: NginxError[] = [first, own].find(({ length }) => length > 0) ?? mistakes
@@ -91,7 +97,7 @@ function findMainError(
   return error && names.length > 0 ? { ...error, pools: names.slice(0, maxErrors) } : error
 }
 
-/** The oldest first. Of many logs, it reads the first one, and those that have changed last. */
+/** Reads the errors in the error logs, oldest first. Of many logs, it reads the first one, and those that have changed last. */
 export async function readErrors(paths: readonly string[], probes: Probes): Promise<NginxError[]> {
   const [main, ...others] = paths
   const chosen: string[] =
@@ -131,7 +137,10 @@ function addErrors(server: ListedServer, errors: readonly NginxError[]): ListedS
   return { ...server, inUse: 'no', whyUnused: 'failed', alive: 'no', defect: { kind } }
 }
 
-/** nginx only tries the next server after its timeout, and soon tries this one again. */
+/**
+ * Marks a server that lets clients wait as `isUnchecked`.
+ * nginx only tries the next server after its timeout, and soon tries this one again.
+ */
 function markSlow(server: ListedServer): ListedServer {
   const kind = server.defect?.kind
   const isSlow: boolean = kind === 'timeout' || kind === 'hangs' || kind === 'late answers'
@@ -145,7 +154,7 @@ export interface NginxError {
   /** Milliseconds since the epoch. nginx writes the local time. */
   readonly time: number
   readonly text: string
-  /** `192.0.2.21:80` */
+  /** The address of the server: `192.0.2.21:80`. */
   readonly upstream: string | undefined
 }
 
@@ -161,15 +170,20 @@ export function parseNginxErrors(text: string): NginxError[] {
   })
 }
 
-/** nginx makes a server of each address of a name, and its error log only has the addresses. */
-
+/**
+ * The time limit for resolving the names of servers.
+ * nginx makes a server of each address of a name, and its error log only has the addresses.
+ */
 const resolveSeconds: number = 2
 const maxAddresses: number = 16
 
 /** The addresses with their port, by the name with its port. */
 type Resolved = ReadonlyMap<string, readonly string[]>
 
-/** Only IPv4 counts, because an address of IPv6 beside it usually belongs to the same server. */
+/**
+ * Resolves the names of servers, because nginx makes a server of each address of a name, and its error log only has the
+ * addresses. Only IPv4 counts, because an IPv6 address beside it usually belongs to the same server.
+ */
 async function resolveServers(
   pools: readonly ConfiguredPool[],
   probes: Probes,
@@ -194,7 +208,7 @@ async function resolveServers(
   return new Map(await Promise.all(entries))
 }
 
-/** A name with one address keeps its name. */
+/** Replaces a server whose name has several addresses by one server for each. A name with one address keeps its name. */
 function splitByAddress(pool: ConfiguredPool, resolved: Resolved): ConfiguredPool {
   const split = (server: ListedServer): ListedServer[] => {
     const all: readonly string[] = resolved.get(server.address) ?? []

@@ -50,7 +50,7 @@ function findUsualFile(program: string): string {
   return prefix === undefined ? '/etc/nginx/nginx.conf' : `${prefix}/conf/nginx.conf`
 }
 
-/** With the directives of the included files in their places. */
+/** Reads the main file, with the directives of the included files in their places. */
 function readDirectives(main: string, files: ProxyFiles): Promise<Directive[]> {
   const readFile = async (path: string, depth: number): Promise<Directive[]> => {
     if (depth > deepestInclude) {

@@ -26,7 +26,7 @@ interface Pass {
   readonly detour?: string | undefined
 }
 
-/** A `return` ends each request before its block passes it on. */
+/** Lists the `*_pass` directives that requests can reach. A `return` ends each request before its block passes it on. */
 export function listPasses(
   directives: readonly Directive[],
   outer: Omit<Pass, 'target'> = { location: [] },
@@ -50,13 +50,14 @@ export type Routing = Pick<Entrance, 'websites' | 'namePatterns' | 'forAcme' | '
   readonly byLocation: readonly ReadonlyMap<string, readonly string[]>[]
 }
 
+/** What the server blocks of one `http` or `stream` block share. */
 export interface Module {
   readonly upstreams: ReadonlyMap<string | undefined, readonly Directive[]>
   readonly hasSource: boolean
   /** The pools of `http`. An upstream of `stream` may have the same name. */
   readonly taken: ReadonlySet<string>
   readonly maps: ValueMaps
-  /** Only the first server block that uses a map takes its names. */
+  /** The maps whose names a server block has taken. Only the first block that uses a map takes them. */
   readonly named: Set<ValueMap>
 }
 
@@ -76,7 +77,7 @@ interface Connecting extends Module {
   readonly usesProxyProtocol: boolean
 }
 
-/** Adds its pools to those that are known. */
+/** Reads the websites of a server block, and adds its pools to `pools`. */
 export function readServerBlock(
   block: readonly Directive[],
   module: Module,
@@ -122,7 +123,7 @@ function readNames(words: readonly string[]): string[] {
   return words.flatMap(word => readHostName(word.replace(/^\./, '')) ?? [])
 }
 
-/** Names times locations. Beyond that, the check does not follow the maps of a server block. */
+/** The limit on names times locations. Beyond it, the check does not follow the maps of a server block. */
 const maxExpanded: number = 10_000
 
 /** Names whose requests get the same targets. */
@@ -132,7 +133,7 @@ interface Group {
   readonly passes: readonly (Pass & { readonly isOneOfSeveral?: boolean })[]
 }
 
-/** @param mapped each of these names is a website of its own */
+/** Groups the names of a server block by the targets that their requests get. Each name in `mapped` is a website of its own. */
 function groupByTargets(
   names: readonly string[],
   mapped: readonly string[],
@@ -167,7 +168,7 @@ interface Found {
   readonly byLocation: ReadonlyMap<string, readonly string[]>
   readonly forAcme: readonly string[]
   readonly foreign: readonly string[]
-  /** The file does not show all its pools. */
+  /** True if the file does not show all pools of the website. */
   readonly isUnknown: boolean
 }
 
@@ -227,8 +228,8 @@ const privateEnding: RegExp =
   /\.(?:local|localdomain|localhost|internal|intern|intranet|lan|home|corp|private|arpa|test|example|svc|consul|\d+)$/
 
 /**
- * A part of a website may come from another company, such as a public object store. The check must not connect there in each look.
- * Such a server has a public name in another domain than the website, and the usual port.
+ * True if a pool seems to belong to another company, such as a public object store: its servers have a public name in
+ * another domain than the website, and the usual port. The check must not connect there in each run.
  */
 function isForeign({ servers }: ConfiguredPool, domains: ReadonlySet<string>): boolean {
   const isElsewhere = ({ address }: Server): boolean => {
@@ -242,7 +243,7 @@ function findDomain(name: string): string {
   return name.toLowerCase().split('.').slice(-2).join('.')
 }
 
-/** @param all the directives of a server block that passes nothing on */
+/** True if a server block that passes nothing on only shows statistics. `all` holds its directives. */
 function onlyShowsStatistics(all: readonly Directive[]): boolean {
   const servesClients = ({ words: [key = '', status = ''] }: Directive): boolean =>
     /^(?:root|alias|try_files|rewrite)$/.test(key) || (key === 'return' && !/^[45]/.test(status))
@@ -251,7 +252,7 @@ function onlyShowsStatistics(all: readonly Directive[]): boolean {
   return all.some(showsStatistics) && !all.some(servesClients)
 }
 
-/** undefined if the file does not name its servers. */
+/** Returns the pool for the target of a `*_pass`, or undefined if the file does not name its servers. */
 function readTarget(target: string, block: Connecting): ConfiguredPool | undefined {
   const [, scheme = '', name = '', rest = ''] =
     /^(?:(\w+):\/\/)?(unix:[^:]+|[^/$]*)(.*)/s.exec(removeLogin(target) ?? '') ?? []

@@ -18,7 +18,7 @@ const vocabulary: Vocabulary = {
     X-Forwarded-For X-Forwarded-Proto $host $http_host $proxy_host $remote_addr $scheme $uri $uri/ $proxy_add_x_forwarded_for`),
 }
 
-/** Any other block contains data or code. */
+/** The blocks that contain directives. Any other block contains data or code. */
 const withDirectives: RegExp = /^(?:events|http|stream|server|upstream|location|if|limit_except)$/
 
 const fewDenials: number = 5
@@ -52,7 +52,7 @@ const beforePath: RegExp =
   /^(?:root|alias|(?:access|error)_log|[a-z_]{3,30}_(?:(?:temp|cache)_path|certificate(?:_key)?))$/
 const beforeName: RegExp = /^(?:proxy_ssl_name|proxy_set_header Host|if \( ?\$(?:http_)?host !?=)$/
 
-/** For each word after the keyword, whether it names a website or a folder. */
+/** Returns for each word after the keyword whether it names a website or a directory. */
 function markDeclared([keyword = '', ...words]: readonly string[]): boolean[] {
   if (keyword === 'server_name') return words.map(isDottedName)
   if (beforePath.test(keyword)) return words.slice(0, 1).map(isPlainFilePath)

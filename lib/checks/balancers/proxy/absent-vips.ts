@@ -1,4 +1,7 @@
-/** A proxy does not start if it must listen on a VIP that its host lacks. Its files show that without any log. */
+/**
+ * Finds proxies that cannot start, because they must listen on a VIP that their host lacks.
+ * Their files show that without any log.
+ */
 
 import { familyOf, parseAddress } from '#core/address.ts'
 import { namesPort, readSettings } from '#probe/host/idle-units.ts'
@@ -14,7 +17,7 @@ export interface AbsentVips {
   readonly vips: readonly string[]
 }
 
-/** @param absent the VIPs that this host does not have */
+/** Lists the proxies whose files name one of the `closed` ports, and one of the `absent` VIPs, which this host does not have. */
 export async function findAbsentVips(
   closed: readonly number[],
   absent: readonly string[],
@@ -36,7 +39,7 @@ export async function findAbsentVips(
   return (await Promise.all(found)).flat()
 }
 
-/** With `transparent`, HAProxy may listen on any address. */
+/** True if a line of the configuration needs the VIP on this host. With `transparent`, HAProxy may listen on any address. */
 function needsAddress(line: string, vip: string): boolean {
   const words: string[] = line.replace(/[[\]]/g, '').split(/[\s,;@"']+/)
   return (

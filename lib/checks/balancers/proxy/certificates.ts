@@ -1,4 +1,7 @@
-/** A proxy only reads its certificates at a start or a reload. The agent opens none, because its file may contain the key. */
+/**
+ * Finds certificate files that have changed since a proxy has loaded them, which it only does at a start or a reload.
+ * The agent opens none, because a file may contain the key.
+ */
 
 import type { Probes } from '#probe/probes.ts'
 import { type CertificateFile, maxCertificateFiles } from '../program.ts'
@@ -6,7 +9,7 @@ import { isAfterLoad } from './change.ts'
 import type { ProxyConfig, RunningProxy } from './proxy.ts'
 
 const maxExamined: number = 300
-/** HAProxy takes no certificate from these files of a folder. */
+/** HAProxy takes no certificate from these files of a directory. */
 const companions: RegExp = /^\.|\.(?:key|issuer|ocsp|sctl)$/
 const plainPath: RegExp = /^[\w./*@+-]{1,150}$/
 

@@ -1,4 +1,7 @@
-/** Would the proxy start with the files that are on its disk? The check only asks if they are newer than the process. */
+/**
+ * Tests whether a proxy would start with the files that are on its disk.
+ * The check only tests that if they are newer than the process.
+ */
 
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 import { type Hint, inspect } from '#core/action.ts'
@@ -16,7 +19,7 @@ import { formatTest } from './reload.ts'
 import { findProxies } from './running.ts'
 
 export const maxNeeds: number = 100
-/** Milliseconds. The start of a process is only known so exactly. */
+/** The precision in milliseconds with which the start of a process is known. */
 const tolerance: number = 300
 /** Milliseconds in which a reload starts new workers. nginx tries for 2.5 s to open a port. */
 const reloadMs: number = 3_000
@@ -26,8 +29,9 @@ export function isAfterLoad(time: number, { loaded }: RunningProxy): boolean {
 }
 
 /**
- * The last change since the start of the worker. Its time is 0 if a file is missing.
- * `isOfConfig`: the files may name servers that the proxy does not use yet. A folder also changes for the swap file of an editor.
+ * Finds the last change of the files since the start of the worker. Its time is 0 if a file is missing.
+ * `isOfConfig`: the files may name servers that the proxy does not use yet.
+ * A directory also changes for the swap file of an editor.
  */
 export async function findEdit(
   proxy: RunningProxy,
@@ -51,7 +55,10 @@ export async function findEdit(
   }
 }
 
-/** The proxy only reads a map or a list at its start. Its operator may have made the same change through its socket. */
+/**
+ * True if a map or a list has changed since the proxy has loaded it, which it only does at its start.
+ * Its operator may have made the same change through its socket.
+ */
 export async function hasEditedList(
   proxy: RunningProxy,
   { lists = [] }: LocatedConfig,
@@ -88,7 +95,10 @@ export async function testChange(
   return error === undefined && reload === undefined ? undefined : { test, error, reload }
 }
 
-/** A file of HAProxy can run code, so the check only tests those that root has chosen. */
+/**
+ * Runs the configuration test of the proxy, and returns its error.
+ * A file of HAProxy can run code, so the check only tests those that root has chosen.
+ */
 async function runTest(
   { name, process: program, words: [path = ''], isGenuine, runsCode, reader, paths }: RunningProxy,
   test: string,
@@ -107,7 +117,8 @@ async function runTest(
   const { usual, own } = reader.spellTest(paths)
   const soon: Deadline = withinSeconds(5, deadline)
   let run = await probes.command(file, [...usual, ...own], soon)
-  // nginx before 1.19.5 lacks -e. Without that option, its test writes to its error log, which the door prevents.
+  // nginx before 1.19.5 lacks -e.
+  // Without that option, its test writes to its error log, which the privileged helper prevents.
   if (run.ok && run.value.stderr.includes('invalid option') && probes.door !== undefined)
     run = await probes.command(file, usual, soon)
   if (run.ok && run.value.exitCode === 0) return undefined
@@ -115,7 +126,7 @@ async function runTest(
   // Only the pid file has failed, which belongs to root.
   if (output.includes('syntax is ok') && /Permission denied|Read-only file system/.test(output))
     return undefined
-  // Behind the door, the test reads all that root reads, but it cannot write.
+  // In the privileged helper, the test reads all that root reads, but it cannot write.
   const error: string | undefined = probes.door
     ? findConfigError(output.replace(/^.*(?:permi(?:ssion|tted)|Read-only).*$/gim, ''), true, declared)
     : findConfigError(output, process.getuid?.() === 0, declared)
@@ -127,7 +138,7 @@ async function runTest(
   return error
 }
 
-/** systemd reports a reload as done, even if the proxy has then kept its old workers. */
+/** Finds a reload after which the proxy has kept its old workers. systemd reports such a reload as done. */
 async function findFailedReload(
   { unit, loaded, worker }: RunningProxy,
   edited: number,

@@ -1,4 +1,4 @@
-/** One connection shows whether a server is alive, if its proxy does not. */
+/** Tests with one connection whether a server is alive, if its proxy does not show that. */
 
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 import { parseEndpoint } from '#core/endpoint.ts'
@@ -11,9 +11,9 @@ import { isPaused } from '../tree.ts'
 import type { ConfiguredPool, ListedServer, WatchRequest } from './proxy.ts'
 import { explainUnloaded } from './reload.ts'
 
-/** The kernel repeats a lost packet after one second. */
+/** The time limit for a connection. The kernel repeats a lost packet after one second. */
 const connectSeconds: number = 2.5
-/** A busy program may need a while to accept a connection. */
+/** The time limit for an HTTP server to react. A busy program may need a while to accept a connection. */
 const reactSeconds: number = 5
 
 type Tried = Defect | 'answers' | undefined
@@ -57,8 +57,8 @@ function isRefusal(tried: Tried): boolean {
 }
 
 /**
+ * Marks a server as dead in every pool if its address is in `refused`: it has refused a connection for any pool.
  * A health check at another port still passes after the program for the clients has died.
- * @param refused the addresses that have refused a connection for any pool
  */
 function shareRefusals(pools: readonly ConfiguredPool[], refused: ReadonlySet<string>): ConfiguredPool[] {
   const isOverlooked = ({ address, alive, link }: ListedServer): boolean =>

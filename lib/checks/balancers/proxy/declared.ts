@@ -1,18 +1,21 @@
-/** The names of websites and folders that a configuration declares as such. Settings and quoted errors may show them. */
+/** The names of websites and directories that a configuration declares as such. Settings and quoted errors may show them. */
 import { splitAddress } from '../tree.ts'
 import type { ProxyConfig } from './proxy.ts'
 
-/** `shop.example.com`, `*.example.com`, `shop.`, `shop.example.com:8443` */
+/** True for a name such as `shop.example.com`, `*.example.com`, `shop.` or `shop.example.com:8443`. */
 export function isDottedName(word: string): boolean {
   return /^[a-z\d.*-]{1,253}(?::\d{1,5})?$/.test(word) && word.includes('.')
 }
 
-/** `/var/www/shop.example.com/html`. The folder behind a secret URL has a long or an odd word. */
+/**
+ * True for a path that is safe to show, such as `/var/www/shop.example.com/html`.
+ * The directory behind a secret URL has a long or an odd word.
+ */
 export function isPlainFilePath(word: string): boolean {
   return /^\/.{1,200}$/.test(word) && word.split(/[/._-]/).every(part => /^[a-z]{0,20}\d{0,2}$/.test(part))
 }
 
-/** Folders have no slash at their end. */
+/** Lists the declared names and paths of a configuration. Directories have no slash at their end. */
 export function listDeclared(config: ProxyConfig): Set<string> {
   const { entrances, pools, needs, lists = [], roots = [], resources } = config
   const { temporary = [], logs = [], caches = [] } = resources ?? {}

@@ -8,14 +8,14 @@ import type { Probes } from '#probe/probes.ts'
 
 const code = /^[ \t]*(?:lua-load|\w{1,40}_by_lua|perl_|js_(?:import|include))/m
 
-/** Even an empty file costs time, so its includes must end. */
+/** The minimum number of bytes that a file counts for. Even an empty file costs time, so its includes must end. */
 const leastBytes: number = 40
 
 /** Reads the files of one proxy within the limits, and keeps the first failure. */
 export class ProxyFiles {
-  /** A change of one of them needs a reload. The time of a folder shows that a file was added or removed. */
+  /** The files and directories whose change needs a reload. The time of a directory shows that a file was added or removed. */
   readonly paths = new Set<string>()
-  /** Those that a pattern has found in a folder. */
+  /** The files that a pattern has found in a directory. */
   readonly listed = new Set<string>()
   problem: Failure | undefined
   /** The lines with a lookalike: `FILE:LINE contains …`. They may explain why the files are invalid. */
@@ -36,7 +36,7 @@ export class ProxyFiles {
     return limitSight(this.#own, this.distrust)
   }
 
-  /** A file counts once for the limit of files, but each time for that of bytes. */
+  /** Reads a file. It counts once for the limit of files, but each time for that of bytes. */
   async read(path: string): Promise<string> {
     this.#addPath(path)
     const known: string | undefined = this.#texts.get(path)
@@ -55,14 +55,14 @@ export class ProxyFiles {
     return text.ok ? text.value : ''
   }
 
-  /** A list of names, which the proxy may also change while it runs. undefined if it is unreadable, or too long. */
+  /** Reads a list of names, which the proxy may also change while it runs. Returns undefined if it is unreadable, or too long. */
   async readList(path: string): Promise<string | undefined> {
     const text = await readTextFile(path, Math.max(0, this.#left), this.#probes)
     this.#left -= text.ok ? text.value.length : 0
     return text.ok ? text.value : undefined
   }
 
-  /** The files of a folder that match a pattern. undefined if it is not a folder. */
+  /** Lists the files of a directory that match a pattern. Returns undefined if it is not a directory. */
   async list(folder: string, pattern: string): Promise<string[] | undefined> {
     const names = await this.#probes.listFolder(folder || '/', 10_000)
     if (!names.ok) {

@@ -1,4 +1,7 @@
-/** A health check passes a replica that does not replicate. Behind PgBouncer, a dead PostgreSQL looks like a follower. Only Patroni knows more. */
+/**
+ * Queries Patroni for the state of the PostgreSQL servers behind a proxy.
+ * A health check passes a replica that does not replicate, and behind PgBouncer, a dead PostgreSQL looks like a follower.
+ */
 
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 import { formatEndpoint } from '#core/endpoint.ts'
@@ -13,7 +16,10 @@ export const patroniPort: number = 8008
 const answerSeconds: number = 2.5
 const maxBody: number = 65_536
 
-/** Asks each member once. One that runs but passes no health check stays alive: it may have the tag `noloadbalance`. */
+/**
+ * Adds what Patroni reports to the servers, with one request to each member.
+ * One that runs but passes no health check stays alive: it may have the tag `noloadbalance`.
+ */
 export async function askPatroni(
   pools: readonly ConfiguredPool[],
   probes: Probes,
@@ -54,7 +60,7 @@ export async function askPatroni(
   })
 }
 
-/** The pool for writers has the members of one cluster. */
+/** Returns the replication state of each server of a pool for writers, which has the members of one cluster. */
 function listReplications(
   { needs, servers }: ConfiguredPool,
   members: ReadonlyMap<string | undefined, Member | undefined>,
@@ -74,7 +80,10 @@ function isWaiting({ whyUnused, alive }: ListedServer): boolean {
   return whyUnused === 'other role' && alive === 'yes'
 }
 
-/** Another program on this port may answer 503 to each path of a follower. */
+/**
+ * Requests /health of one member.
+ * The body is parsed too, because another program on this port may answer 503 to each path of a follower.
+ */
 async function askMember(
   host: string,
   probes: Probes,

@@ -4,7 +4,7 @@ export interface PortGroup {
   readonly records: ReadonlySet<string>
 }
 
-/** Ports that share a record have one traffic. */
+/** Merges the groups that share a record, because their traffic cannot be separated. */
 export function joinPortGroups(all: readonly PortGroup[]): PortGroup[] {
   return all.reduce((groups: PortGroup[], next) => {
     const { apart = [], same = [] } = Object.groupBy(groups, ({ records }) =>

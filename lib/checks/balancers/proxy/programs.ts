@@ -1,4 +1,7 @@
-/** Looks behind the ports that a director serves itself. */
+/**
+ * Gathers facts about the programs that serve a director's own ports: the websites, pools and backends of a proxy, or the
+ * log errors of any other program.
+ */
 
 import type { Deadline } from '@lvs/plugin'
 import { clean, formatCount, shorten } from '@lvs/plugin/text'
@@ -30,21 +33,21 @@ import { findRivals } from './rivals.ts'
 import { joinRoles } from './roles.ts'
 import type { FoundProxy } from './running.ts'
 
-/** A TCP service of this director. */
+/** A TCP service that this director serves itself. */
 export interface OwnPort {
-  /** As formatService() writes it. */
+  /** The name of the service, as formatService() writes it. */
   readonly key: string
   readonly vip: string
   readonly port: number
-  /** keepalived runs a script when its VIP arrives. */
+  /** True if keepalived runs a script when the VIP of this service arrives. */
   readonly isScripted: boolean
 }
 
 const maxUnits: number = 5
-/** The names of one website, the skipped pools, and the regular expressions. */
+/** The maximum number of names in one website. It also limits the skipped pools and the name patterns. */
 const maxPerWebsite: number = 20
 
-/** The processes of the proxies, if these serve all ports. */
+/** Returns the pids of all proxy processes, or undefined unless each port belongs to a proxy. */
 export function listProxyProcesses(
   ports: readonly OwnPort[],
   proxies: readonly FoundProxy[],
@@ -69,7 +72,7 @@ export async function gatherPrograms(
   return (await Promise.all(found)).flat()
 }
 
-/** A proxy with unreadable files may serve each port that no other program is known to have. */
+/** Describes a proxy whose files cannot be read. It may serve each port that no other program is known to have. */
 function describeUnread(
   { name, unit, config, distrust }: FoundProxy,
   ports: readonly OwnPort[],
@@ -193,7 +196,10 @@ async function gatherProxy(
   }
 }
 
-/** A website that several services reach in the same way is listed once. @param entrances by the keys of services */
+/**
+ * Lists the websites of all services. A website that several services reach in the same way is listed once.
+ * @param entrances by service key
+ */
 function listWebsites(entrances: ReadonlyMap<string, readonly Entrance[]>): Website[] {
   const found = new Map<string, Website & { readonly services: string[]; access?: Access[] }>()
   for (const [key, own] of entrances)
@@ -211,13 +217,16 @@ function listWebsites(entrances: ReadonlyMap<string, readonly Entrance[]>): Webs
   return [...found.values()]
 }
 
-/** A file may list hundreds of names for one pool. They count as several websites, so that none is lost. */
+/**
+ * Splits a long list of names into chunks. A file may list hundreds of names for one pool.
+ * Each chunk counts as one website, so that no name is lost.
+ */
 function splitNames(names: readonly string[]): (readonly string[])[] {
   const length: number = Math.max(1, Math.ceil(names.length / maxPerWebsite))
   return Array.from({ length }, (_, at) => names.slice(at * maxPerWebsite, (at + 1) * maxPerWebsite))
 }
 
-/** A server of HAProxy without a port gets that of the client. */
+/** Adds the port of the service to a server that has none. HAProxy then uses the port to which the client connected. */
 function addPort(server: ListedServer, { port }: OwnPort): ListedServer {
   const endpoint = server.address.startsWith('/') ? undefined : parseEndpoint(server.address)
   return endpoint === undefined || endpoint.port !== undefined || endpoint.host.includes(':')
@@ -239,7 +248,7 @@ function cutPools(pools: readonly ConfiguredPool[], program: string, probes: Pro
   return kept
 }
 
-/** A name stands for one host. If pools use it for different ones, it becomes `POOL/NAME`, as in HAProxy. */
+/** Makes each server name stand for one host. If pools use a name for different hosts, it becomes `POOL/NAME`, as in HAProxy. */
 function nameUniquely(pools: readonly Pool[]): Pool[] {
   const hosts = new Map<string, Set<string>>()
   for (const { name, address } of pools.flatMap(({ servers }) => servers))
@@ -252,7 +261,7 @@ function nameUniquely(pools: readonly Pool[]): Pool[] {
   }))
 }
 
-/** Only its log shows what is wrong inside any other program. */
+/** Gathers the recent log errors of programs that are not known proxies. Only their logs show what is wrong inside them. */
 async function gatherOthers(
   ports: readonly OwnPort[],
   probes: Probes,

@@ -1,4 +1,7 @@
-/** What all proxies have in common: a process, files with ports that lead to pools, and ways to observe their servers. */
+/**
+ * The types and helpers that all proxy adapters share: the process, its configuration with listeners and pools, and the
+ * state of its servers.
+ */
 
 import type { Deadline, Gap } from '@lvs/plugin'
 import { isOfLoopback, parseAddress } from '#core/address.ts'
@@ -17,17 +20,23 @@ import type { ProxyFiles } from './files.ts'
 
 /** The part of an adapter that runs on a director. */
 export interface ProxyReader {
-  /** The command line of its first process, and the files and folders that it names. undefined if it serves nobody. */
+  /**
+   * Parses the command line of the master process, and returns its words and the files and directories that it names.
+   * undefined if the process serves no clients.
+   */
   readCommand(line: readonly string[]): Pick<RunningProxy, 'words' | 'paths'> | undefined
-  /** The process whose start shows the last reload. @param children the newest first */
+  /**
+   * Finds the process whose start time shows the last reload.
+   * @param children the newest first
+   */
   findWorker(children: readonly Process[], probes: Probes): Promise<Process | undefined>
   readConfig(paths: readonly string[], files: ProxyFiles): Promise<ProxyConfig>
-  /** The arguments that test its files. Only the check needs those in `own`. */
+  /** Returns the arguments that test the configuration files. Only the check needs those in `own`. */
   spellTest(paths: readonly string[]): { readonly usual: readonly string[]; readonly own: readonly string[] }
-  /** The lines of its error logs that show a lack of something. */
+  /** Parses the error log lines that show an exhausted resource. */
   readonly parseComplaints?: (text: string) => Complaint[]
   observe(request: WatchRequest, probes: Probes, deadline: Deadline): Promise<Watched>
-  /** On a real server. It reports nothing else, and connects to no back end. */
+  /** Reads the traffic on a real server. It reports nothing else, and connects to no backend. */
   readTraffic(request: PortsRequest, probes: Probes, deadline: Deadline): Promise<PortsTraffic[]>
 }
 
@@ -39,13 +48,13 @@ export interface PortsRequest extends Pick<WatchRequest, 'proxy' | 'config' | 'n
   }[]
 }
 
-/** What the clients of some ports have got. It has several keys if no source tells these ports apart. */
+/** The traffic of some ports. It has several keys if no source can distinguish these ports. */
 export interface PortsTraffic {
   readonly keys: readonly string[]
   readonly traffic: readonly Traffic[]
 }
 
-/** A host may have several proxies, and checks for different services of each. */
+/** Returns a name for the saved state of a proxy. A host may have several proxies, and checks for different services of each. */
 export function nameMemory(
   { proxy, services }: Pick<WatchRequest, 'proxy' | 'services'>,
   part: string,
@@ -53,6 +62,7 @@ export function nameMemory(
   return `${proxy.name}-${part}-${services.toSorted()[0]?.replace(/\W+/g, '-')}-${services.length}`
 }
 
+/** Returns the load time of a configuration, and its numbers of website names and pools. */
 export function measureConfig(
   { loaded }: RunningProxy,
   { entrances = [], pools = [] }: Partial<ProxyConfig>,
@@ -63,24 +73,27 @@ export function measureConfig(
 }
 
 export interface RunningProxy {
-  /** That of its balancer. */
+  /** The name of its balancer adapter. */
   readonly name: string
   readonly process: string
   readonly reader: ProxyReader
   readonly unit: string | undefined
   readonly words: readonly string[]
   readonly paths: readonly string[]
-  /** Root has started it, or it is the main process of the unit with its name. Every user can start a process with that name. */
+  /**
+   * True if root has started the process, or if it is the main process of the unit with its name.
+   * Every user can start a process with that name.
+   */
   readonly isGenuine: boolean
-  /** Another user than root may have chosen its sources, so the door does not open them. */
+  /** Set if a user other than root may have chosen the proxy's sources. The privileged helper then does not open them. */
   readonly distrust: Distrust | undefined
-  /** Its files load scripts, so their test would run code that the check has not read. */
+  /** True if the configuration loads scripts. A configuration test would then run code that the check has not read. */
   readonly runsCode: boolean
   /** The process that serves the clients, or one of them. */
   readonly worker: number
-  /** When that has started, in milliseconds since the epoch. */
+  /** The start time of `worker`, in milliseconds since the epoch. */
   readonly loaded: number
-  /** The same in seconds since the boot. Unlike `loaded`, it is exactly the same in each look. */
+  /** The start time of `worker`, in seconds since the boot. Unlike `loaded`, it is exactly the same in each snapshot. */
   readonly started: number
 }
 
@@ -89,63 +102,64 @@ export interface ProxyConfig {
   readonly pools: readonly ConfiguredPool[]
   /** Other files that the proxy needs for a start, such as certificates. */
   readonly needs: readonly string[]
-  /** The folders from which it serves files. */
+  /** The directories from which the proxy serves files. */
   readonly roots?: readonly string[]
-  /** The files and folders with the certificates that it shows to clients. */
+  /** The files and directories with the certificates that the proxy presents to clients. */
   readonly certificates?: readonly string[]
   /** The maps and lists with names of websites. */
   readonly lists?: readonly string[] | undefined
-  /** `isAdmin`: the socket also takes orders about servers. */
+  /** The statistics sockets and pages. `isAdmin`: the socket also accepts commands that change servers. */
   readonly statistics: readonly (Statistics & { readonly isAdmin?: boolean })[]
-  /** The files to which it logs its errors. */
+  /** The error log files. */
   readonly errorLogs?: readonly string[]
   readonly resources?: ProxyNeeds
-  /** Its test needs the environment of the running process. */
+  /** Set if a configuration test needs the environment of the running process. */
   readonly usesEnvironment?: true | undefined
-  /** Its log does not show each server that is down. */
+  /** Set if the log does not show each server that is down. */
   readonly isQuiet?: true | undefined
   readonly requestLog?: RequestLog
-  /** Its counters outlast a reload. */
+  /** Set if the counters survive a reload. */
   readonly keepsCounters?: true | undefined
-  /** Its lines, without their secrets. */
+  /** Lists the configuration lines, without secrets. */
   readonly listSettings?: () => Setting[]
-  /** It asks for the addresses of some servers again, also without a reload. */
+  /** True if the proxy resolves the names of some servers again, even without a reload. */
   readonly followsDns?: boolean
 }
 
 /** How HAProxy logs its requests. */
 export interface RequestLog {
-  /** Those of all frontends. Empty if a client may write the beginning of some lines, and so forge the others. */
+  /** The log formats of all frontends. Empty if a client may write the beginning of some lines, and so forge the others. */
   readonly formats: readonly string[]
-  /** It may lack requests of some kinds, such as all that succeed. */
+  /** True if the log may lack requests of some kinds, such as all that succeed. */
   readonly isFiltered: boolean
 }
 
-/** The folders to which a proxy may write, and the connections that each worker may have. */
+/** The directories to which a proxy may write, and the maximum number of connections of each worker. */
 export interface ProxyNeeds extends Readonly<Record<'temporary' | 'logs' | 'caches', readonly string[]>> {
   readonly connections: number
 }
 
+/** An error log line that says that the proxy has run out of a resource. */
 export interface Complaint {
   readonly lacks: 'disk' | 'files' | 'connections' | 'ports'
   /** Milliseconds since the epoch. */
   readonly time: number
 }
 
-/** With the files and folders that it was read from. */
+/** A configuration with the files and directories that it was read from. */
 export interface LocatedConfig extends ProxyConfig {
   readonly files: readonly string[]
-  /** Those that a pattern has found in a folder. */
   /** See ProxyFiles. */
   readonly pasted?: readonly string[]
+  /** The files that a pattern has matched in a directory. */
   readonly listed: readonly string[]
 }
 
 /** An address with ports on which the proxy listens. */
 export interface Entrance {
-  /** The frontend of HAProxy. */
+  /** The name of the HAProxy frontend. */
   readonly name: string
-  /** undefined: each address. */
+  /** undefined means all addresses. */
   readonly address: string | undefined
   readonly ports: readonly [from: number, to: number]
   readonly websites: readonly ListedWebsite[]
@@ -155,11 +169,15 @@ export interface Entrance {
   readonly forAcme: readonly string[]
   /** The pools of other companies. */
   readonly foreign?: readonly string[] | undefined
-  /** The parts of its way that the files do not show. */
+  /** The parts of the request path that the configuration files do not show. */
   readonly gaps: readonly Omit<Gap, 'actions'>[]
 }
 
-/** The kernel prefers a socket on the address itself to one on each address. Without an address, all count that other hosts can reach. */
+/**
+ * Returns the listeners that serve an address and port.
+ * The kernel prefers a socket on the address itself to a wildcard socket.
+ * Without an address, returns all that other hosts can reach.
+ */
 export function findEntrances(
   { address, port }: { readonly address: string | undefined; readonly port: number },
   { entrances }: ProxyConfig,
@@ -178,12 +196,12 @@ export interface ConfiguredPool extends Omit<Pool, 'services' | 'servers'> {
   readonly servers: readonly ListedServer[]
 }
 
-/** A server with what its file says about the way to it. */
+/** A server, with the configured way in which the proxy connects to it and checks it. */
 export interface ListedServer extends Server {
   readonly link: {
     /** The seconds between two health checks. Absent without any. */
     readonly checkSeconds?: number | undefined
-    /** Its health check asks another port than its clients use, such as that of Patroni. */
+    /** The health check uses another port than the clients, such as that of Patroni. */
     readonly isCheckedElsewhere?: true | undefined
     readonly check?: CheckRequest | undefined
     /** The proxy tries another server if this one refuses a client. */
@@ -192,13 +210,13 @@ export interface ListedServer extends Server {
     readonly isNeverSuspended?: true | undefined
     /** A connection of the check would differ from that of the proxy, for example in its source. */
     readonly isUntestable?: true | undefined
-    /** Its health check waits for the role of Redis, so a follower looks like a server that hangs. */
+    /** The health check waits for the role of Redis, so a follower looks like a server that hangs. */
     readonly isRedis?: true | undefined
-    /** Its health check asks for the active Vault, so the status tells a standby from a fault. */
+    /** The health check tests for the active Vault, so the status distinguishes a standby from a fault. */
     readonly isVault?: true | undefined
-    /** Its health check asks Patroni for its role, without TLS. */
+    /** The health check queries Patroni for its role, without TLS. */
     readonly isPatroni?: true | undefined
-    /** It speaks HTTP without TLS, so it expects no goodbye. */
+    /** The server speaks HTTP without TLS, so it expects no closing message. */
     readonly isHttp?: true | undefined
     readonly usesTls?: true | undefined
     readonly proxyProtocol?: 1 | 2 | undefined
@@ -214,21 +232,22 @@ export interface CheckRequest {
   readonly port?: string | undefined
 }
 
+/** The input of `ProxyReader.observe`. */
 export interface WatchRequest {
   readonly proxy: RunningProxy
   readonly config: ProxyConfig
   /** The ports of the VIPs, as formatService() writes them. */
   readonly services: readonly string[]
-  /** Those behind the ports of the VIPs. */
+  /** The pools behind the ports of the VIPs. */
   readonly pools: readonly ConfiguredPool[]
-  /** The proxy has not loaded these files. */
+  /** True if the configuration files have changed since the proxy loaded them. */
   readonly isEdited: boolean
-  /** Those of the services. */
+  /** The listeners of the services. */
   readonly entrances?: readonly Entrance[]
   readonly noteSource?: NoteSource | undefined
 }
 
-/** The connections that count for one limit. That of a pool is the sum for its servers. */
+/** The connections that count against one connection limit. For a pool, they are the sum for its servers. */
 export interface Usage {
   readonly scope: 'process' | 'frontend' | 'pool'
   /** Empty for the process. */
@@ -237,39 +256,46 @@ export interface Usage {
   readonly limit: number
 }
 
+/** The runtime state of a proxy: the result of `ProxyReader.observe`. */
 export interface Watched {
   readonly pools: readonly ConfiguredPool[]
-  /** The limit of each entrance that has reached it. The empty name stands for the whole process. */
+  /** The connection limit of each frontend that has reached it. The empty name stands for the whole process. */
   readonly full?: ReadonlyMap<string, number>
   readonly nearlyFull?: readonly Usage[]
   readonly error?: LoggedError | undefined
   readonly lacksStatistics?: true | undefined
-  /** See Tree. */
+  /** The traffic of the whole proxy. See Tree. */
   readonly traffic?: readonly Traffic[] | undefined
   findTraffic?(website: Website): readonly Traffic[] | undefined
 }
 
-/** An older error says little about a request that fails now. */
+/** The maximum age of a relevant log error. An older error says little about a request that fails now. */
 export const recentMs: number = 120_000
 
-/** Such a server only runs while a certificate is renewed. Its name alone proves nothing. */
+/**
+ * True if a route only serves ACME challenges. Its server only runs while a certificate is renewed.
+ * The name of the pool alone proves nothing.
+ */
 export function isForAcme(path: string, pool: string): boolean {
   const isWellKnown: boolean = /^\^?\/\\?\.well-known/.test(path)
   return isWellKnown && (path.includes('acme') || /acme|lets_?-?encrypt|certbot/i.test(pool))
 }
 
-/** `shop.example.com`, `*.example.com`. undefined for a pattern or an address. */
+/** Returns a host name such as `shop.example.com` or `*.example.com`, without its port. undefined for a pattern or an address. */
 export function readHostName(word: string): string | undefined {
   const name: string = word.toLowerCase().replace(/:\d+$/, '')
   return /^\*?[a-z\d._-]{1,253}\*?$/.test(name) && /[a-z]/.test(name) ? name : undefined
 }
 
-/** A path may contain a secret, so only up to two plain words of it leave the director. */
+/**
+ * Returns a URL path if it consists of one or two plain words.
+ * Any other path may contain a secret, so it does not leave the director.
+ */
 export function readPath(word: string): string | undefined {
   return /^(?:\/\.?[a-z][a-z_-]{0,19}\d?){1,2}(?=\/?$)/.exec(word)?.[0]
 }
 
-/** The first page of each pool. `/` stands for its own. */
+/** Returns the first page of each pool. `/` stands for the pool that serves it. */
 export function choosePages(pages: readonly Page[]): Page[] {
   const { root = [], others = [] } = Object.groupBy(pages, ({ path }) => (path === '/' ? 'root' : 'others'))
   const usable: Page[] = others.filter(({ path, pool }) => pool !== undefined && readPath(path) !== undefined)
@@ -277,7 +303,10 @@ export function choosePages(pages: readonly Page[]): Page[] {
   return byPool.map(([first]) => first).slice(0, maxPages)
 }
 
-/** `*:80`, `:::80`, `[::1]:80`, `192.0.2.10:80-89`. A name counts as each address. undefined without a port. */
+/**
+ * Parses a listen address such as `*:80`, `:::80`, `[::1]:80` or `192.0.2.10:80-89`. A host name counts as all addresses.
+ * Returns undefined without a port.
+ */
 export function parseListening(text: string): Pick<Entrance, 'address' | 'ports'> | undefined {
   const [, host = '', from, to = from] = /^\[?(.{0,255}?)\]?:(\d{1,5})(?:-(\d{1,5}))?$/.exec(text) ?? []
   if (from === undefined) return undefined

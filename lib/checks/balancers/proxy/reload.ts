@@ -1,11 +1,11 @@
-/** No hint reloads a proxy without the command that tests its files. */
+/** Formats the commands that test and reload a proxy. A hint never reloads a proxy without testing its files. */
 
 import { quoteWord } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import { type Failure, failure } from '#probe/outcome.ts'
 import type { RunningProxy } from './proxy.ts'
 
-/** A monitoring host refuses a longer command in the answer of an agent. */
+/** The maximum length of a command. A monitoring host refuses a longer one in the response of an agent. */
 const maxLength: number = 300
 
 export function formatTest({ paths, words: [path], process, reader }: RunningProxy): string {

@@ -1,4 +1,7 @@
-/** The kernel spreads the clients of a port over all its sockets. So an old proxy that has missed its end still gets some. */
+/**
+ * Detects a proxy that runs twice.
+ * The kernel spreads the clients of a port over all its sockets, so an old proxy that failed to exit still gets some.
+ */
 
 import type { Deadline } from '@lvs/plugin'
 import { inspect } from '#core/action.ts'
@@ -11,7 +14,7 @@ import { failure } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { Rival } from '../program.ts'
 
-/** The first process of a proxy, with its workers. */
+/** The master process of a proxy, with its workers. */
 export interface Family {
   readonly pid: number
   readonly members: readonly number[]
@@ -25,10 +28,10 @@ interface Port {
   readonly port: number
 }
 
-/** During a reload, both proxies listen for a moment. */
+/** The minimum age of a duplicate. During a reload, both proxies listen for a moment. */
 const handoverMs: number = 2_000
 
-/** The other proxies that have a socket of their own at the same address and port. */
+/** Returns the other proxies that have a socket of their own at the same address and port. */
 export async function findRivals(
   own: Family,
   others: readonly Family[],

@@ -1,9 +1,11 @@
+/** Combines the health checks of leader pools and follower pools to find the role of each database server. */
+
 import type { Pool, Server } from '../tree.ts'
 import type { ConfiguredPool, ListedServer } from './proxy.ts'
 
 /**
- * A failed health check for one role does not prove the other role. The leader fails the check for followers, and a broken
- * member fails both.
+ * Corrects the role of each server by comparing the leader and follower pools. A failed health check for one role does not
+ * prove the other role: the leader fails the check for followers, and a broken member fails both.
  */
 export function joinRoles(pools: readonly Pool[]): Pool[] {
   const listAddresses = (needs: Pool['needs'], test: (server: Server) => boolean): Set<string> =>
@@ -24,7 +26,10 @@ export function joinRoles(pools: readonly Pool[]): Pool[] {
   }))
 }
 
-/** Each Redis is a master or a replica, so it must pass one of both health checks. Patroni may exclude a member on purpose. */
+/**
+ * Marks a Redis server as down if it fails both role checks. Each Redis is a master or a replica, so it must pass one.
+ * Patroni is exempt, because it may exclude a member on purpose.
+ */
 export function failRoleless(pools: readonly ConfiguredPool[]): ConfiguredPool[] {
   const fails = (server: ListedServer, needs: Pool['needs']): boolean =>
     server.link.isRedis === true && hasOtherRole(server) && server.alive === 'yes' && server.role !== needs

@@ -27,7 +27,7 @@ import type { Family } from './rivals.ts'
 
 export interface FoundProxy extends RunningProxy {
   readonly config: Outcome<LocatedConfig>
-  /** The name of its process, if that is not the usual one. */
+  /** The name of the process, if that is not the usual one. */
   readonly alias: string | undefined
   readonly family: Family
   /** All other proxies of this host, also older ones with the same files. */
@@ -39,7 +39,7 @@ const maxFamilies: number = 20
 const forksItself = /^(?:keepalived|sshd.*|cron|sudo|(?:ba|da)?sh|nrpe)$/
 const startsOthers = /^(?:crond?|sshd?|rc-local|keepalived.*|supervisord?|pacemaker)\.service$/
 
-/** Those of this network namespace. Checks that run together share the result. */
+/** Returns the proxies of this network namespace. Checks that run together share the result. */
 export async function findProxies(probes: Probes, deadline: Deadline): Promise<FoundProxy[]> {
   const found = await readShared('proxies', () => readProxies(probes, deadline), probes)
   if (found.ok) return found.value
@@ -88,7 +88,10 @@ async function readProxies(probes: Probes, deadline: Deadline): Promise<Outcome<
   return success([...found.values()])
 }
 
-/** The processes of a proxy under another name, such as OpenResty. Only root may start one, because each user can choose a title. */
+/**
+ * Finds the processes of a proxy that runs under another name, such as OpenResty.
+ * Only those started by root count, because each user can choose a process title.
+ */
 async function findRenamed(all: readonly Process[], probes: Probes): Promise<[pid: number, Balancer][]> {
   const byPid = new Map(all.map(each => [each.pid, each]))
   const isWorker = ({ name, parent }: Process): boolean =>
@@ -110,7 +113,7 @@ async function findRenamed(all: readonly Process[], probes: Probes): Promise<[pi
   return found
 }
 
-/** The first process of a proxy. */
+/** The master process of a proxy. */
 interface Master extends Process, Pick<RunningProxy, 'unit' | 'isGenuine'> {
   readonly isContained: boolean
 }
@@ -169,7 +172,10 @@ async function readProxy(
   }
 }
 
-/** A daemon gives up root. But every user can start a process with its name, and with a file of their own. */
+/**
+ * True if only root can change these files. A daemon drops root, so its user proves nothing.
+ * But every user can start a process with its name, and with a file of their own.
+ */
 async function belongToRoot(paths: readonly string[], probes: Probes): Promise<boolean> {
   if (!areAbsolute(paths)) return false
   const files = await Promise.all(paths.slice(0, limits.proxyFiles).map(each => probes.describeFile(each)))

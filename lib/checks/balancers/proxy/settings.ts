@@ -1,12 +1,21 @@
-/** Any word in the files of a proxy may be a password. So a line only shows the words that its keyword is known to take. */
+/** Removes secrets from the configuration lines of a proxy. */
+
+/**
+ * The known keywords of a proxy, by the kind of their arguments.
+ * Any word in its files may be a password, so a line only shows the words that its keyword is known to take.
+ */
 import { omission, type Setting, withChecksum } from '#core/setting.ts'
 
+/**
+ * The known keywords of a proxy, by the kind of their arguments.
+ * Any word in its files may be a password, so a line only shows the words that its keyword is known to take.
+ */
 export interface Vocabulary {
   /** Keywords that take names, addresses and paths. */
   readonly withNames: RegExp
   /** Keywords that take numbers, sizes and times. */
   readonly withNumbers: RegExp
-  /** All other known keywords. They only show fixed words, and the status of an answer. */
+  /** All other known keywords. They only show fixed words, and the status of a response. */
   readonly withSecrets: RegExp
   readonly fixedWords: ReadonlySet<string>
 }
@@ -18,12 +27,13 @@ export function listWords(text: string): ReadonlySet<string> {
 const amount: RegExp = /^(?:[a-z_]{1,20}=)?\d{1,10}(?:[kmgshd]|[mu]s|r\/[sm])?$/i
 const endpoint: RegExp = /^(?:(?:\d{1,3}\.){3}\d{1,3}|\[[\da-f:]{2,40}\]|\*|::)?(?:[:/]\d{1,5})?$/
 const hostOrName: RegExp = /^(?:(?:https?|grpcs?):\/\/)?(?:\[[\da-f:]{2,40}\]|[\w.*-]{1,100})?(?::\d{1,5})?/
-/** A secret URL has a long or an odd word. */
+/** Matches a path that is safe to show. A secret URL has a long or an odd word. */
 const plainPath: RegExp = /^(?:\/(?:[a-z_.-]{1,15}\d?)?){0,6}$/
 
 /**
+ * Returns a configuration line without the words that may be secret. If any is omitted, a checksum is added.
  * @param words the keyword first
- * @param declared for each word after the keyword, whether the line declares it as a website or a folder
+ * @param declared for each word after the keyword, whether the line declares it as a website or a directory
  */
 export function describeLine(
   [keyword = '', ...words]: readonly string[],

@@ -1,12 +1,18 @@
-/** Measures how badly chance explains a share. */
+/** Measures the statistical evidence that a share of failed requests is not due to chance. */
 import { type Sample, shareOf } from './traffic.ts'
 
-/** Chance explains the evidence n once in e^n trials. An open alarm has a trial in each run, for hours. */
+/**
+ * The evidence that each decision requires. Chance produces the evidence n once in e^n trials.
+ * An open alarm has a trial in each run, for hours.
+ */
 export const evidence = { ofHarm: 6.5, ofVisitors: 8, ofEnd: 7, ofCritical: 2, ofOpenAlarm: 14 }
-/** Even a total outage lets some requests succeed, and a tiny share must not need more requests than a host keeps. */
+/**
+ * The bounds for the assumed failure share of a fault.
+ * Even a total outage lets some requests succeed, and a tiny share must not need more requests than a host keeps.
+ */
 const faultShares = { min: 0.03, max: 0.76 }
 
-/** Returns the evidence that the true share is above this one. */
+/** Returns the evidence that the true failure share is above `share`. */
 export function weighMore(sample: Sample, share: number): number {
   return shareOf(sample) > share ? sample.requests * diverge(shareOf(sample), share) : 0
 }
@@ -17,7 +23,7 @@ export function weighLess(sample: Sample, ofFault: number): number {
   return shareOf(sample) < share ? sample.requests * diverge(shareOf(sample), share) : 0
 }
 
-/** The evidence that each request gives against the expected share (Kullback and Leibler). */
+/** Returns the Kullback-Leibler divergence: the evidence that each request gives against the expected share. */
 export function diverge(share: number, expected: number): number {
   const term = (seen: number, other: number): number => (seen <= 0 ? 0 : seen * Math.log(seen / other))
   return term(share, expected) + term(1 - share, 1 - expected)

@@ -1,4 +1,7 @@
-/** Turns counters that only rise into traffic. If requests have failed, it reads again, to see whether they still do. */
+/**
+ * Turns cumulative request counters into traffic.
+ * If requests have failed, it reads the counters again, to see whether they still do.
+ */
 import { type Deadline, remaining } from '@lvs/plugin'
 import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
@@ -19,32 +22,32 @@ import {
 
 export interface Counts {
   readonly requests: number
-  /** Each failed request is in one of them. */
+  /** The failed requests by kind. Each is counted in exactly one kind. */
   readonly failures: Readonly<Partial<Record<RequestFailure['kind'], number>>>
   /** The mean time of the last requests. */
   readonly ms?: number | undefined
 }
 
 export interface Reading {
-  /** It changes when all counters begin again, as after a reload or a boot. */
+  /** Identifies the period since the counters were last reset, as by a reload or a boot. */
   readonly run: string
-  /** Since then. undefined if that is unknown. */
+  /** The seconds since the counters were last reset. undefined if that is unknown. */
   readonly seconds?: number | undefined
   readonly counts: ReadonlyMap<string, Counts>
 }
 
 export interface CounterSource {
-  /** A part of a file name. */
+  /** A part of the name of the state file. */
   readonly name: string
   readonly source: TrafficSource
-  /** Just taken. */
+  /** A reading that was just taken. */
   readonly first: Reading
-  /** Taken a moment before. Without a past, it spares the pause. */
+  /** A reading from a moment before. If no history is saved, it avoids the pause for a second reading. */
   readonly earlier?: Taken | undefined
-  /** It does not read again for a lower share of failures. */
+  /** The minimum share of failures for which the counters are read again. */
   readonly leastShare?: number
   readonly readAgain?: () => Promise<Reading | undefined>
-  /** The mean time between two readings, if `ms` of the later one also contains older requests. */
+  /** Computes the mean response time between two readings, if `ms` of the later one also contains older requests. */
   readonly measure?: (after: Counts, before: Counts) => number | undefined
 }
 
@@ -60,12 +63,16 @@ interface StoredReading {
 
 /** Milliseconds before each further reading. */
 const pauses: readonly number[] = [1_000, 2_000]
-/** Milliseconds for all that follows the last reading. */
+/** The milliseconds to leave for all that follows the last reading. */
 const reserve: number = 3_000
-/** Until the usual share of failures is known. A healthy website may have it, and must not slow down the look. */
+/**
+ * The usual share of failures to assume until the real one is known.
+ * A healthy website may have this share, and must not slow down the snapshot.
+ */
 const assumedShare: number = 0.015
 const nothing: Counts = { requests: 0, failures: {} }
 
+/** Returns the traffic of each key from the rise of its counters, and saves the last reading for the next run. */
 export async function followCounters(
   { name, source, first, earlier, leastShare = 0.005, readAgain, measure }: CounterSource,
   probes: Probes,
@@ -89,7 +96,7 @@ export async function followCounters(
   return continueTraffic(memory, { source, time: last.time, stretches: buckets, own })
 }
 
-/** The reading of the last look, or else the moment at which all counters were zero. */
+/** Returns the baseline: the reading of the last run, or else the moment at which all counters were zero. */
 function findStart({ time = 0, own }: Memory<StoredReading>, now: Taken): Taken | undefined {
   if (own?.run === now.run && now.time - time <= maxRunIntervalSeconds * 1000 && Array.isArray(own.counts))
     return { run: own.run, counts: new Map(own.counts), time }
@@ -105,7 +112,10 @@ export function countFailed({ failures }: Counts): number {
   return failureKinds.reduce((sum, kind) => sum + (failures[kind] ?? 0), 0)
 }
 
-/** @param taken the newest first */
+/**
+ * True if another reading is needed: there is only one, or unusually many requests fail.
+ * @param taken the newest first
+ */
 function needsMore(
   taken: readonly Taken[],
   { subjects, time = 0 }: Memory<StoredReading>,
@@ -139,7 +149,10 @@ function listBuckets(key: string, taken: readonly Taken[], measure?: CounterSour
   })
 }
 
-/** Counters that have fallen were cleared, at an unknown time. */
+/**
+ * Returns the difference of two readings as a time bucket.
+ * Returns none if the counters have fallen: they were cleared at an unknown time.
+ */
 function subtract(after: Counts, before: Counts, time: Pick<TimeBucket, 'age' | 'seconds'>): TimeBucket | [] {
   const rises = failureKinds.map(kind => ({
     kind,

@@ -1,4 +1,7 @@
-/** One sequential test for failures and slow answers. Its window grows until the requests prove harm. */
+/**
+ * Detects failed or slow requests with one sequential test.
+ * The time window grows until the requests prove that clients are affected.
+ */
 
 import { evidence, weighMore } from './chance.ts'
 import { hasEnded, type OpenFault } from './repair.ts'
@@ -18,27 +21,28 @@ import {
 } from './traffic.ts'
 import { countsWaits, listWindows, measureCourse, selectHarm, selectPast, type Window } from './windows.ts'
 
-/** The newest window that shows it best. */
+/** A proven impact on clients, with the newest window that shows it best. */
 export type Harm = Window & OpenFault
 
 export interface Expectation {
-  /** The share that is too much. */
+  /** The threshold for the share of affected requests. */
   readonly limit: number
-  /** A share that chance must not explain, such as that of the siblings. */
+  /** A baseline share that the failures must clearly exceed, such as that of the other servers of the pool. */
   readonly share?: number | undefined
-  /** Something was repaired so many seconds ago, so earlier requests do not count. */
+  /** The seconds since a repair. Earlier requests do not count. */
   readonly since?: number | undefined
-  /** The test is about answers that take so long. A source that does not count them needs so many requests. */
+  /** Set to test for responses that take `minMs` or longer. A source that does not count them needs `minRequests` requests. */
   readonly slow?: { readonly minMs: number; readonly minRequests: number }
 }
 
-/** Healthy traffic may have this part of the limit. */
+/** The fraction of the threshold that healthy traffic may reach. */
 const healthyPart: number = 0.4
-/** Within days, even the errors of single scanners add up. */
+/** The maximum age of a request that counts. Within days, even the errors of single scanners add up. */
 const maxWindowSeconds: number = 10 * 3_600
-/** Seconds. A shorter time only counts if nothing more is known. */
+/** The minimum length of a window. A shorter one only counts if nothing more is known. */
 const minHarmSeconds: number = 5
 
+/** Returns the current impact on clients, or undefined if the requests prove none or show that it has ended. */
 export function findHarm(traffic: Traffic, expectation: Expectation): Harm | undefined {
   const { since = Number.POSITIVE_INFINITY, slow } = expectation
   const past: readonly PastBucket[] = selectPast(traffic)
@@ -69,13 +73,13 @@ export function findHarm(traffic: Traffic, expectation: Expectation): Harm | und
   if (shown === undefined) return undefined
   const proof: Window = ranked[0] ?? shown
   if (hasEnded(all, proof, limit)) return undefined
-  // The past of a busy log may end before the last run, but its buckets do not.
+  // The history of a busy log may end before the last run, but its buckets do not.
   const buckets = traffic.stretches.map(each =>
     slow ? { ...each, failed: isOfMedian ? 0 : (each.late ?? 0) } : each,
   )
   // A repair that has not helped must not shorten the duration, so `since` does not count here.
   const courses: number[] = [whole, buckets].map(each => measureCourse(each, shown).lasted)
-  // Below a second, an agent joins the buckets. Only the user sets such a limit.
+  // Below a second, an agent merges the buckets. Only the user sets such a threshold.
   const lasted: number = Math.max(...courses, Number(slow?.minMs) < slowMs ? Math.round(proof.seconds) : 0)
   const harmed: Window[] = all.slice(0, windows.indexOf(shown) + 1).filter(({ failed }) => failed > 0)
   // One fault may follow another.
@@ -91,7 +95,10 @@ export function findHarm(traffic: Traffic, expectation: Expectation): Harm | und
   }
 }
 
-/** Returns the samples that may prove harm. A few hurt visitors among many prove nothing, whatever they have asked. */
+/**
+ * Returns the samples that may prove an impact.
+ * A few affected visitors among many prove nothing, however many requests they have sent.
+ */
 function listSamples(window: Window, healthy: number): Sample[] {
   if (window.visitors === undefined) return [window]
   const { count, hurt, rejected = 0, equal, main } = window.visitors
@@ -100,7 +107,7 @@ function listSamples(window: Window, healthy: number): Sample[] {
   return [isWide ? equal : undefined, main].filter(each => each !== undefined)
 }
 
-/** Returns the evidence that the failures have reached a limit, and not only half of it. */
+/** Returns the evidence that the failures have reached a threshold, and not only half of it. */
 export function weighLimit(window: Window, limit: number): number {
   return Math.max(
     0,
@@ -114,7 +121,10 @@ export function hasReached(window: Window, limit: number): boolean {
   return window.failed >= minFailures && weighLimit(window, limit) >= evidence.ofCritical
 }
 
-/** Returns the window of the last minute that has clearly reached a limit. Otherwise more failures before it could lower the state. */
+/**
+ * Returns the window of the last minute that has clearly reached a threshold.
+ * Without it, more failures before that window could lower the state.
+ */
 export function findPeak(
   traffic: Traffic,
   limit: number,
@@ -126,7 +136,7 @@ export function findPeak(
   return listWindows(present).findLast(each => each.seconds >= minHarmSeconds && hasReached(each, limit))
 }
 
-/** The end of a busy log only shows a moment of each look. */
+/** True if time is missing between this bucket and the next older one. The end of a busy log only shows a moment of each run. */
 function hasGap(all: readonly TimeBucket[], at: number): boolean {
   const [newer, older] = all.slice(at, at + 2)
   return newer !== undefined && older !== undefined && older.age > newer.age + newer.seconds + minHarmSeconds

@@ -1,4 +1,4 @@
-/** Joins the traffic of servers that have their own sources. */
+/** Adds up the traffic of servers that each have their own source, to get the traffic of their pool. */
 import { shortenPast, sumPast } from './past.ts'
 import {
   borders,
@@ -14,7 +14,10 @@ import {
   type Visitors,
 } from './traffic.ts'
 
-/** The sum for a pool whose servers have their own logs. It assumes that the requests of a bucket are spread evenly, so its numbers have fractions. */
+/**
+ * Returns the sum for a pool whose servers have their own logs.
+ * It assumes that the requests of a bucket are spread evenly, so the counts have fractions.
+ */
 export function joinTraffic(source: TrafficSource, all: readonly Traffic[]): Traffic {
   const buckets = borders.slice(1).flatMap((begin, at): TimeBucket | [] => {
     const parts = all
@@ -46,7 +49,7 @@ function joinPasts(pasts: readonly (readonly PastBucket[])[]): PastBucket[] {
       joinVisitors(
         pasts.flatMap(past => {
           const known: Visitors | undefined = past.findLast(each => findBorder(each) <= border)?.[key]
-          // A server with harm, but without requests since, shows no repair.
+          // A server with failures, but without requests since, shows no repair.
           return known ?? (past[0]?.[key]?.returned ? { count: 0, hurt: 0, returned: sumSamples([]) } : [])
         }),
       )
@@ -55,7 +58,7 @@ function joinPasts(pasts: readonly (readonly PastBucket[])[]): PastBucket[] {
   return shortenPast(joined, maxPastBuckets)
 }
 
-/** One visitor may reach all servers, so only the server with most of them is certain. */
+/** Merges the visitor counts of several servers. One visitor may reach all servers, so only the highest count is certain. */
 function joinVisitors(all: readonly Visitors[]): Visitors | undefined {
   if (all.length === 0) return undefined
   const joinShares = (key: 'equal' | 'main'): Sample | undefined => {

@@ -1,4 +1,7 @@
-/** A host keeps its traffic from one look to the next. So each caller gets the same past, whichever user or host it is. */
+/**
+ * Saves the traffic of a host from one run to the next, and learns its usual values.
+ * So each caller gets the same history, whichever user or host it is.
+ */
 
 import type { Deadline } from '@lvs/plugin'
 import { openStored, type StoredFile } from '#probe/files/stored-file.ts'
@@ -25,10 +28,10 @@ import {
   usualLimit,
 } from './traffic.ts'
 
-/** For a whole program. The name of a pool has no space. */
+/** The key for the traffic of a whole program. It cannot collide with a pool, because the name of a pool has no space. */
 export const keyOfAll: string = 'all requests'
 
-/** Servers have the key of their pool, a line break, and their own name. */
+/** Returns the key of a server: the key of its pool, a line break, and its own name. */
 export function keyOfServer(pool: string, server: string): string {
   return `${pool}\n${server}`
 }
@@ -39,8 +42,9 @@ export function poolOf(key: string): string {
   return end < 0 ? key : key.slice(0, end)
 }
 
+/** The saved traffic of one subject. */
 interface Kept {
-  /** Their ages count from the time of the file. */
+  /** The time buckets. Their ages count from the time of the file. */
   readonly stretches: readonly TimeBucket[]
   readonly past?: readonly PastBucket[] | undefined
   readonly usual?: Usual | undefined
@@ -52,22 +56,26 @@ interface Saved<Own> {
   readonly own?: Own | undefined
 }
 
+/** The traffic that the last run has saved, and the file to save it in again. */
 export interface Memory<Own> {
   /** undefined if the network namespace is unknown. */
   readonly file: StoredFile<Saved<Own>> | undefined
-  /** Milliseconds since the epoch. undefined without an earlier look. */
+  /** The time of the last run, in milliseconds since the epoch. undefined without one. */
   readonly time?: number
   readonly subjects: ReadonlyMap<string, Kept>
-  /** What the source itself has kept. */
+  /** Extra data that the source itself has saved. */
   readonly own?: Own | undefined
 }
 
 /** The usual values follow a change within about so many seconds. */
 const learningSeconds: number = 1_800
-/** The requests that a look needs to change them. */
+/** The minimum number of requests that a run needs to change the usual values. */
 const minToLearn: number = 50
 
-/** Several network namespaces may share a store. Returns undefined if ours is unknown. */
+/**
+ * Opens the state file of this network namespace, because several namespaces may share a state directory.
+ * Returns undefined if the namespace is unknown.
+ */
 export async function openOfNamespace<Content>(
   kind: typeof storedFiles.traffic | typeof storedFiles.visitors,
   name: string,
@@ -77,7 +85,10 @@ export async function openOfNamespace<Content>(
   return namespace.ok ? openStored<Content>(kind, `${name}-${namespace.value.inode}`, probes) : undefined
 }
 
-/** @param name tells this source from the others of its host */
+/**
+ * Loads the traffic of the last run, unless it is too old.
+ * @param name distinguishes this source from the others of its host
+ */
 export async function loadTraffic<Own = never>(
   name: string,
   probes: Probes,
@@ -90,19 +101,19 @@ export async function loadTraffic<Own = never>(
   return { file, time: saved.time, subjects: new Map(saved.subjects), own: saved.own }
 }
 
-/** What one look has seen. */
+/** The traffic that one run has observed. */
 export interface News<Own> {
   readonly source: TrafficSource
-  /** Their ages count from this time, in milliseconds since the epoch. */
+  /** The time from which the ages of the buckets count, in milliseconds since the epoch. */
   readonly time: number
-  /** The newest first. A subject without any is forgotten. */
+  /** The time buckets of each subject, the newest first. A subject without any is dropped. */
   readonly stretches: ReadonlyMap<string, readonly TimeBucket[]>
-  /** A log gets them from its visits. */
+  /** The long-term history of each subject. A log derives it from its visits. */
   readonly pasts?: ReadonlyMap<string, readonly PastBucket[]>
   readonly own?: Own | undefined
 }
 
-/** Joins the news with the past, and keeps both for the next look. */
+/** Merges new traffic with the saved traffic, saves the result for the next run, and returns it. */
 export async function continueTraffic<Own>(
   memory: Memory<Own>,
   { source, time, stretches, pasts, own }: News<Own>,
@@ -134,7 +145,10 @@ export async function continueTraffic<Own>(
   )
 }
 
-/** A director may have thousands of real servers, so connections only keep a past with failures. */
+/**
+ * Continues the long-term history for counters and connections.
+ * A director may have thousands of real servers, so connections only keep a history that has failures.
+ */
 function followPast(
   source: TrafficSource,
   fresh: readonly TimeBucket[],
@@ -158,14 +172,14 @@ function addEarlier(
   return shortenPast([...fresh, ...older], maxBuckets)
 }
 
-/** No limit could make a fault of it. */
+/** True if no threshold could turn this traffic into a fault. */
 function isCalm({ stretches }: Kept): boolean {
   const { failed, denied = 0 } = sumBuckets(stretches)
   const hasFailures: boolean = failed >= minFailures && stretches.some(each => shareOf(each) >= 0.005)
   return !hasFailures && denied < minFailures && stretches.every(({ ms = 0 }) => ms < slowMs)
 }
 
-/** About the last minute. It still shows whether the clients have stopped coming. */
+/** Reduces about the last minute to one or two buckets. They still show whether the clients have stopped coming. */
 function condense({ stretches }: Kept): TimeBucket[] {
   const end: number = countIdle({ stretches })
   return (end > 0 ? [stretches.slice(0, end), stretches.slice(end)] : [stretches]).map(part =>
@@ -173,7 +187,7 @@ function condense({ stretches }: Kept): TimeBucket[] {
   )
 }
 
-/** Keeps the file small. */
+/** Merges neighbouring buckets without failures, to keep the file small. */
 function joinCalm(all: readonly TimeBucket[]): TimeBucket[] {
   const joined: TimeBucket[] = []
   for (const each of all) {
@@ -186,7 +200,10 @@ function joinCalm(all: readonly TimeBucket[]): TimeBucket[] {
   return joined
 }
 
-/** @param pause seconds since the last look */
+/**
+ * Updates the usual failure share and response time from healthy traffic.
+ * @param pause seconds since the last run
+ */
 function learn({ stretches, past = [], usual }: Kept, pause: number): Usual | undefined {
   const present: TimeBucket = sumPresent({ stretches })
   if (shareOf(present) >= usualLimit) return usual

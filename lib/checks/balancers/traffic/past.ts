@@ -1,4 +1,4 @@
-/** Continues and shortens the past of a subject. */
+/** Extends and compacts the long-term traffic history of a subject, such as a pool or a server. */
 import {
   courseSeconds,
   cutBucket,
@@ -13,16 +13,19 @@ import {
   type TimeBucket,
 } from './traffic.ts'
 
-/** A past without recent harm has so many buckets. */
+/** The number of buckets in a history without recent failures or slow responses. */
 export const calmBuckets: number = 3
-/** So many prove each share that a limit can have. */
+/** The number of requests that is enough to prove any share that a threshold can have. */
 const enoughRequests: number = 5_000
 
 export function hasHarm({ failed, late = 0, ms = 0 }: PastBucket): boolean {
   return failed + late > 0 || ms >= slowMs
 }
 
-/** @param all they follow each other, the newest first */
+/**
+ * Sums history buckets.
+ * @param all consecutive buckets, the newest first
+ */
 export function sumPast(all: readonly PastBucket[]): PastBucket {
   const { visitors, waiting } = all.at(-1) ?? {}
   const waits = all.map(({ late = 0, lateMs }) => ({
@@ -41,7 +44,10 @@ export function sumPast(all: readonly PastBucket[]): PastBucket {
   }
 }
 
-/** Joins the neighbours that are shortest for their age. The border at the last harm stays, because a repair begins there. */
+/**
+ * Reduces a history to `maxCount` buckets, by merging the neighbours that are shortest for their age.
+ * The border at the last impact stays, because a repair begins there.
+ */
 export function shortenPast(past: readonly PastBucket[], maxCount: number): PastBucket[] {
   const all: PastBucket[][] = past.map(each => [each])
   const lastHarm: PastBucket | undefined = past.find(hasHarm)
@@ -57,7 +63,10 @@ export function shortenPast(past: readonly PastBucket[], maxCount: number): Past
   return all.map(own => (own.length === 1 ? (own[0] as PastBucket) : sumPast(own)))
 }
 
-/** Adds the buckets of a source without addresses. @param pause seconds since the last run */
+/**
+ * Adds new buckets to the history of a source that has no client addresses.
+ * @param pause seconds since the last run
+ */
 export function continuePast(
   fresh: readonly TimeBucket[],
   earlier: readonly TimeBucket[] | undefined,
@@ -78,7 +87,7 @@ export function continuePast(
   return shortenPast(all, all.some(hasHarm) ? maxBuckets : calmBuckets)
 }
 
-/** Whether a limit could open an alarm for it. Otherwise a few buckets are enough, to end one. */
+/** True if some threshold could open an alarm for this history. Otherwise a few buckets are enough, to end one. */
 export function mayAlarm(past: readonly PastBucket[] = []): boolean {
   const { failed, late = 0 } = sumBuckets(past)
   const hasEnough: boolean = failed + late >= minFailures || past.some(({ ms = 0 }) => ms >= slowMs)

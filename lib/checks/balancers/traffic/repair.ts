@@ -1,4 +1,7 @@
-/** The other half of the sequential test: whether the requests since a fault prove its end. Often they prove nothing. */
+/**
+ * Decides whether the requests since a fault prove that it has ended. Often they prove nothing.
+ * This is the second half of the sequential test that `findHarm` begins.
+ */
 import { evidence, weighLess } from './chance.ts'
 import {
   courseSeconds,
@@ -16,24 +19,33 @@ import { listWindows, measureCourse, rateHarm, selectHarm, type Window } from '.
 export interface OpenFault {
   /** The window with the most evidence. A repair must differ from it. */
   readonly proof: Window
-  /** It is proven to have lasted so long. */
+  /** The proven duration of the fault. */
   readonly lasted: number
-  /** Since its last harmed request. */
+  /** The time since the last affected request. */
   readonly lastSeen: number
 }
 
-/** An open alarm only ends below this part of its limit. */
+/** An open alarm only ends below this fraction of its threshold. */
 const repairedPart: number = 0.5
-/** A slow answer only reaches the log at its end, so a shorter time shows as much. */
+/** The minimum duration of a repair. A slow response only reaches the log at its end, so a shorter time shows as much. */
 const minRepairSeconds = { ofFailures: 2.5, ofWaits: 2 }
-/** Each run only sees a moment of a very busy log, which may be a pause of the fault. So it takes two runs. */
+/**
+ * The bounds for a very busy log. Each run only sees a moment of it, which may be a pause of the fault.
+ * So a repair takes two runs.
+ */
 const ofMoments = { minPerSecond: 100, minRepairSeconds: 90 }
-/** A long fault meets swarms of robots that it spares. So its repair must last a part of its time, up to so many seconds. */
+/**
+ * How long the repair of a long fault must last: a part of the fault's duration, up to `ifThin` or `ifBusy` seconds.
+ * A long fault meets swarms of robots that it does not affect.
+ */
 const afterLongFault = { part: 0.5, ifThin: 900, ifBusy: 170, busyRequests: 120 }
-/** So many visitors stand for all. */
+/** The number of visitors that is representative of all. */
 const manyVisitors: number = 100
 
-/** Whether the newest requests of a proof show its end. That needs little evidence, because isRepaired() guards an open alarm. */
+/**
+ * True if the newest requests of a proof show that the fault has ended.
+ * That needs little evidence, because isRepaired() guards an open alarm.
+ */
 export function hasEnded(all: readonly Window[], proof: Window, limit: number): boolean {
   const weighEnd = (window: Window): number => {
     const before = { requests: proof.requests - window.requests, failed: proof.failed - window.failed }
@@ -58,7 +70,7 @@ export function isRepaired(
   // A fault has few pauses of hours, so it has few chances to pass for a repair.
   const needed: number = lastSeen > 2 * maxHarmAge ? evidence.ofEnd : evidence.ofOpenAlarm
   const weigh = (window: Window): number => {
-    // A calm past has long buckets, which may begin before the harm.
+    // A calm history has long buckets, which may begin before the impact.
     const newPart: number = Math.min(1, (lastSeen - window.age) / Math.max(1, window.seconds))
     if (newPart < 1 && window.failed >= Math.min(minFailures, proof.failed / 2)) return 0
     return newPart * weighRepair(window, proof, rateFault(proof), countUntouched(window, proof))
@@ -78,14 +90,20 @@ export function isRepaired(
   )
 }
 
-/** If a few pages had most of the harm, the success of other pages shows nothing. */
+/**
+ * True if the broken pages were served again, or if the fault was not limited to a few pages.
+ * The success of other pages shows nothing.
+ */
 function coversPages({ visitors }: Window, fault: Window): boolean {
   const isOfFewPages: boolean = Number(fault.visitors?.brokenPages?.failed) > fault.failed / 2
   const pages: Sample | undefined = isOfFewPages ? visitors?.brokenPages : undefined
   return pages === undefined || pages.requests - pages.failed >= 2
 }
 
-/** Our own requests and those of other monitors may have succeeded during the fault too. So as many prove nothing afterwards. */
+/**
+ * Estimates the requests of a window that the fault would not have affected.
+ * Test requests and those of other monitors may have succeeded during the fault too, so as many prove nothing afterwards.
+ */
 function countUntouched({ seconds }: Window, { requests, failed, visitors, ...fault }: Window): number {
   const ofHurt: number = visitors?.returned?.requests ?? 0
   const perSecond: number = (requests - Math.max(ofHurt, failed)) / Math.max(1, fault.seconds)
@@ -106,7 +124,10 @@ function rateFault(fault: Window): number {
   return Math.max(rateHarm(fault), shareOf(fault))
 }
 
-/** Returns the evidence against a fault. It needs the visitors that were hurt, or enough others: one poller or one burst is not enough. */
+/**
+ * Returns the evidence that a fault has ended.
+ * It needs the visitors that were affected, or enough others: one poller or one burst is not enough.
+ */
 function weighRepair(window: Window, fault: Window, share: number, untouched: number = 0): number {
   const { requests, visitors } = window
   const weighRequests = (count: number): number =>

@@ -23,23 +23,24 @@ import { followVisitors } from './visitors/follow.ts'
 import { type EarlierVisits, minSlotMs } from './visitors/visits.ts'
 
 export interface ReadLog {
-  /** A part of a file name. */
+  /** A part of the name of the state file. */
   readonly name: string
-  /** Without our own requests, and without health checks. */
+  /** The logged requests, without test requests and health checks. */
   readonly requests: readonly LoggedRequest[]
   /** Each subject that the log would show, with the time since which none of its requests is missing. */
   readonly since: ReadonlyMap<string, number>
   readonly earlier: EarlierVisits
   readonly config?: LoadedConfig | undefined
-  /** The log does not mark our own requests, so `requests` has them after all. */
+  /** True if the log does not mark test requests, so that `requests` contains them after all. */
   readonly hasOwn?: boolean
-  /** Its siblings have their own logs, so it cannot show that a page works there. */
+  /** Set for the log of one real server. The other servers have their own logs, so this one cannot show that a page works there. */
   readonly isOfRealServer?: true | undefined
 }
 
-/** So many requests of a pool within so many milliseconds are a flood. */
+/** A pool is flooded if it gets so many requests within so many milliseconds. */
 const flood = { requests: 1_000, ms: 2_000 }
 
+/** Returns the traffic of each subject of an access log, and saves what the next run needs. */
 export async function followRequests(
   { name, requests: logged, since: shown, earlier, config, hasOwn = false, isOfRealServer }: ReadLog,
   probes: Probes,
@@ -77,7 +78,10 @@ export async function followRequests(
   return new Map([...all].map(([key, traffic]) => [key, { ...traffic, ...summaries.get(key)?.details }]))
 }
 
-/** A run only sees a moment of a flood. A shorter moment shows the same shares, and costs less. */
+/**
+ * Keeps only the newest requests of each flooded pool. A run only sees a moment of a flood anyway.
+ * A shorter moment shows the same shares, and costs less.
+ */
 function sampleFloods(
   all: readonly LoggedRequest[],
   isAllowed: (sample: readonly LoggedRequest[]) => boolean = () => true,
@@ -91,7 +95,10 @@ function sampleFloods(
   })
 }
 
-/** Otherwise each request needs its page, which may be lost or slow. */
+/**
+ * True if few responses are slow, redirects or rejections.
+ * Otherwise each request is needed for its page, which may be lost or slow.
+ */
 function hasUsualAnswers(requests: readonly LoggedRequest[]): boolean {
   const unusual = requests.filter(
     ({ failure, status = 0, ms = 0 }) => !failure && (ms >= slowMs || (status > 300 && status !== 304)),
@@ -99,7 +106,10 @@ function hasUsualAnswers(requests: readonly LoggedRequest[]): boolean {
   return unusual.length < usualLimit * requests.length
 }
 
-/** The log may reach back for hours. Within so much time, scanners get as many 4xx as a lost page causes in minutes. */
+/**
+ * Removes old requests with an error status. The log may reach back for hours.
+ * Within so much time, scanners get as many 4xx as a lost page causes in minutes.
+ */
 function withoutOldDenials(requests: readonly LoggedRequest[]): LoggedRequest[] {
   const newest: number = requests.reduce((max, { time }) => Math.max(max, time), 0)
   return requests.filter(

@@ -1,4 +1,4 @@
-/** A shorter list is quicker to count than to compare. */
+/** The minimum length of a cached list. A shorter list is quicker to count than to compare. */
 const minLength: number = 100
 
 /** Returns a function that computes the result for equal arguments only once. A program, its website and its pool often have the same requests. */

@@ -23,10 +23,10 @@ export interface LogContext {
   /** For each subject, the time since which none of its requests is missing. */
   readonly since: ReadonlyMap<string, number>
   readonly pasts: ReadonlyMap<string, readonly PastBucket[]>
-  /** The late answers that are not slow by design, and those of them whose pages used to be quick. */
+  /** `slow`: the slow responses that are not slow by design. `slowed`: those of them whose pages were fast before. */
   readonly slow: ReadonlySet<LoggedRequest>
   readonly slowed: ReadonlySet<LoggedRequest>
-  /** The clients that get pages. */
+  /** The clients that get pages successfully. */
   readonly regulars: ReadonlySet<string | undefined>
   readonly now: number
 }
@@ -70,7 +70,10 @@ function groupBySubject(
   return byKey
 }
 
-/** @param reach seconds that the log reaches back */
+/**
+ * Returns the time buckets and details of one subject.
+ * @param reach seconds that the log reaches back
+ */
 function summarizeSubject(
   own: readonly LoggedRequest[],
   reach: number,
@@ -89,13 +92,13 @@ function summarizeSubject(
   }
 }
 
-/** Whether all failures of the last minutes belong to one or two visitors, such as a crawler. */
+/** True if all failures of the last minutes belong to one or two visitors, such as a crawler. */
 function hasLoneFailures(past: readonly PastBucket[] = []): boolean {
   const { failed, visitors } = sumPast(past.filter(({ age }) => age < courseSeconds))
   return failed >= minFailures && !visitors?.main?.failed && !visitors?.equal
 }
 
-/** Returns the share of the requests for pages that used to be quick, since the first of them. */
+/** Returns the share of slow requests for pages that were fast before, counted from the first of them. */
 function measureSlowShare(
   requests: readonly LoggedRequest[],
   slowed: ReadonlySet<LoggedRequest>,
@@ -151,11 +154,13 @@ function sumRequests(
   }
 }
 
-/** The 4xx that no lost page explains. Only a comparison with another real server can make a fault of them. */
-
-/** With persistence, the habits of a few clients meet only one real server. */
+/**
+ * When a 4xx counts as widespread: so many clients get it, and none has more than this share.
+ * With persistence, the habits of a few clients meet only one real server.
+ */
 const wide = { clients: 8, mostOfOne: 1 / 3 }
 
+/** True for a 4xx that no lost page explains. Only a comparison with another real server can make a fault of it. */
 function isUncounted({ failure, status = 0 }: LoggedRequest): boolean {
   return !failure && status >= 400 && status < 500
 }
@@ -170,7 +175,7 @@ function summarizeRejected(requests: readonly LoggedRequest[]): Traffic['rejecte
   return { code: Number(own[0]?.status), share: Number(share.toFixed(3)), isWide: isWide || undefined }
 }
 
-/** The largest first. */
+/** Groups requests by status or client, the largest group first. */
 function listGroups(requests: readonly LoggedRequest[], key: 'status' | 'client'): LoggedRequest[][] {
   return groupAlike(requests, each => each[key]).sort((one, other) => other.length - one.length)
 }

@@ -1,4 +1,7 @@
-/** What real clients have got from a program, a website, a pool or a server. Plain JSON, without anything that they have sent. */
+/**
+ * The traffic model: how many requests of real clients to a program, a website, a pool or a server have failed or were slow.
+ * It is plain JSON, without anything that clients have sent.
+ */
 
 export const trafficSources = [
   'counters', // they also contain our own requests
@@ -23,62 +26,69 @@ export const failureKinds = [
 
 export interface RequestFailure {
   readonly kind: (typeof failureKinds)[number]
-  /** The status that the client has got. */
+  /** The HTTP status that the client received. */
   readonly code?: number | undefined
-  /** The proxy has not sent the request to the pool or the website that has its page. */
+  /** Set if the proxy has not sent the request to the pool or the website that has its page. */
   readonly isMisrouted?: true | undefined
 }
 
 /** The statuses for a body, a URL or headers that exceed a limit. */
 export const tooLarge: ReadonlySet<number | undefined> = new Set([413, 414, 431, 494])
 
-/** The requests that have ended within some seconds. A 4xx and a client that gave up only count for a lost page. */
+/**
+ * The requests that have ended within some seconds.
+ * A 4xx and a client that gave up only count as failures for a lost page (one that has worked before).
+ */
 export interface TimeBucket {
-  /** Seconds between its end and the look. */
+  /** Seconds between the end of the bucket and the snapshot. */
   readonly age: number
   readonly seconds: number
   readonly requests: number
   readonly failed: number
-  /** The most frequent one. */
+  /** The most frequent failure. */
   readonly failure?: RequestFailure | undefined
-  /** Until the answer began. The median, or the mean for counters. */
+  /** The time until the response began. It is the median, or the mean for counters. */
   readonly ms?: number | undefined
-  /** So many have taken a second or more. Only a log shows that. */
+  /** The number of requests that took a second or more. Only a log shows that. */
   readonly late?: number | undefined
-  /** The 4xx that have not counted, of clients that get other pages. Only a real server sends them. */
+  /** The number of 4xx that have not counted as failures, of clients that get other pages. Only a real server reports it. */
   readonly denied?: number | undefined
 }
 
 export type Sample = Pick<TimeBucket, 'requests' | 'failed'>
 
-/** Visitors counts the addresses in a bucket and in all newer ones, for one kind of harm. */
+/** Counts the client addresses in a bucket and in all newer ones, for one kind of impact: failures or slow responses. */
 export interface Visitors {
   readonly count: number
+  /** The number of affected visitors. */
   readonly hurt: number
-  /** Further ones that have only got 4xx, as scanners do. They show no repair. */
+  /** The further visitors that have only got 4xx, as scanners do. They show no repair. */
   readonly rejected?: number | undefined
-  /** Their harm if each has one vote. Absent if fewer than three are hurt. */
+  /** The impact if each visitor has the same weight. Absent if fewer than three are affected. */
   readonly equal?: Sample | undefined
-  /** The harm of the addresses that usually bring most requests, such as those of a CDN. Absent if they were never hurt. */
+  /** The impact on the addresses that usually bring most requests, such as those of a CDN. Absent if they were never affected. */
   readonly main?: Sample | undefined
-  /** The requests of the visitors that were hurt last, once enough of them are back. Absent if the past has no harm. */
+  /** The requests of the visitors that were affected last, once enough of them are back. Absent if the history shows no impact. */
   readonly returned?: Sample | undefined
-  /** The requests for the pages that were harmed again and again. Absent if the host knows no harm. */
+  /** The requests for the pages that failed or were slow repeatedly. Absent if the host knows no impact. */
   readonly brokenPages?: Sample | undefined
 }
 
-/** Only a log gives a PastBucket more than a TimeBucket has. Its times then omit the pages that are slow by design. */
+/**
+ * A bucket of the long-term history. Only a log fills the extra fields.
+ * Its response times then omit the pages that are slow by design.
+ */
 export interface PastBucket extends TimeBucket {
-  /** The requests with a time. */
+  /** The number of requests with a known response time. */
   readonly timed?: number | undefined
-  /** The slowest 5 % of them have taken so long. */
+  /** The response time of the slowest 5 % of the timed requests. */
   readonly lateMs?: number | undefined
-  /** For the failures, and for the late answers. */
+  /** `visitors` counts the visitors with failures, and `waiting` those with slow responses. */
   readonly visitors?: Visitors | undefined
   readonly waiting?: Visitors | undefined
 }
 
-/** The values of the healthy past. A fault does not change them. */
+/** The failure share and response time of healthy traffic. A fault does not change them. */
 export interface Usual {
   readonly share?: number | undefined
   readonly ms?: number | undefined
@@ -86,9 +96,9 @@ export interface Usual {
 
 export interface Traffic {
   readonly source: TrafficSource
-  /** The newest first. They may have gaps. A calm subject has only one or two. */
+  /** The time buckets of the last minutes, the newest first. They may have gaps. A healthy subject has only one or two. */
   readonly stretches: readonly TimeBucket[]
-  /** The last requests, the newest first. With thin traffic, they reach back for days. Agents up to 0.12.0 send none. */
+  /** The long-term history, the newest bucket first. With thin traffic, it reaches back for days. Agents up to 0.12.0 send none. */
   readonly past?: readonly PastBucket[] | undefined
   readonly usual?: Usual | undefined
   /** The failures of one or two visitors among others. The buckets do not contain them. */
@@ -97,41 +107,41 @@ export interface Traffic {
   readonly rejected?:
     | { readonly code: number; readonly share: number; readonly isWide?: true | undefined }
     | undefined
-  /** This share of the requests is for pages that used to be quick. Up to 0.12.0, the buckets then have the times of these alone. */
+  /** The share of slow requests for pages that were fast before. Up to 0.12.0, the buckets then have the times of these alone. */
   readonly slowShare?: number | undefined
-  /** The numbers are an estimate: the source has only shown one of so many. */
+  /** Set if the numbers are an estimate: the source has only shown one of so many. */
   readonly oneIn?: number | undefined
 }
 
-/** A bucket belongs to the present if it has ended within so many seconds. That of the look a minute ago does not. */
+/** A bucket is current if it has ended within so many seconds. That of the run a minute ago is not. */
 export const presentSeconds: number = 55
 /** Traffic shows what clients get now if its last requests have ended within so many seconds. */
 export const freshSeconds: number = 10
-/** The buckets reach back so many seconds. */
+/** The seconds that the time buckets reach back. */
 export const courseSeconds: number = 300
-/** Seconds. An older look says little about the present. */
+/** The maximum age of a usable earlier run. An older one says little about the present. */
 export const maxRunIntervalSeconds: number = 660
 export const maxBuckets: number = 24
 export const maxPastBuckets: number = 48
 export const maxPastSeconds: number = 7 * 86_400
-/** Seconds. Older harm opens no alarm, although it may add to newer harm. */
+/** The maximum age, in seconds, of an impact that opens an alarm. An older one may still add to a newer one. */
 export const maxHarmAge: number = 3_600
-/** Fewer failures prove nothing. */
+/** The minimum number of failures that can prove anything. */
 export const minFailures: number = 5
-/** The default limit for the share of failed requests. */
+/** The default threshold for the share of failed requests. */
 export const usualLimit: number = 0.05
-/** The limit for the share of slow answers, if only the usual time counts. */
+/** The threshold for the share of slow responses, if only the median time is known. */
 export const medianShare: number = 0.5
-/** One look sends about so many requests to a proxy. */
+/** The approximate number of test requests that one run sends to a proxy. */
 export const ownRequests: number = 10
-/** A quicker answer is never slow. */
+/** The minimum time of a slow response. */
 export const slowMs: number = 1_000
 
 export function shareOf({ requests, failed }: Sample): number {
   return requests === 0 ? 0 : failed / requests
 }
 
-/** Of buckets that follow each other, or of several subjects at the same time. */
+/** Sums consecutive buckets, or the buckets of several subjects at the same time. */
 export function sumBuckets(all: readonly TimeBucket[]): TimeBucket {
   const age: number = all.reduce((least, each) => Math.min(least, each.age), all[0]?.age ?? 0)
   const begin: number = all.reduce((max, each) => Math.max(max, each.age + each.seconds), age)
@@ -174,7 +184,7 @@ function findMiddle(all: readonly TimeBucket[]): number | undefined {
   return undefined
 }
 
-/** About the last minute. It ends at a gap, so its seconds give a rate. */
+/** Sums the buckets of about the last minute. It stops at a gap, so that the seconds of the sum give a rate. */
 export function sumPresent({ stretches }: Pick<Traffic, 'stretches'>, seconds = presentSeconds): TimeBucket {
   const end: number = stretches.findIndex(({ age }, at) => {
     const newer: TimeBucket | undefined = stretches[at - 1]
@@ -183,7 +193,7 @@ export function sumPresent({ stretches }: Pick<Traffic, 'stretches'>, seconds = 
   return sumBuckets(end < 0 ? stretches : stretches.slice(0, end))
 }
 
-/** The number of the newest buckets that have hardly any of the usual requests. */
+/** Counts the newest buckets that have hardly any of the usual requests. */
 export function countIdle({ stretches }: Pick<Traffic, 'stretches'>): number {
   const { requests, seconds } = sumPresent({ stretches })
   const end: number = stretches.findIndex(each => each.requests > (0.1 * each.seconds * requests) / seconds)
@@ -196,7 +206,7 @@ export const borders: readonly number[] = [
   ...[90, 120, 150, 180, 210, 240, 270, courseSeconds],
 ]
 
-/** Returns the part between two ages. Its numbers have fractions. */
+/** Returns the part of a bucket between two ages. Its counts have fractions. */
 export function cutBucket(whole: TimeBucket, end: number, begin: number): TimeBucket | [] {
   const age: number = Math.max(whole.age, end)
   const seconds: number = Math.min(whole.age + whole.seconds, begin) - age

@@ -1,4 +1,4 @@
-/** Gives failures and slow answers the same form, so that one test judges both. */
+/** Converts failures and slow responses to the same form, so that one test judges both. */
 import {
   courseSeconds,
   type PastBucket,
@@ -11,15 +11,18 @@ import {
   type Visitors,
 } from './traffic.ts'
 
-/** A Window reaches from the newest request backwards. `failed` counts the harmed requests, also if they were only slow. */
+/** A time window from the newest request backwards. `failed` counts the affected requests, also if they were only slow. */
 export interface Window extends TimeBucket {
   readonly visitors?: Visitors | undefined
 }
 
-/** After a longer pause with so many requests, a new fault begins. */
+/** The longest pause within one fault. After a longer pause with so many requests, a new fault begins. */
 const maxPause = { seconds: 30, requests: 10 }
 
-/** @param minMs if given, a request is harmed if it takes so long, and not if it fails */
+/**
+ * Returns the buckets with the affected requests in `failed`.
+ * @param minMs if given, a request is affected if it takes so long, and not if it fails
+ */
 export function selectHarm(all: readonly PastBucket[], minMs: number | undefined): readonly Window[] {
   if (minMs === undefined) return all
   if (!countsWaits(all, minMs))
@@ -28,7 +31,7 @@ export function selectHarm(all: readonly PastBucket[], minMs: number | undefined
     )
   const total = { requests: 0, failed: 0 }
   return all.flatMap(({ age, seconds, timed, late = 0, lateMs = 0, ms = 0, waiting }): Window | [] => {
-    // If the median is late, but below the limit, only a part of the late answers has reached the limit.
+    // If the median is slow, but below the threshold, only a part of the slow responses has reached the threshold.
     const failed: number =
       lateMs < minMs ? 0 : Math.min(late, ms >= minMs || ms < slowMs ? late : (timed ?? 0) / 3)
     total.requests += late
@@ -38,7 +41,7 @@ export function selectHarm(all: readonly PastBucket[], minMs: number | undefined
   })
 }
 
-/** Only a log counts the slow answers. Other sources have one time for all requests of a bucket. */
+/** True if the buckets count slow responses, which only a log does. Other sources have one time for all requests of a bucket. */
 export function countsWaits(all: readonly PastBucket[], minMs: number): boolean {
   return minMs >= slowMs && all.some(({ waiting }) => waiting)
 }
@@ -74,14 +77,17 @@ export function listWindows(all: readonly Window[]): Window[] {
   })
 }
 
-/** Returns the share of harm that the typical visitor has. Without addresses, each request is a visitor. */
+/** Returns the share of affected requests of the typical visitor. Without addresses, each request is a visitor. */
 export function rateHarm(window: Window): number {
   const { visitors } = window
   const samples = visitors ? [visitors.equal, visitors.main] : [window]
   return Math.max(...samples.map(each => (each ? shareOf(each) : 0)))
 }
 
-/** Over hours, scanners leave many failed connections. So their past only ends an alarm. */
+/**
+ * Returns the buckets that may open an alarm.
+ * Over hours, scanners leave many failed connections, so the history of connections only ends an alarm.
+ */
 export function selectPast({ source, past, stretches }: Traffic): readonly PastBucket[] {
   return source === 'connections' ? stretches : (past ?? stretches)
 }

@@ -1,3 +1,5 @@
+/** Matches the configured virtual servers and real servers with the kernel's IPVS table, and lists the differences. */
+
 import { formatEndpoint } from '#core/endpoint.ts'
 import { sumOf } from '#core/lists.ts'
 import { formatService, type Service } from '#core/service.ts'
@@ -15,17 +17,17 @@ import {
 import { type Configured, type ExpectedServer, type ExpectedService, listExpected } from './expected.ts'
 import { deduceRate, fitsUsualRate } from './jiffies.ts'
 
-/** A configured real server, and what the kernel has of it. */
+/** A configured real server, and its entry in the kernel. */
 export interface ServerPair {
   readonly expected: ExpectedServer
   readonly found: TableServer | undefined
   readonly status: ServerStatus
   readonly differences: readonly Difference[]
-  /** Its health check, if it was repeated. */
+  /** The result of its health check, if this check has repeated it. */
   readonly health?: HealthFact | undefined
 }
 
-/** A configured virtual server, and what the kernel has of it. */
+/** A configured virtual server, and its entry in the kernel. */
 export interface ServiceDrift {
   readonly expected: ExpectedService
   readonly found: TableService | undefined
@@ -57,7 +59,7 @@ export interface Drift {
    * is unknown.
    */
   readonly inconsistentTimeouts: readonly Service[]
-  /** The configuration has more virtual servers than were compared. */
+  /** True if the configuration has more virtual servers than were compared. */
   readonly excess: boolean
 }
 
@@ -87,7 +89,7 @@ export function compare(
   }
 }
 
-/** The configured virtual servers; none if the file or the table is unreadable. */
+/** Compares the configured virtual servers with the table. Returns none if the file or the table is unreadable. */
 export function compareFacts({ expected, table, addresses, health }: DriftFacts): readonly ServiceDrift[] {
   return expected.ok && table.ok ? compare(expected.value, table.value, addresses, health).services : []
 }
@@ -105,7 +107,7 @@ export function listServers(services: readonly ServiceDrift[]): ServerInService[
 const counts = new WeakMap<ServiceDrift, Map<unknown, number>>()
 
 /**
- * Counts the real servers that pass a test. Each of them may have a finding that asks for this number, so it is cached.
+ * Counts the real servers that pass a test. Each of them may have a finding that needs this number, so it is cached.
  * @param test a named function, because it is the key of the cache
  */
 export function countPairs(drift: ServiceDrift, test: (pair: ServerPair) => boolean): number {
@@ -126,7 +128,7 @@ export function totalWeight({ pairs }: ServiceDrift): number {
   return sumOf(pairs, pair => pair.found?.weight ?? 0)
 }
 
-/** Only below this does keepalived regard a quorum as lost. */
+/** True unless the total weight is below quorum minus hysteresis. Only then does keepalived regard a quorum as lost. */
 export function hasQuorum(drift: ServiceDrift): boolean {
   const { quorum, hysteresis } = drift.expected.block
   return totalWeight(drift) >= Math.max(1, quorum - hysteresis)
@@ -160,7 +162,7 @@ function indexMarks(services: readonly TableService[]): MarkIndex {
   return marks
 }
 
-/** The key of a firewall mark whose family is unknown, or whose number keepalived has chosen. */
+/** Guesses the key of a firewall mark whose family is unknown, or whose number keepalived has chosen. */
 function guessKey(
   { service, chosenMark, servers }: ExpectedService,
   left: ReadonlyMap<string, TableService>,
@@ -228,7 +230,7 @@ function pairServers(
   return { expected, found, pairs, strays: [...left.values()], sorry, sorryDifferences, twin, differences }
 }
 
-/** ipvsadm-save omits the thresholds of real servers. So those of the table are right, unless the file has its own. */
+/** Takes the connection thresholds of a real server from the table, unless the rules file has its own. ipvsadm-save omits them. */
 function addThresholds(server: ExpectedServer, found: TableServer | undefined): ExpectedServer {
   const { upper = 0, lower = 0 } = found ?? {}
   return server.real.upper > 0 ? server : { ...server, real: { ...server.real, upper, lower } }
@@ -246,12 +248,12 @@ function isSuspended({ service, block }: ExpectedService, addresses: DriftFacts[
   return service.kind === 'fwmark' || addresses?.ok !== true || !addresses.value.includes(service.address)
 }
 
-/** Its health check has probably failed. */
+/** True if a real server is missing or inhibited, so its health check has probably failed. */
 export function isFailed({ status }: ServerPair): boolean {
   return status === 'missing' || status === 'inhibited'
 }
 
-/** It is up, has weight 0 as configured, or is a standby. */
+/** True if a real server is up, has weight 0 as configured, or is a standby. */
 export function isHealthy({ status }: ServerPair): boolean {
   return status === 'up' || status === 'drained' || status === 'standby'
 }
@@ -264,12 +266,16 @@ export function nameOf(server: TableServer): string {
 /** The results of repeated health checks, by `VIRTUAL_SERVER REAL_SERVER`. */
 type Verdicts = ReadonlyMap<string, Verdict>
 
-/** Whose entry the kernel has. `either`: only the health check of the real server can tell. */
+/**
+ * Whose entry the kernel has, if a real server is also the sorry server.
+ * `either`: only the health check of the real server can decide.
+ */
 type TwinRole = 'real server' | 'sorry server' | 'either'
 
 /**
- * A real server that is also the sorry server has one entry for both. When keepalived loses its quorum, it withdraws all
- * real servers, and gives this entry weight 1 and the method of the sorry server (update_quorum_state in ipwrapper.c).
+ * Decides whose entry the kernel has for a real server that is also the sorry server. When keepalived loses its quorum, it
+ * withdraws all real servers, and gives this entry weight 1 and the method of the sorry server (update_quorum_state in
+ * ipwrapper.c).
  * @param entries the real servers of the kernel, by their names
  * @returns undefined if the kernel has no such entry
  */

@@ -20,9 +20,10 @@ export interface Difference {
 }
 
 /**
- * How a configured real server is. `up`: it accepts connections. `drained`: weight 0 is configured. `inhibited`: its health
- * check may have set weight 0. `weightless`: something else has. `suspended`: its health checks wait for the VIP.
- * `standby`: its health check asks for a role that another real server has.
+ * The status of a configured real server. `up`: it accepts connections. `drained`: weight 0 is configured.
+ * `inhibited`: its health check may have set weight 0. `weightless`: something else has.
+ * `suspended`: its health checks wait for the VIP.
+ * `standby`: its health check tests for a role that another real server has.
  */
 export type ServerStatus = 'up' | 'drained' | 'inhibited' | 'weightless' | 'missing' | 'suspended' | 'standby'
 
@@ -55,7 +56,7 @@ export function compareServer(
   return differences
 }
 
-/** keepalived or a health check can have set this weight. */
+/** True if keepalived or a health check can have set this weight. */
 export function isPossibleWeight(real: RealServer, weight: number): boolean {
   return weight === real.weight || (real.dynamicWeight && weight <= (real.weightLimit ?? weight))
 }
@@ -64,7 +65,10 @@ function describeLimit({ weight, weightLimit = 0 }: RealServer): string {
   return `${weight > weightLimit ? `${weight}, or ` : ''}at most ${weightLimit} with misc_dynamic`
 }
 
-/** With sorry_server_inhibit, a sorry server waits in the table with weight 0. Otherwise it waits outside. */
+/**
+ * Compares a sorry server with its entry. With sorry_server_inhibit, it waits in the table with weight 0.
+ * Otherwise it waits outside.
+ */
 export function compareSorry({ real }: ExpectedServer, found: TableServer | undefined): Difference[] {
   if (found === undefined) return real.inhibitOnFailure ? [{ rule: 'real-server-missing' }] : []
   const isLeft = found.weight === 0 && !real.inhibitOnFailure

@@ -18,17 +18,20 @@ export interface ExpectedService {
   /** The block of keepalived.conf that configures it. */
   readonly block: VirtualServer
   readonly servers: readonly ExpectedServer[]
-  /** As it is while it answers clients. */
+  /** The sorry server as it is while it serves clients. */
   readonly sorry?: ExpectedServer
-  /** keepalived chooses the number of the firewall mark: a reload may choose another than a start. */
+  /** True if keepalived chooses the number of the firewall mark. A reload may choose another than a start. */
   readonly chosenMark: boolean
-  /** A sync daemon is configured. */
+  /** True if a sync daemon is configured. */
   readonly isSynced: boolean
 }
 
 export type Configured = Pick<ExpectedFacts, 'virtualServers' | 'global' | 'syncDaemon'>
 
-/** More than a kernel has. A short line can configure a huge range of addresses, each with all real servers. */
+/**
+ * The maximum numbers of virtual servers and real servers to compare, which is more than a kernel has.
+ * A short line can configure a huge range of addresses, each with all real servers.
+ */
 export const serviceLimit = 200_000
 export const serverLimit = 1_000_000
 
@@ -63,7 +66,10 @@ export function listExpected({ virtualServers, global, syncDaemon }: Configured)
   return { services: [...services.values()], excess: false }
 }
 
-/** If two groups overlap, the kernel keeps the first virtual server and gives it the real servers of both. */
+/**
+ * Merges two definitions of one virtual server.
+ * If two groups overlap, the kernel keeps the first and gives it the real servers of both.
+ */
 function merge(first: ExpectedService, second: ExpectedService): ExpectedService {
   const known = new Set(first.servers.map(server => server.name))
   return { ...first, servers: [...first.servers, ...second.servers.filter(({ name }) => !known.has(name))] }
@@ -71,7 +77,10 @@ function merge(first: ExpectedService, second: ExpectedService): ExpectedService
 
 type Servers = Pick<ExpectedService, 'servers' | 'sorry'>
 
-/** The servers of a block, made once for each port: a range has thousands of virtual servers. */
+/**
+ * Returns a function that lists the servers of a block.
+ * It caches them for each port, because a range has thousands of virtual servers.
+ */
 function createServersOf({ realServers, sorryServer }: VirtualServer): (service: Service) => Servers {
   const made = new Map<string, Servers>()
   const sorry = sorryServer === undefined ? [] : [toRealServer(sorryServer)]

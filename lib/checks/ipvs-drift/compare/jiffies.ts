@@ -4,12 +4,13 @@ export interface TimeoutPair {
   readonly jiffies: number
 }
 
-/** Jiffies a second of the kernels that servers have (kernel/Kconfig.hz). */
+/** The jiffies per second of usual server kernels (kernel/Kconfig.hz). */
 const usualRates: readonly number[] = [100, 250, 300, 1000]
 
 /**
- * Deduces how many jiffies make a second: the number at which most timeouts are as configured. Users cannot ask the
- * kernel for it (`getconf CLK_TCK` is another number). undefined: the timeouts do not show it.
+ * Deduces how many jiffies make a second: the number at which most timeouts are as configured.
+ * Users cannot query the kernel for it (`getconf CLK_TCK` is another number).
+ * Returns undefined if the timeouts do not show it.
  */
 export function deduceRate(pairs: readonly TimeoutPair[]): number | undefined {
   const votes = new Map<number, number>()

@@ -1,9 +1,9 @@
 import type { Rules } from '#core/rule.ts'
 
-/** These symptoms explain no other problem. */
+/** The common fields of rules for a table that differs from the file. These symptoms explain no other problem. */
 const ofLoadedFile = { state: 'WARNING', basis: 'risk', shows: 'loaded file', breaks: [] } as const
 
-/** Only a change of the table with ipvsadm causes such a difference. */
+/** The common fields of rules for a difference that only a manual change with ipvsadm causes. */
 const setByHand = (what: string) => ({ setByHand: what, blames: ['ipvs'] }) as const
 
 /** Other differences between the table and the configuration. */

@@ -20,7 +20,7 @@ const serverDown = {
   explains: ['realserver-failed'],
 } as const
 
-/** Real servers whose health checks fail. */
+/** The rules for real servers whose health checks fail. */
 export const healthRules = {
   'failed-server-used': {
     state: 'CRITICAL',

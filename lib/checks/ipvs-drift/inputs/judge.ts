@@ -8,10 +8,10 @@ import type { ExpectedFacts } from '../facts.ts'
 import type { DriftOptions } from '../options.ts'
 import { report } from '../rules.ts'
 
-/** check_keepalived_config shows the others. */
+/** The maximum number of errors to report. check_keepalived_config shows the others. */
 const shownErrors = 3
 
-/** Errors that may hide a virtual server or a real server, which makes the comparison incomplete. */
+/** Reports the errors that may hide a virtual server or a real server, which makes the comparison incomplete. */
 export function judgeErrors({ errors }: ExpectedFacts, config: string): Finding[] {
   const advice = [inspect('Show all errors', `check_keepalived_config --config ${quoteWord(config)}`)]
   const findings = errors.slice(0, shownErrors).map(({ rule, text, mark, hint = advice }) => {

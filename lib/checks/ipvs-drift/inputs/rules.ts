@@ -1,7 +1,7 @@
 import type { Rules } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 
-/** The check cannot compare the configuration with the table. */
+/** The rules for inputs that keep the check from comparing the configuration with the table. */
 export const inputRules = {
   'rules-file-error': {
     state: 'WARNING',

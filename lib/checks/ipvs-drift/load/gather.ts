@@ -19,7 +19,10 @@ import type { DriftFacts, LoadFacts, TableFacts } from '../facts.ts'
 import { type DriftOptions, isSelected, isWholeTable } from '../options.ts'
 import { hasLowerLimit } from './thresholds.ts'
 
-/** Reads only what the options ask for. undefined if they need nothing but the table. */
+/**
+ * Reads the counters and the standby state, as far as the options need them.
+ * Returns undefined if they need nothing but the table.
+ */
 export async function gatherLoad(
   facts: DriftFacts,
   options: DriftOptions,
@@ -39,7 +42,10 @@ export async function gatherLoad(
   }
 }
 
-/** Every user may read the totals of IPVS. Only ipvsadm shows the counters of each server, and only to root. */
+/**
+ * Reads the traffic counters. Every user may read the totals of IPVS.
+ * Only ipvsadm shows those of each server, and only to root.
+ */
 async function readCounters(
   services: readonly Service[],
   table: TableFacts,
@@ -99,7 +105,7 @@ async function findStandby(
   return success(services.filter(each => !isActive(each)).map(formatService))
 }
 
-/** A standby that is also a real server has the VIP on another interface than keepalived would use. */
+/** True if a VIP is not on the interface that keepalived would use, as on a standby that is also a real server. */
 function isMisplaced(
   { address, device }: { readonly address: string; readonly device: string | undefined },
   interfaces: readonly Interface[],
@@ -109,7 +115,7 @@ function isMisplaced(
   )
 }
 
-/** None on a director without keepalived. */
+/** Returns the VRRP instances of keepalived.conf. None on a director without keepalived. */
 async function readInstances(
   options: DriftOptions,
   probes: Probes,

@@ -72,7 +72,10 @@ function judgeUnknown(table: TableFacts, load: LoadFacts | undefined, options: D
   return [report('connections-unknown', doubt, { actions: hint })]
 }
 
-/** @param all the labels of the perfdata */
+/**
+ * Reports the metrics that do not fit into the output.
+ * @param all the labels of the perfdata
+ */
 export function judgeSize(all: readonly string[]): Finding[] {
   const omitted: number = countOmitted(all)
   if (omitted === 0) return []

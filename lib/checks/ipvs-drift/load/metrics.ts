@@ -17,7 +17,7 @@ const counterLabels = [
 
 type Counter = (typeof counterLabels)[number][0]
 
-/** The most important ones come first, because the output omits the last ones if they do not fit. */
+/** Returns the load metrics, the most important first, because the output omits the last ones if they do not fit. */
 export function measureLoad(
   services: readonly ServiceDrift[],
   readings: readonly Reading[],
@@ -51,7 +51,7 @@ export function measureLoad(
   ]
 }
 
-/** A real server that is missing from the table keeps its labels, with weight 0. */
+/** Returns the metrics of a real server. One that is missing from the table keeps its labels, with weight 0. */
 function measureServer(prefix: string, { found }: ListedServer, { source }: TableFacts): Metric[] {
   const measure = (label: string, value = 0): Metric => countMetric(prefix + label, value)
   const weight: Metric = measure('weight', found?.weight)

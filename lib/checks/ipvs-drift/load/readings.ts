@@ -8,7 +8,7 @@ import { nameService } from '../names.ts'
 import type { DriftOptions } from '../options.ts'
 import { type LimitKind, type Limits, limitsOf, removeLowerLimits } from './thresholds.ts'
 
-/** A number that the call has a threshold for. Its metric has the thresholds that apply on this host. */
+/** A number for which the options set a threshold. Its metric has the thresholds that apply on this host. */
 export interface Reading {
   readonly kind: LimitKind
   readonly drift: ServiceDrift
@@ -85,7 +85,10 @@ export function listReadings(
   })
 }
 
-/** IPVS counts each UDP flow as inactive. With TCP, the inactive connections are not open. */
+/**
+ * Counts the open connections or UDP flows. IPVS counts each UDP flow as inactive.
+ * With TCP, the inactive connections are not open.
+ */
 function countConnections(service: Service, servers: readonly TableServer[]): number {
   const kind = service.kind === 'address' && service.protocol === 'UDP' ? 'inactive' : 'active'
   return sumOf(servers, server => server[kind] ?? 0)

@@ -1,6 +1,6 @@
 import { cannotTell, type Rules } from '#core/rule.ts'
 
-/** The numbers of real servers and connections. Only options turn these rules on. */
+/** The rules for the numbers of real servers and connections. Only options turn them on. */
 export const loadRules = {
   'servers-up': {
     state: 'range',

@@ -1,7 +1,7 @@
 import { alerts, type Range } from '@lvs/plugin'
 import type { DriftOptions } from '../options.ts'
 
-/** The beginning of a pair of options. */
+/** The prefix of a pair of threshold options, such as `up` for --up-warning and --up-critical. */
 export type LimitKind = 'up' | 'connections' | 'server-connections'
 
 export interface Limits {
@@ -9,7 +9,7 @@ export interface Limits {
   readonly critical: Range | undefined
 }
 
-/** undefined if the call has neither of both options. */
+/** Returns a pair of thresholds, or undefined if neither option is given. */
 export function limitsOf(kind: LimitKind, options: DriftOptions): Limits | undefined {
   const [warning, critical] = [options[`${kind}-warning`], options[`${kind}-critical`]]
   return (warning ?? critical) === undefined ? undefined : { warning, critical }
@@ -26,7 +26,7 @@ export function hasLowerLimit(options: DriftOptions): boolean {
   return listConnectionRanges(options).some(range => alerts(range, 0))
 }
 
-/** For a server that should get no clients. */
+/** Removes the lower thresholds, for a server that should get no clients. */
 export function removeLowerLimits({ warning, critical }: Limits): Limits {
   const keepUpper = (range: Range | undefined): Range | undefined => {
     if (range === undefined || !alerts(range, 0)) return range

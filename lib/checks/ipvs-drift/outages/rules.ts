@@ -2,7 +2,7 @@ import type { Rules } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import type { HealthValues } from '../health/rules.ts'
 
-/** How the other checks see real servers that are down. */
+/** The rules by which the other checks report real servers that are down. */
 const serversDown = [
   'real-server-missing',
   'real-server-inhibited',
@@ -11,7 +11,7 @@ const serversDown = [
   'log-errors:no-destination',
 ] as const
 
-/** Virtual servers that are out of service, for all clients or for some. */
+/** The rules for virtual servers that are out of service, for all clients or for some. */
 export const outageRules = {
   'virtual-server-missing': {
     state: 'CRITICAL',

@@ -1,3 +1,5 @@
+/** Gathers evidence for why one real server has nearly all connections, and for how long a real server has had weight 0. */
+
 import { type Deadline, remaining } from '@lvs/plugin'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { sumOf } from '#core/lists.ts'
@@ -15,11 +17,11 @@ import { countConnections, findSkew, type Skew } from './skew.ts'
 const watching = 2_000
 const maxSkews = 20
 const maxFiles = 100
-/** Images and packages give their files a time in 1970. */
+/** The earliest file time that is believable. Images and packages give their files a time in 1970. */
 const earliest = Date.UTC(2000, 0)
 
 /**
- * Looks for evidence about uneven shares. Without one, and without weight 0, it reads nothing.
+ * Looks for evidence about unevenly spread connections. Without those, and without weight 0, it reads nothing.
  * @param read compares the configuration and the table again
  */
 export async function gatherShares(
@@ -53,7 +55,10 @@ async function readFileAges(
   return (await Promise.all(ages)).flat()
 }
 
-/** The numbers in the table include old connections. Only new ones show what the scheduler does at this moment. */
+/**
+ * Watches where new connections go.
+ * The numbers in the table include old connections, so they do not show what the scheduler does at this moment.
+ */
 async function observe(
   skews: readonly Skew[],
   read: () => Promise<readonly ServiceDrift[]>,
@@ -65,12 +70,12 @@ async function observe(
     const connections = await readConnections(pid, probes, origin)
     return connections.ok ? connections.value : []
   }
-  // After a failover, copies become connections of this director. They are not new.
+  // After a failover, synced connections become connections of this director. They are not new.
   const copies = await list('SYNC')
   const before = await list()
   const { unknown = [], persistence_granularity: wide = [] } = Object.groupBy(skews, ({ cause }) => cause)
   const grouped = wide.map(skew => countClients(skew, selectOwn(skew, before)))
-  // A standby has only copies.
+  // A standby has only synced connections.
   const serving = unknown.filter(skew => selectOwn(skew, before).length > 0)
   if (serving.length === 0 || remaining(deadline) < 2 * watching) return grouped
   await pause(watching, deadline)
@@ -92,7 +97,7 @@ function selectOwn({ drift: { expected } }: Skew, connections: readonly Connecti
   return [...groups].flatMap(([virtual, same]) => (formatPlace(virtual) === own ? same : []))
 }
 
-/** The same real servers are idle, and have not gained a connection. */
+/** True if the same real servers are still idle, and have not gained a connection. */
 function isUnchanged(skew: Skew, later: ServiceDrift | undefined): boolean {
   const now = later && findSkew(later)
   const describe = ({ cause, idle }: Skew) => [cause, ...idle.map(({ expected }) => expected.name)].join()

@@ -23,11 +23,11 @@ import { report } from '../rules.ts'
 import { restoreServer, undo } from '../undo.ts'
 import { countConnections, findSkew, type Skew } from './skew.ts'
 
-/** Seconds. Maintenance may take a weekend. */
+/** The seconds after which weight 0 is reported. Maintenance may take a weekend. */
 const long = 3 * 86_400
 /** So many new connections in a row cannot reach one real server by chance. */
 const leastFresh = 20
-/** A few clients may be neighbours. */
+/** The minimum number of clients that proves a too wide persistence netmask. A few clients may be neighbours. */
 const leastClients = 10
 
 export function judgeShares(services: readonly ServiceDrift[], facts: ShareFacts | undefined): Finding[] {
@@ -54,7 +54,10 @@ function judgeSkew(skew: Skew, observed: ShareFact | undefined): Finding | undef
   })
 }
 
-/** undefined without evidence: a real server may have just returned, while the others keep their long connections. */
+/**
+ * Explains why one real server has nearly all connections.
+ * Returns undefined without evidence: a real server may have just returned, while the others keep their long connections.
+ */
 function explainSkew(
   { drift, busy, idle, cause }: Skew,
   { fresh, clients }: Partial<ShareFact> = {},
@@ -95,7 +98,10 @@ function explainSkew(
   }
 }
 
-/** The check keeps no state, but the file has contained this weight at least since its last change. */
+/**
+ * Reports real servers that have had weight 0 for long.
+ * The check keeps no state, but the file has contained this weight at least since its last change.
+ */
 function judgeDrained(services: readonly ServiceDrift[], fileAges: ShareFacts['fileAges']): Finding[] {
   const old = new Map(fileAges.flatMap(({ path, seconds }) => (seconds >= long ? [[path, seconds]] : [])))
   if (old.size === 0) return []

@@ -1,6 +1,6 @@
 import type { Rules } from '#core/rule.ts'
 
-/** How the connections are shared among real servers that work. */
+/** The rules for how the connections are spread over real servers that work. */
 export const shareRules = {
   'share-uneven': {
     state: 'WARNING',

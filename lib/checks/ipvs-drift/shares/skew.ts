@@ -14,14 +14,17 @@ export interface Skew {
   readonly busy: UsedServer
   readonly idle: readonly UsedServer[]
   readonly total: number
-  /** The setting that may cause it. `unknown`: the scheduler should prefer the idle ones. */
+  /** The setting that may cause the skew. `unknown`: the scheduler should prefer the idle servers. */
   readonly cause: 'weight' | 'uthreshold' | 'persistence_granularity' | 'unknown'
 }
 
-/** Fewer connections may be uneven by chance. */
+/** The minimum number of connections for a skew. Fewer may be uneven by chance. */
 const leastConnections = 100
 const nearlyAll = 0.95
-/** All other schedulers may choose one real server on purpose: by a hash, by its rank, or because all are idle. */
+/**
+ * The schedulers that spread connections evenly.
+ * All others may choose one real server on purpose: by a hash, by its rank, or because all are idle.
+ */
 const sharing = ['rr', 'wrr', 'lc', 'wlc']
 
 export function findSkew(drift: ServiceDrift): Skew | undefined {
@@ -39,7 +42,7 @@ export function countConnections({ found: { active = 0, inactive = 0 } }: UsedSe
   return active + inactive
 }
 
-/** undefined if the scheduler works as it should. */
+/** Returns the setting that may cause a skew, or undefined if the scheduler works as it should. */
 function findCause(
   { found, expected }: ServiceDrift,
   busy: UsedServer,

@@ -13,5 +13,5 @@ export interface BackupFact {
   readonly answer: Outcome<BackupComparison & { readonly age: number }>
 }
 
-/** A failure if the file or folder of --backup cannot be seen. */
+/** The comparison of each file with its backup, or a failure if the file or directory of --backup is inaccessible. */
 export type Backups = Failure | readonly BackupFact[]

@@ -4,11 +4,11 @@ import { failure, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { BackupComparison, BackupFact, Backups } from './facts.ts'
 
-/** A backup is as long as its file, apart from line ends. */
+/** The maximum size of a backup. A backup is as long as its file, apart from line ends. */
 const backupLimit = 128 * 1024 * 1024
 
 /**
- * Compares files with their backup: a file, or a folder with a backup of each of them.
+ * Compares files with their backup: a file, or a directory with a backup of each of them.
  * @param files the main file first, each with its absolute path and its text in latin1
  */
 export async function compareWithBackup(
@@ -32,9 +32,9 @@ export async function compareWithBackup(
 }
 
 /**
- * The path of a backup in a folder: relative to the main file, or the full path if the file is outside of its folder, as
- * rsync -R and tar do it.
- * @param folder of the main file, absolute
+ * Returns the path of a backup in a directory: relative to the main file, or the full path if the file is outside of its
+ * directory, as rsync -R and tar do it.
+ * @param folder the absolute directory of the main file
  */
 export function backupPathOf(file: string, folder: string, backupFolder: string): string {
   const relative = posix.relative(folder, file)

@@ -1,7 +1,7 @@
 import { makeReporter } from '#core/finding.ts'
 import { cannotTell, type Rules } from '#core/rule.ts'
 
-/** Whether the backup is that of the files in use. */
+/** The rules for a backup that does not match the files in use. */
 export const backupRules = {
   'backup-missing': {
     state: 'WARNING',

@@ -17,9 +17,9 @@ export interface ConfigReading {
   readonly configId: string
   /** Words after `@` and `@^`, and whether keepalived reads a line with them. */
   readonly conditions: Readonly<Record<string, boolean>>
-  /** The check does not know the version of keepalived, so it cannot call the file correct. */
+  /** Set if the check does not know the version of keepalived, so that it cannot call the file correct. */
   readonly isVersionUnknown?: true
-  /** The check has assumed a version, and the file has a problem with this other one. */
+  /** Another version of keepalived than the assumed one, with which the file has a problem. */
   readonly failingVersion?: string | undefined
   readonly files: number
   /** Lines that are not comments. */

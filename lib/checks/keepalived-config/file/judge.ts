@@ -14,13 +14,13 @@ export function judgeUnreadable({ kind, text, hint }: Failure, path: string): Fi
   })
 }
 
-/** A problem that was found while the configuration was read. */
+/** Converts a problem that was found in the configuration to a finding. */
 export function toFinding({ rule, text, mark, hint, ...facts }: Remark): Finding {
   const span = mark && { file: mark.file, line: mark.line, column: mark.column }
   return report(rule, text, { ...facts, span, actions: hint })
 }
 
-/** One finding stands for all omitted remarks of a rule. */
+/** Returns one finding for all omitted remarks of each rule. */
 export function judgeOmitted({ omitted }: ConfigReading): Finding[] {
   return (Object.entries(omitted) as [ConfigRuleId, number][]).map(([rule, places]) =>
     report(rule, `${count(places, 'more place')} with the same problem: ${rules[rule].when}`, {
@@ -30,8 +30,9 @@ export function judgeOmitted({ omitted }: ConfigReading): Finding[] {
 }
 
 /**
- * The lines of a copy are for its director, not for the host of the check. Without an id that the file mentions, everything
- * else that it seems to lack may be in those lines.
+ * Reports a copy with `@ID` lines whose director is unknown.
+ * Those lines are for its director, not for the host of the check.
+ * Without an id that the file mentions, everything else that it seems to lack may be in them.
  */
 export function judgeUnnamedCopy(
   { configId, conditions }: ConfigReading,
@@ -44,7 +45,7 @@ export function judgeUnnamedCopy(
   return report('config-id', text, { actions: [fix(`Name the director, such as --config-id ${ids[0]}`)] })
 }
 
-/** If no line is for this id, it is mistyped or that of another director. */
+/** Reports an id for which the file has no line. It is mistyped, or that of another director. */
 export function judgeId(
   { configId, conditions, lines }: ConfigReading,
   given: string | undefined,

@@ -1,6 +1,6 @@
 import { cannotTell, type Rules } from '#core/rule.ts'
 
-/** Whether the check can read the configuration. The parser has the rules for the mistakes in it. */
+/** The rules for a configuration that the check cannot read. The parser has the rules for the mistakes in it. */
 export const readingRules = {
   'config-missing': {
     ...cannotTell,

@@ -16,7 +16,7 @@ const cannotRun = {
 
 const accounts = ['keepalived.conf', 'accounts'] as const
 
-/** What a configuration names and this host does not have. */
+/** The rules for things that a configuration names, but this host does not have. */
 export const hostRules = {
   'script-missing': {
     state: 'CRITICAL',

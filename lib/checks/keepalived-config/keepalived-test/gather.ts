@@ -69,7 +69,7 @@ function namesOf({ model: { scripts, instances, syncGroups }, parsed }: ReadConf
 interface TestMessage {
   /** undefined if it names no line. */
   readonly line: number | undefined
-  /** As keepalived names it; undefined for the main file, which its parent process does not name. */
+  /** The file as keepalived names it; undefined for the main file, which its parent process does not name. */
   readonly file: string | undefined
   readonly text: string
 }
@@ -96,11 +96,14 @@ export function readMessages(output: string, main: string): TestMessage[] {
   return [...known.values()]
 }
 
-/** About the kernel or the resolver of this host, not about the configuration. */
+/** Matches messages about the kernel or the resolver of this host, not about the configuration. */
 const ofThisSystem = /IPVS: Can't initialize|ip_vs|Protocol not available|modprobe|^Invalid smtp server/i
-/** An unprivileged keepalived takes all scripts for insecure. Our own rules test who can change them. */
+/**
+ * Matches messages about insecure scripts.
+ * An unprivileged keepalived takes all scripts for insecure, and this check has its own rules for who can change them.
+ */
 const ofScripts = /^Disabling .*script .* due to insecure|SECURITY VIOLATION|script_security/
-/** About things that only this host has or lacks: no mistake in the file of another host. */
+/** Matches messages about things that only this host has or lacks. They are no mistake in the file of another host. */
 const ofThisHost =
   /interface .* doesn't exist|Unknown interface|Non-existent interface|not found\/accessible|Unable to access script|script_user|default user|uid\/gid|track script \S+ not found/i
 
@@ -114,7 +117,7 @@ const equivalents: readonly (readonly [message: RegExp, rule: RegExp])[] = [
   [/Unable to (open|find) .*file|No such file/, /^include-/],
 ]
 
-/** If the bytes of a file are wrong, all messages about its lines follow from that. */
+/** Matches the rules for a file with wrong bytes. All messages about its lines then follow from that. */
 const wrongBytes = /^(utf-16|not-text|byte-order-mark(-alone)?|carriage-return|long-line)$/
 
 /**
@@ -154,7 +157,7 @@ function listWords({ words }: Statement): string[] {
   return [...texts.slice(1), ...namesIn(texts.join(' '), new Set())]
 }
 
-/** Addresses, firewall marks, known names, and words in brackets or quotes. */
+/** Extracts addresses, firewall marks, known names, and words in brackets or quotes from a text. */
 function namesIn(text: string, known: ReadonlySet<string>): string[] {
   const marks = text.matchAll(/\b(?:FWM|fwmark) (\d{1,10})/g)
   const words = text.match(/[\w.:-]+/g) ?? []

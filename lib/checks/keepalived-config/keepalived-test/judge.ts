@@ -14,7 +14,10 @@ const meanings: Readonly<Record<number, string>> = {
   6: 'scripts are not secure',
 }
 
-/** @param hasMistakes this check has found mistakes itself, which explain the exit code */
+/**
+ * Judges the result of `keepalived -t`.
+ * @param hasMistakes this check has found mistakes itself, which explain the exit code
+ */
 export function judgeTest(test: Outcome<TestFacts>, hasMistakes: boolean): Finding[] {
   if (!test.ok)
     return [

@@ -36,7 +36,10 @@ export function judgePeer({ path, reading, differences = [], same, ids }: PeerFa
   return [state('OK', `${path} of the other director fits: ${instances}`)]
 }
 
-/** The directors often differ in the same way in several places, and the same action fixes all of them. */
+/**
+ * Merges differences of the same kind.
+ * The directors often differ in the same way in several places, and the same action fixes all of them.
+ */
 export function joinDifferences(findings: readonly Finding[]): Finding[] {
   const keyOf = ({ rule, values: { setting, missingFrom, key, source } = {} }: Finding) => {
     const isOfVirtualServer = rule === 'pair-setting' && setting !== 'weight'

@@ -4,7 +4,7 @@ import { declareValues } from '#core/values.ts'
 
 interface DifferenceValues {
   readonly setting?: string
-  /** The director that lacks it. */
+  /** The director that lacks the setting. */
   readonly missingFrom?: string
   readonly own?: string | number
   readonly peer?: string | number
@@ -29,7 +29,7 @@ const otherServers: Links = {
   explains: ['fewer-servers-would-remain', 'drained-server-would-be-used'],
 }
 
-/** Where the configurations of two directors do not fit together. */
+/** The rules for configurations of two directors that do not fit together. */
 export const differenceRules = {
   'pair-instance': differing(
     'CRITICAL',
@@ -132,7 +132,7 @@ export const differenceRules = {
   ),
 } as const satisfies Rules
 
-/** Whether the check has the configuration of the other director. */
+/** The rules for an unusable configuration of the other director. */
 export const peerRules = {
   'peer-unreadable': {
     ...cannotTell,

@@ -1,6 +1,9 @@
 import type { ConfigRuleId } from '../rules.ts'
 
-/** What the sentence of a mistake says about the present. A running keepalived, or a client, can show the opposite. */
+/**
+ * What the message of a configuration mistake claims about the present.
+ * A running keepalived, or a client, can show the opposite.
+ */
 export type Claim = 'nothing runs' | 'VRRP ends' | 'FAULT' | 'script fails' | 'no answer'
 
 export const claims: Readonly<Partial<Record<string, Claim>>> = {

@@ -1,11 +1,11 @@
-/** What the keepalived does that runs with this file. */
+/** The state of the keepalived that runs with this file. */
 export interface RunningFacts {
-  /** keepalived has a VRRP process that has outlived its start. */
+  /** True if keepalived has a VRRP process that has survived its start. */
   readonly hasVrrp: boolean
   /** The instances whose VIPs are all on this host. */
   readonly masters: readonly string[]
-  /** One of these instances would be in FAULT state if such a script failed. */
+  /** The scripts that must be succeeding: one of these instances would be in FAULT state otherwise. */
   readonly passingScripts: readonly string[]
-  /** The files of the remarks are older than keepalived, so it runs the scripts that they name. */
+  /** True if the files of the remarks are older than keepalived, so that it runs the scripts that they name. */
   readonly isUnchanged: boolean
 }

@@ -10,10 +10,13 @@ import type { Remark } from '../file/facts.ts'
 import { claims } from './claims.ts'
 import type { RunningFacts } from './facts.ts'
 
-/** Seconds. A process that ends on a mistake exists for a moment, again and again. */
+/**
+ * The minimum age of a process that counts as running, in seconds.
+ * A process that ends on a mistake exists for a moment, again and again.
+ */
 const startUp: number = 2
 
-/** undefined unless keepalived runs with this file, and may contradict a remark. */
+/** Reads the state of the running keepalived. Returns undefined unless it runs with this file, and may contradict a remark. */
 export async function gatherRunning(
   { running, other }: ConfigLocation,
   { instances }: Model,
@@ -46,7 +49,10 @@ async function areOlder(remarks: readonly Remark[], time: number, probes: Probes
   return files.every(each => each.ok && each.value.modified <= time)
 }
 
-/** A director that is a real server too always has the VIPs on lo. */
+/**
+ * Returns the instances whose VIPs are all on their interfaces here. lo does not count: a director that is a real server too
+ * always has the VIPs there.
+ */
 async function selectMasters(
   instances: readonly VrrpInstance[],
   probes: Probes,

@@ -4,7 +4,10 @@ import type { Finding } from '#findings.ts'
 import { claims } from './claims.ts'
 import type { RunningFacts } from './facts.ts'
 
-/** A mistake keeps its state, because a script may check the file before a reload. But it claims nothing against what runs. */
+/**
+ * Rewords a configuration mistake as a risk for the next start, if the running keepalived contradicts it.
+ * The mistake keeps its state, because a script may check the file before a reload.
+ */
 export function believeKeepalived(finding: Finding, running: RunningFacts | undefined): Finding {
   const opposite: string | undefined = running && findOpposite(finding, running)
   if (opposite === undefined) return finding

@@ -3,21 +3,27 @@ import type { ExpectedFacts, LocalFacts } from '../facts.ts'
 import type { LogFacts } from '../log/facts.ts'
 
 /**
- * Whether keepalived has loaded its configuration files. `soon`: they were changed so recently that the change may wait.
- * `unknown`: they were changed after keepalived was started, and nothing tells whether it has loaded them since.
+ * Whether keepalived has loaded its configuration files. `soon`: they were changed so recently that a reload is not due yet.
+ * `unknown`: they were changed after keepalived was started, and nothing shows whether it has loaded them since.
  */
 export type Loaded = 'yes' | 'soon' | 'no' | 'unknown'
 
-/** The facts that show it. */
+/** The facts that show whether keepalived has loaded its files. */
 type LoadFacts = Pick<LocalFacts, 'now' | 'uptime' | 'keepalived' | 'manager' | 'reloaded'> & {
   readonly expected: Outcome<Pick<ExpectedFacts, 'newest'>>
   readonly log?: Outcome<Pick<LogFacts, 'reloads' | 'knowsKeepalived' | 'completeSince'>>
 }
 
-/** The start time of a process is exact to a tick, a time in the log to a second. */
+/**
+ * The milliseconds by which two times may differ.
+ * The start time of a process is exact to a tick, a time in the log to a second.
+ */
 const tolerance = 2_000
 
-/** @param patience seconds that a change may wait */
+/**
+ * Decides whether keepalived has loaded the last change of its files.
+ * @param patience seconds that a change may wait for a reload
+ */
 export function findLoaded(facts: LoadFacts, patience: number): Loaded {
   const started = findStartTime(facts)
   const newest = valueIfOk(facts.expected)?.newest
@@ -31,7 +37,7 @@ export function findLoaded(facts: LoadFacts, patience: number): Loaded {
   return completeSince !== undefined && completeSince <= modified ? 'no' : 'unknown'
 }
 
-/** When keepalived is known to have read its files, in milliseconds since the epoch. */
+/** Returns the times at which keepalived is known to have read its files, in milliseconds since the epoch. */
 export function listLoads({ log, reloaded, ...facts }: LoadFacts): number[] {
   if (facts.manager?.isCopied) return [findStartTime(facts) ?? 0]
   return [

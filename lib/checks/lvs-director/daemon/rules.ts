@@ -3,7 +3,7 @@ import { cannotTell, type Rules } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import { softerCases } from '../softer-cases.ts'
 
-/** Whether keepalived is running, once, and with this file. */
+/** The rules for a keepalived that is not running, runs twice, or runs with another file. */
 export const daemonRules = {
   'keepalived-not-running': {
     state: 'CRITICAL',

@@ -12,7 +12,7 @@ import type { RemoteFacts } from './facts.ts'
 
 const packets = 3
 const interval = 0.2
-/** A router looks for a host for three seconds before it reports that the host is unreachable. */
+/** The seconds to wait for a reply. A router looks for a host for three seconds before it reports that the host is unreachable. */
 const patience = 4
 
 /** Milliseconds to find out whether a silent host answers ARP. */
@@ -20,7 +20,10 @@ const looking = 1_500
 
 /** Milliseconds in which a host that is up has answered its pings, without those in which this process is busy. */
 const pingMs = 1_000
-/** In a hurry, the connection after this wait ends with the pings. The kernel repeats a lost SYN after one and three seconds. */
+/**
+ * The connection timeout in a hurry, so that the connection ends with the pings.
+ * The kernel repeats a lost SYN after one and three seconds.
+ */
 const hurriedSeconds = 3.1
 
 /** Pings a director and connects to a TCP port: at the same time, or with --ping-first only if ping gets no answer. */
@@ -60,7 +63,10 @@ function isAnswered(ping: RemoteFacts['ping']): boolean {
   return ping.ok && ping.value.received > 0
 }
 
-/** The port is open even if the agent does not answer. Its own services report that. */
+/**
+ * Returns the result of the TCP connection alone. The port is open even if the agent does not respond.
+ * Its own services report that.
+ */
 function connectionOf(tcp: Outcome<TcpReply>): RemoteFacts['connection'] {
   const reached = ({ address, connectMs }: ConnectionFacts) => success({ address, connectMs })
   if (tcp.ok) return reached(tcp.value.connection)

@@ -11,7 +11,7 @@ import type { DirectorOptions } from '../options.ts'
 import type { RemoteFacts } from './facts.ts'
 import { report } from './rules.ts'
 
-/** The verdict of a host check: any answer shows that the host is up, even a refused connection. */
+/** Judges a host check. Any response shows that the host is up, even a refused connection. */
 export function judgeRemote(facts: RemoteFacts, { hostname = 'the director' }: DirectorOptions): Finding {
   const finding: Finding = judgeAskedVip(judgeHost(facts, hostname), facts.own, 'check_lvs_director')
   const answersPing = facts.ping.ok ? facts.ping.value.received > 0 : undefined

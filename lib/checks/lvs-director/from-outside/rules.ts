@@ -4,7 +4,7 @@ import { askedItselfAsHost } from '#vip-ping/rules.ts'
 
 const reads = ['ping', 'connections'] as const
 
-/** What the monitoring host sees of a director, with -H. */
+/** The rules of the host check (-H): what the monitoring host sees of a director. */
 export const fromOutsideRules = {
   'host-down': {
     state: 'CRITICAL',

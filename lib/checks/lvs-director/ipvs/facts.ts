@@ -3,7 +3,7 @@ import type { Outcome } from '#probe/outcome.ts'
 
 export interface IpvsFacts {
   readonly from: string
-  /** The kernel has no ip_vs. */
+  /** True if the kernel has no ip_vs. */
   readonly noModule: boolean
   readonly services: number
   readonly destinations: number
@@ -18,6 +18,6 @@ export interface SettingsFacts {
   readonly expireQuiescent?: Outcome<number>
   readonly conntrackCount?: Outcome<number>
   readonly conntrackMax?: Outcome<number>
-  /** IPVS is in another network namespace, whose settings cannot be read from here. */
+  /** Set if IPVS is in another network namespace, whose settings cannot be read from here. */
   readonly elsewhere?: true
 }

@@ -18,7 +18,7 @@ import type { IpvsFacts, SettingsFacts } from './facts.ts'
 
 const socketLimit = 64 * 1024 * 1024
 
-/** The table itself is too long for the facts. */
+/** Reads the IPVS table. Only the summary in `ipvs` goes into the facts, because the table itself is too long. */
 export async function gatherTable(
   place: TableLocation,
   namespace: string | undefined,

@@ -3,7 +3,7 @@ import { cannotTell, type Rules } from '#core/rule.ts'
 import { kernelRules } from '#shared/kernel/rules.ts'
 import { softerCases } from '../softer-cases.ts'
 
-/** The IPVS table, the sync daemon and the settings of the kernel. */
+/** The rules for the IPVS table, the sync daemon and the settings of the kernel. */
 export const ipvsRules = {
   'ip-vs-missing': {
     state: 'CRITICAL',

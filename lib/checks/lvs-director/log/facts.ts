@@ -17,28 +17,28 @@ export interface LogFacts {
   /** The namespace of the journal. */
   readonly namespace?: string
   readonly lines: number
-  /** The log is complete since then, in milliseconds since the epoch. */
+  /** The time since which the log is complete, in milliseconds since the epoch. */
   readonly completeSince: number | undefined
   readonly cutAt?: LogReading['cutAt']
   readonly gap?: Gap
-  /** The lines about roles and lasting faults are complete since the start of keepalived, although others may be missing. */
+  /** Set if the lines about roles and lasting faults are complete since the start of keepalived, although others may be missing. */
   readonly hasStart?: true
-  /** Unlike the journal, a file does not show who has written a line. */
+  /** Set for a log file. Unlike the journal, it does not show who has written a line. */
   readonly isFile?: true
   readonly knowsKeepalived: boolean
   readonly unread: readonly Unread[]
   /** Why nobody writes the log any more. Then the log shows no states. */
   readonly silence?: Silence
-  /** Within --since. */
+  /** The log errors within --since. */
   readonly troubles: readonly LogError[]
-  /** Within --since. */
+  /** The repeated lines within --since. */
   readonly repeated?: readonly RepeatedLine[]
   /** Log errors that have not ended since keepalived was started, however old they are. */
   readonly lasting?: readonly LogError[]
   readonly instances: readonly InstanceLog[]
   readonly tracking?: TrackingLog
   readonly reloads: readonly Reload[]
-  /** Hosts whose services were removed from the table more than once within --since, the most restless one first. */
+  /** Hosts whose services were removed from the table more than once within --since, the most frequent one first. */
   readonly restless: readonly FlappingServer[]
 }
 
@@ -50,9 +50,9 @@ export interface InstanceLog {
   readonly changes: number
   /** The last of these changes with their causes, oldest first. */
   readonly steps?: readonly Step[]
-  /** It became MASTER in the first election after the start of keepalived, and has kept this role. */
+  /** Set if the instance became MASTER in the first election after the start of keepalived, and has kept this role. */
   readonly isFirstMaster?: true
-  /** undefined for a MASTER. */
+  /** Since when the instance has not been MASTER. undefined for a MASTER. */
   readonly idle?: IdleTime
   /** Its last change of priority since keepalived has loaded its configuration. */
   readonly priority?: PriorityChange
@@ -71,11 +71,11 @@ export interface TrackedFile {
   readonly modified: number
 }
 
-/** An instance is not MASTER. */
+/** The period in which an instance has not been MASTER. */
 export interface IdleTime {
   /** Milliseconds since the epoch. */
   readonly since: number
-  /** It was MASTER until then. Otherwise it may have been idle for longer. */
+  /** True if the instance was MASTER until `since`. Otherwise it may have been idle for longer. */
   readonly isExact: boolean
   /** The step into its present role. */
   readonly last: Step
@@ -85,7 +85,7 @@ export interface FlappingServer {
   readonly address: string
   /** How often it was removed from the same virtual server, at most. Between two removals, it was added again. */
   readonly removals: number
-  /** How keepalived names them in its log. */
+  /** The virtual servers, as keepalived names them in its log. */
   readonly virtualServers: readonly string[]
   /** The health checks that failed before these removals, the most frequent one first. */
   readonly causes?: readonly (Cause & { readonly times: number })[]

@@ -26,7 +26,7 @@ import type { FlappingServer, IdleTime, InstanceLog, LogFacts } from './facts.ts
 const keptLogErrors = 50
 const keptReloads = 20
 const keptCauses = 4
-/** A finding names all of them. Only a forged log has more. */
+/** The maximum number of flapping servers. A finding names all of them, and only a forged log has more. */
 const keptServers = 1_000
 
 /**
@@ -69,7 +69,10 @@ export async function gatherLog(
   return success(silence === undefined ? facts : { ...forgetStates(facts), silence })
 }
 
-/** A file without lines of keepalived may be a new one after a rotation, or the wrong one. */
+/**
+ * Notes a gap for a log file that has no lines of keepalived and begins too late.
+ * It may be a new one after a rotation, or the wrong one.
+ */
 function noteLateFile(log: LogReading, expected: number, probes: Probes): void {
   if (log.knowsKeepalived || log.gap !== undefined || (log.completeSince ?? 0) <= expected) return
   const text = `${log.from} has no line of keepalived, and covers only a part of --since`
@@ -79,7 +82,10 @@ function noteLateFile(log: LogReading, expected: number, probes: Probes): void {
 
 const fatal = ['gave-up', 'service-failed']
 
-/** The faults of a keepalived end with it, but the reason why it has failed counts until it starts again. */
+/**
+ * For a keepalived that is not running, keeps the errors that ended it.
+ * Its other faults end with it, but the reason why it has failed counts until it starts again.
+ */
 function keepLastWords(facts: LogFacts, lines: readonly LogLine[], from: number, present: Present): LogFacts {
   const reasons = findLogErrors(lines, present).filter(({ id }) => fatal.includes(id))
   const old = reasons.filter(({ id }) => !facts.troubles.some(each => each.id === id))
@@ -89,7 +95,7 @@ function keepLastWords(facts: LogFacts, lines: readonly LogLine[], from: number,
   return { ...facts, lasting: [...old.map(each => ({ ...each, lasts: true as const })), ...(lasting ?? [])] }
 }
 
-/** A log that nobody writes shows events of the past, but not the present state. */
+/** Removes the current states from the facts. A log that nobody writes shows events of the past, but not the present state. */
 function forgetStates(facts: LogFacts): LogFacts {
   const instances = facts.instances.map(each => ({
     ...each,
@@ -100,7 +106,7 @@ function forgetStates(facts: LogFacts): LogFacts {
   return { ...facts, instances, tracking: undefined, lasting: [], completeSince: undefined }
 }
 
-/** Keeps what matters, limited in size. */
+/** Reduces the lines of a log to facts of limited size: errors, changes of role, reloads and flapping servers. */
 export function digest(
   reading: LogReading,
   from: number,
@@ -162,7 +168,7 @@ function findFlappingServers(changes: readonly ServerChange[]): FlappingServer[]
   return hosts.toSorted((one, other) => other.removals - one.removals).slice(0, keptServers)
 }
 
-/** Which old lines matter: those of the running keepalived, or else those of the last one since the boot. */
+/** Describes the run whose old log lines matter: that of the running keepalived, or else the last one since the boot. */
 export function describeLastRun(
   { now, uptime, keepalived }: Pick<LocalFacts, 'now' | 'uptime' | 'keepalived'>,
   instances: readonly ExpectedInstance[],
@@ -183,8 +189,8 @@ export function describeLastRun(
 }
 
 /**
- * The names of the instances that send adverts to other directors and to themselves. Templates often write all directors
- * into unicast_peer. keepalived logs each of its own adverts, and ignores it.
+ * Returns the names of the instances that send adverts to other directors and to themselves.
+ * Templates often write all directors into unicast_peer. keepalived logs each of its own adverts, and ignores it.
  */
 export function listSelfAddressed(
   instances: readonly Pick<ExpectedInstance, 'name' | 'peers' | 'source'>[],
@@ -198,9 +204,9 @@ export function listSelfAddressed(
   return new Set(found.map(({ name }) => name))
 }
 
-/** Of all instances together. */
+/** The maximum number of role changes to keep, for all instances together. */
 const keptSteps = 2_000
-/** Milliseconds: the log is exact to a second. */
+/** The tolerance for times, in milliseconds. The log is exact to a second. */
 const slack = 2_000
 
 /**

@@ -6,7 +6,7 @@ function linkAll(links: Links, ...ids: readonly string[]): Record<string, Links>
   return Object.fromEntries(ids.map(id => [id, links]))
 }
 
-/** By the id of the log error. Errors of any kind, such as `other-error`, lie on the whole director. */
+/** The causal links of each log error, by its id. Errors of any kind, such as `other-error`, lie on the whole director. */
 const logErrorLinks: Readonly<Record<string, Links>> = {
   ...linkAll(
     { shows: 'adverts' },
@@ -64,7 +64,7 @@ const logErrorLinks: Readonly<Record<string, Links>> = {
 
 const logs = ['journal', 'log file'] as const
 
-/** What only the log of keepalived and the kernel shows. */
+/** The rules for what only the log of keepalived and the kernel shows. */
 export const logRules = {
   'real-server-restless': {
     state: 'WARNING',

@@ -10,14 +10,17 @@ import type { InstanceLog, LogFacts, TrackedFile } from './facts.ts'
 type NeededProbes = Pick<Probes, 'readFileStart' | 'describeFile'>
 
 const maxFiles = 50
-/** keepalived reads no more. */
+/** The maximum number of bytes that keepalived reads of a tracked file. */
 const maxBytes = 128
 /** A file that lowers the priority by so much causes the FAULT state. */
 const faultOffset = -254
-/** Milliseconds: the log is exact to a second. */
+/** The tolerance for times, in milliseconds. The log is exact to a second. */
 const slack = 2_000
 
-/** Without --log-detail, keepalived logs what a tracked file does, but not its name. The file itself fills this gap. */
+/**
+ * Reads the tracked files, and names them as causes in the log facts.
+ * Without --log-detail, keepalived logs what a tracked file does, but not its name.
+ */
 export async function addTrackedFiles(
   log: LogFacts,
   instances: readonly ExpectedInstance[],

@@ -1,3 +1,5 @@
+/** Lists the VRRP adverts that a director sends and receives, as packets to trace through its firewall rules. */
+
 import { addressesOf, familyOf, ownAddressesOf } from '#core/address.ts'
 import { betweenDirectors, into, out } from '#parsers/firewall/packet.ts'
 import type { Journey } from '#shared/packet-filter/packet-to-follow.ts'
@@ -12,7 +14,7 @@ export interface AdvertJourney extends Journey {
   readonly peer?: string
 }
 
-/** The adverts of an instance: one to its multicast group, or one for each unicast peer. */
+/** Lists the adverts of an instance: one to its multicast group, or one for each unicast peer. */
 export function listAdverts(
   instance: ExpectedInstance,
   direction: Direction,
@@ -43,7 +45,7 @@ export function listAdverts(
   })
 }
 
-/** The other directors in unicast_peer. A generated file often names this director too. */
+/** Lists the other directors in unicast_peer. A generated file often names this director too. */
 export function listPeers(instance: ExpectedInstance, network: NetworkFacts | undefined): string[] {
   const own = ownAddressesOf(network?.interfaces ?? [])
   return (instance.peers ?? []).filter(peer => peer !== instance.source && !own.includes(peer))

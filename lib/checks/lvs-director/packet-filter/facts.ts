@@ -3,7 +3,7 @@ import type { Range } from '#parsers/firewall/ruleset.ts'
 import type { Method } from '#parsers/keepalived/model.ts'
 import type { FirewallFacts } from '#shared/packet-filter/facts.ts'
 
-/** The packet filter, and what decides how its rules see the packets of IPVS. */
+/** The firewall rules, and the settings that decide how they see the packets of IPVS. */
 export interface PacketFilterFacts {
   readonly firewall: FirewallFacts
   /** net.ipv4.vs.conntrack: IPVS keeps its connections in the table of connection tracking. undefined: unknown. */
@@ -17,7 +17,7 @@ export interface PacketFilterFacts {
   readonly senders?: readonly string[]
   /** For each firewall mark that keepalived.conf balances. */
   readonly marks?: readonly MarkFacts[]
-  /** The interface whose network has the real server: `lo` if that is this host itself. */
+  /** For each real server, the interface to its network: `lo` if it is this host itself. */
   readonly links: Readonly<Record<string, string>>
 }
 
@@ -25,13 +25,13 @@ export interface PacketFilterFacts {
 export interface MarkFacts {
   readonly family: 4 | 6
   readonly mark: number
-  /** A rule sets it. */
+  /** True if a rule sets the mark. */
   readonly isSet: boolean
-  /** Rules set it only for something that this host does not have: `interface ens192`. */
+  /** Set if rules set the mark only for something that this host does not have: `interface ens192`. */
   readonly foreign?: string
-  /** A later rule replaces it with another mark. */
+  /** The later rule that replaces the mark with another one. */
   readonly replaced?: { readonly mark: number; readonly rule: string; readonly removal: string }
-  /** Rules set it only for this port, which real servers refuse, and not for the port of the health checks. */
+  /** The only port for which rules set the mark, if real servers refuse it and it is not the port of the health checks. */
   readonly refused?: number
   /** The port that keepalived checks. */
   readonly checked?: number
@@ -46,7 +46,7 @@ export interface BalancedService {
   readonly mark?: number
   /** All addresses and ports that get this mark, if the rules name the addresses. Without ports: all of them. */
   readonly marked?: { readonly addresses: readonly string[]; readonly ports: readonly Range[] }
-  /** The clients that have had answers lately, if they are few. */
+  /** The clients that have had responses lately, if they are few. */
   readonly clients?: readonly string[]
   readonly servers: readonly BalancedServer[]
 }

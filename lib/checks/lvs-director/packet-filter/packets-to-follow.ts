@@ -1,3 +1,5 @@
+/** Lists the packets of clients, health checks and the sync daemon, to trace them through the firewall rules of a director. */
+
 import { familyOf } from '#core/address.ts'
 import type { Packet } from '#parsers/firewall/packet.ts'
 import { answersThroughNat, betweenDirectors, into, out } from '#parsers/firewall/packet.ts'
@@ -6,7 +8,7 @@ import type { Journey } from '#shared/packet-filter/packet-to-follow.ts'
 import type { ExpectedFacts, ExpectedInstance } from '../facts.ts'
 import type { BalancedServer, BalancedService, PacketFilterFacts } from './facts.ts'
 
-/** A packet that must pass the filter of a director. */
+/** A packet that must pass the firewall of a director. */
 export interface DirectorJourney extends Journey {
   readonly kind: 'first' | 'next' | 'forwarded' | 'answer' | 'discovery' | 'error' | 'check' | 'reply'
   /** The service; for discovery, it may be any of the VIP. */
@@ -14,13 +16,16 @@ export interface DirectorJourney extends Journey {
   readonly server?: BalancedServer
 }
 
-/** A packet is on this interface; on any if it is unknown. */
+/** Returns the interfaces of a packet: this one, or undefined for any if it is unknown. */
 const on = (link: string | undefined) => (link === undefined ? undefined : [link])
 
-/** Connection tracking ignores neighbour discovery. Its packets have other addresses than the service. */
+/**
+ * The common fields of neighbour discovery packets.
+ * Connection tracking ignores them, and they have other addresses than the service.
+ */
 const discovery = { family: 6, protocol: 'icmpv6', states: ['untracked'], mark: 0 } as const
 
-/** The packets of clients, answers that return through the director, and health checks. */
+/** Lists the packets of clients, the responses that return through the director, and the health checks. */
 export function listJourneys(
   facts: Omit<PacketFilterFacts, 'firewall'>,
   instances: readonly ExpectedInstance[],
@@ -48,7 +53,7 @@ function listChecks({ services, links }: Pick<PacketFilterFacts, 'services' | 'l
   return [...checks.values()].flat()
 }
 
-/** The interface of each VIP. */
+/** Returns the interface of each VIP. */
 export function mapArrivals(instances: readonly ExpectedInstance[]): ReadonlyMap<string, string | undefined> {
   return new Map(
     instances.flatMap(({ vips, interface: own, ownInterface }) =>
@@ -114,7 +119,7 @@ function followClients(
   return journeys
 }
 
-/** IPVS forwards nothing to a real server on this host. */
+/** Lists the real servers on other hosts. IPVS forwards nothing to one on this host. */
 export function listRemote(
   { servers }: BalancedService,
   { links }: Pick<PacketFilterFacts, 'links'>,
@@ -123,8 +128,9 @@ export function listRemote(
 }
 
 /**
- * What connection tracking says of all packets after the first one. IPVS takes them before their connection is confirmed, so
- * each looks new. With net.ipv4.vs.conntrack, it sees only one direction of DR and TUN.
+ * Returns the conntrack states of all packets after the first one.
+ * IPVS takes them before their connection is confirmed, so each looks new.
+ * With net.ipv4.vs.conntrack, connection tracking sees only one direction of DR and TUN.
  */
 function statesOfNext(
   method: BalancedServer['method'],
@@ -136,7 +142,7 @@ function statesOfNext(
   return [loose ? 'new' : 'invalid']
 }
 
-/** keepalived connects to the real server, and gets an answer. */
+/** Lists the packets of a health check: keepalived connects to the real server, and gets a reply. */
 function followChecks(
   service: BalancedService,
   server: BalancedServer,
@@ -161,7 +167,7 @@ function followChecks(
   ]
 }
 
-/** Connections that the sync daemon receives from the other director, and those that it sends there. */
+/** Lists the packets that the sync daemon receives from the other director, and those that it sends there. */
 export function listCopies(daemon: ExpectedFacts['syncDaemon']): Journey[] {
   if (daemon === undefined) return []
   const { interface: link, group = '224.0.0.81', port = 8848 } = daemon

@@ -19,7 +19,7 @@ const blocking = {
 
 const reads = ['firewall', 'keepalived.conf'] as const
 
-/** What the packet filter of a director does to clients, health checks and adverts. */
+/** The rules for what the firewall of a director does to clients, health checks and adverts. */
 export const filterRules = {
   ...packetFilterRules,
   'firewall-refuses': { ...packetFilterRules['firewall-refuses'], ...blocking },

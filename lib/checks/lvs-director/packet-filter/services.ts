@@ -4,7 +4,10 @@ import type { About } from '#core/finding.ts'
 import { formatService } from '#core/service.ts'
 import type { BalancedService } from './facts.ts'
 
-/** A service with a firewall mark has two names if the rules of the packet filter show its address. */
+/**
+ * Returns the subjects of a problem of this service.
+ * One with a firewall mark has two names if the firewall rules show its address.
+ */
 export function aboutService({ family, protocol, address, port = 0, mark }: BalancedService): About {
   const marked = mark === undefined ? [] : [formatService({ kind: 'fwmark', family, mark })]
   if (address === undefined) return { services: marked }

@@ -5,11 +5,11 @@ import type { IpvsLimits } from '#probe/host/ipvs-limits.ts'
 import type { Outcome } from '#probe/outcome.ts'
 import type { SlowLink } from '#shared/kernel/facts.ts'
 
-/** The way of a packet through this director: from the client to the real server, and what comes back. */
+/** Facts about the path of a packet through this director: from the client to the real server, and what comes back. */
 export interface PathFacts {
-  /** How many clients get answers. Only if this host has VIPs. */
+  /** How many clients get responses. Only if this host has VIPs. */
   readonly answers?: Outcome<readonly VirtualAnswers[]>
-  /** Some of the real servers to which a packet may find no way. */
+  /** The routes to some of the real servers that packets may not reach. */
   readonly ways?: readonly ServerPathFacts[]
   /** Pings to real servers, if some of them got lost. */
   readonly losses?: readonly PingLoss[]
@@ -23,13 +23,13 @@ export interface PathFacts {
   /** VIPs without their local route. */
   readonly unrouted?: readonly { readonly address: string; readonly interface: string | undefined }[]
   readonly wayBack?: AnswerLoss
-  /** Only if this host has sent ICMP errors lately. */
+  /** The packets that were rejected as too large. Only if this host has sent ICMP errors lately. */
   readonly rejections?: readonly Rejections[]
   readonly settings?: PathSettings
-  /** Only if the check may read more than other users. */
+  /** The settings that ipvsadm shows. Only if the check may read more than other users. */
   readonly limits?: IpvsLimits
   readonly reversePath?: ReversePathLoss
-  /** Only if a real server has a uthreshold. */
+  /** The virtual servers that may be full. Only if a real server has a uthreshold. */
   readonly full?: readonly FullService[]
 }
 
@@ -39,10 +39,10 @@ export const fullStates = ['unknown', 'full earlier', 'full'] as const
 export interface FullServer {
   /** `192.0.2.21:80` */
   readonly name: string
-  /** Active and inactive ones: the kernel counts both. */
+  /** The active and inactive connections: the kernel counts both. */
   readonly connections: number
   readonly upper: number
-  /** If it is full, it gets clients again with fewer connections than this. */
+  /** The lower threshold. A full server gets clients again with fewer connections than this. */
   readonly lower: number
   readonly state: (typeof fullStates)[number]
 }
@@ -53,62 +53,62 @@ export interface FullService extends FullServer {
   readonly key: string
   /** Absent for a firewall mark. */
   readonly vip?: string | undefined
-  /** Its scheduler does not skip a full real server. */
+  /** True if the scheduler does not skip a full real server. */
   readonly isHashed: boolean
 }
 
-/** Fewer connections without an answer may be by chance. */
+/** The minimum number of unanswered connections for a problem. Fewer may be by chance. */
 export const enough = 3
-/** If other real servers have answered the same clients at that time, it is less likely. */
+/** The same minimum if other real servers have answered the same clients at that time. Chance is then less likely. */
 export const enoughWitnessed = 2
 
 /** The connections of clients to one virtual server. */
 export interface VirtualAnswers {
   /** `192.0.2.10:80` */
   readonly virtual: string
-  /** The number of clients without an answer, of those that had one before. 0 shortly after the last answer. */
+  /** The number of clients without a response, of those that had one before. 0 shortly after the last response. */
   readonly regulars: number
-  /** One such client, even then. */
+  /** One such client, even if `regulars` is 0. */
   readonly regular?: string
-  /** How IPVS forwards them. */
+  /** The forwarding method of IPVS. */
   readonly method?: string
-  /** All of `servers` are behind NAT. That is also known with a firewall mark. */
+  /** True if all of `servers` are behind NAT. That is also known with a firewall mark. */
   readonly usesNat?: boolean
-  /** How many of them other virtual servers answer at the same time. */
+  /** How many of the `regulars` other virtual servers answer at the same time. */
   readonly answeredElsewhere: number
   /** Connections of which IPVS got only the first and the last packet. */
   readonly cut: number
   readonly servers: readonly ServerAnswers[]
-  /** The number of clients without an answer, whether they had one before or not. */
+  /** The number of clients without a response, whether they had one before or not. */
   readonly clients?: number
-  /** One of them. */
+  /** One of the `clients`. */
   readonly waiting?: string
-  /** How many of them have completed a handshake with any virtual server. A forged address cannot. */
+  /** How many of the `clients` have completed a handshake with any virtual server. A forged address cannot. */
   readonly provenClients?: number
-  /** The list contains no connection with an answer. */
+  /** True if the connection list contains no answered connection. */
   readonly isNeverAnswered?: boolean
-  /** Only if the check has looked twice. */
+  /** Only if the check has read the connections twice. */
   readonly retries?: Retries
-  /** With NAT: the kernel has counted packets to the real servers, but none from them. */
+  /** With NAT: true if the kernel has counted packets to the real servers, but none from them. */
   readonly isOneWay?: boolean
 }
 
-/** The half-open connections that got a packet between two looks. A client repeats its SYN, but a scan or a flood does not. */
+/** The half-open connections that got a packet between two readings. A client repeats its SYN, but a scan or a flood does not. */
 export interface Retries {
   readonly connections: number
-  /** How many of them existed at the first look. */
+  /** How many of them existed at the first reading. */
   readonly repeated: number
   /** How many of those are from clients that other virtual servers answer. */
   readonly witnessed: number
 }
 
-/** A way that is too narrow for the largest packets. */
+/** A path whose MTU is too small for the largest packets. */
 export interface Bottleneck {
-  /** Requests go to real servers. Answers only pass the director with NAT. */
+  /** The direction. Requests go to real servers. Responses only pass the director with NAT. */
   readonly of: 'requests' | 'answers'
-  /** That of the clients. */
+  /** The address family of the clients. */
   readonly family: 4 | 6
-  /** The real server or the client at its end. */
+  /** The real server or the client at the end of the path. */
   readonly address: string
   readonly link: string
   /** Bytes. With a tunnel, that is what remains beside the header of IP in IP. */
@@ -123,16 +123,19 @@ export interface Rejections extends Bottleneck {
   readonly seconds: number
   /** All ICMP errors that may be about a large packet. */
   readonly errors: number
-  /** Those that are, and whose senders had the time to send smaller packets. */
+  /** The errors that are about a large packet, and whose senders had the time to send smaller ones. */
   readonly rejected: number
   /** The bytes of all packets that have passed. */
   readonly passed: number
 }
 
-/** Fewer rejected packets may be by chance. */
+/** The minimum number of rejected packets for a problem. Fewer may be by chance. */
 export const enoughRejected = 5
 
-/** A sender that gets the ICMP error sends the same bytes again, in smaller packets. So at least as many bytes pass. */
+/**
+ * True if the senders of rejected packets do not send smaller ones.
+ * A sender that gets the ICMP error sends the same bytes again, so at least as many bytes pass.
+ */
 export function isNotResent({ errors, rejected, passed, mtu }: Rejections): boolean {
   return rejected > errors / 2 && passed < 0.75 * rejected * mtu
 }
@@ -141,13 +144,13 @@ export interface ServerAnswers {
   readonly address: string
   /** Its port in the table. With NAT, it may differ from that of the VIP. */
   readonly port?: number | undefined
-  /** Connections of the last half minute without an answer for three seconds, all later than the last one with an answer. */
+  /** The connections of the last half minute without a response for three seconds, all later than the last one with a response. */
   readonly unanswered: number
   /** How many of them are from clients to whom other real servers of this virtual server answer at the same time. */
   readonly witnessed: number
-  /** The number of their clients. */
+  /** The number of clients of the `unanswered` connections. */
   readonly clients: number
-  /** The same for connections that may still get an answer. */
+  /** The connections that are like `unanswered`, but may still get a response. */
   readonly pending: number
   /** Clients with an answer in the last minute. */
   readonly answeredClients: number
@@ -158,24 +161,24 @@ export interface ServerAnswers {
 /** What the kernel does with packets to a real server. */
 export interface ServerPathFacts {
   readonly address: string
-  /** It gets clients: its weight in the IPVS table is above 0. */
+  /** True if the real server gets clients: its weight in the IPVS table is above 0. */
   readonly isUsed: boolean
   readonly route: Outcome<Route>
-  /** The entry of the main routing table that decides it: `192.0.2.22/32`; undefined if another table does. */
+  /** The entry of the main routing table that decides the route: `192.0.2.22/32`; undefined if another table does. */
   readonly entry?: string
   /** The interface whose network contains it; undefined if it is behind a router. */
   readonly network?: {
     readonly interface: string
     readonly isRunning: boolean
-    /** It sends no ARP requests, although it could. */
+    /** True if the interface sends no ARP requests, although it could. */
     readonly isWithoutArp: boolean
   }
   readonly neighbour?: Neighbour
-  /** It answers ping. Only asked if the neighbour entry is permanent. */
+  /** True if the real server answers ping. Only tested if the neighbour entry is permanent. */
   readonly isAlive?: boolean
   /** This host has the address too, but not as its own one. */
   readonly isHere?: true
-  /** Real servers with the same route that fail too, but which the check has not asked about. */
+  /** Real servers with the same route that fail too, but which the check has not examined. */
   readonly alike?: readonly string[]
 }
 
@@ -202,9 +205,9 @@ export interface PathSettings {
   readonly notForwarding?: readonly string[]
 }
 
-/** rp_filter drops packets of clients. */
+/** Packets of clients that rp_filter drops. */
 export interface ReversePathLoss {
-  /** They arrive here. */
+  /** The interface on which the packets arrive. */
   readonly interface: string
   /** The route to these clients. */
   readonly network: string
@@ -214,7 +217,7 @@ export interface ReversePathLoss {
   readonly dropped: number
   /** If the default route uses `interface`: all networks behind other interfaces. The senders may be in any of them. */
   readonly networks?: readonly string[]
-  /** The kernel has one counter for all senders, and nothing shows that clients are among them. */
+  /** Set if nothing shows that clients are among the senders. The kernel has one counter for all of them. */
   readonly isDoubtful?: true
 }
 
@@ -224,13 +227,13 @@ export interface PingLoss {
   readonly received: number
 }
 
-/** What pings of full size show about the way to a real server that answers. */
+/** What pings of full size show about the path to a real server that answers. */
 export interface PingedServer {
   readonly address: string
   /** The interface that leads there, and its MTU. */
   readonly link: string
   readonly mtu: number
-  /** It is behind a router, so the check measures neither loss nor delay. */
+  /** Set if the real server is behind a router, so that the check measures neither loss nor delay. */
   readonly isRouted?: true
   /** Small pings arrive, but none of full size. */
   readonly losesLarge?: true
@@ -241,7 +244,7 @@ export interface PingedServer {
   readonly loss?: Omit<PingLoss, 'address'>
 }
 
-/** Where answers of a real server behind NAT end. */
+/** Where the responses of a real server behind NAT get lost. */
 export interface AnswerLoss {
   readonly client: string
   readonly server: string
@@ -256,7 +259,7 @@ export interface AnswerLoss {
 export interface ListedServer {
   readonly address: string
   readonly method: Method
-  /** It only gets clients if all others have failed. */
+  /** Set for a sorry server, which only gets clients if all others have failed. */
   readonly isSorry?: true
   /** The name of its first virtual server. */
   readonly of: string
@@ -266,9 +269,9 @@ export interface ListedServer {
 
 export interface OffLink extends Pick<ListedServer, 'address' | 'of'> {
   readonly gateway: string
-  /** The gateway has answered as a router. Otherwise it may be the real server itself. */
+  /** True if the gateway has answered as a router. Otherwise it may be the real server itself. */
   readonly seen: boolean
-  /** Real servers with the same route, which the check has not asked. */
+  /** Real servers with the same route, which the check has not examined. */
   readonly alike?: readonly string[]
 }
 

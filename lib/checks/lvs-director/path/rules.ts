@@ -4,7 +4,7 @@ import { declareValues } from '#core/values.ts'
 import { kernelRules } from '#shared/kernel/rules.ts'
 import { softerCases } from '../softer-cases.ts'
 
-/** Where packets stop between the interface of a director and a real server. */
+/** The rules for packets that get lost between the interface of a director and a real server. */
 export const pathRules = {
   'interface-without-ipv6': {
     state: 'CRITICAL',

@@ -1,17 +1,21 @@
 import type { Unstarted } from '#probe/host/systemd.ts'
+/** What this director has found out about another host that may send adverts for one of its instances. */
 export interface SenderFacts {
   readonly instance: string
   readonly address: string
-  /** It has the VIPs of the instance, although this host has them too; undefined if the check could not find out. */
+  /** The sender has the VIPs of the instance, although this host has them too; undefined if the check could not find out. */
   readonly hasVips: boolean | undefined
-  /** It does not have the VIPs, and multicast packets arrive, probably adverts; undefined if the check could not find out. */
+  /**
+   * The sender does not have the VIPs, and multicast packets arrive, probably adverts; undefined if the check could not find
+   * out.
+   */
   readonly sends?: boolean
 }
 
 /** A VIP that is not on this host. */
 export interface VipElsewhere {
   readonly address: string
-  /** `nobody`: another host of its network has looked for it in vain. `unknown`: the answers do not show it. */
+  /** `nobody`: another host of its network has looked for the VIP in vain. `unknown`: the responses allow no conclusion. */
   readonly answeredBy: 'another host' | 'nobody' | 'unknown'
 }
 
@@ -33,9 +37,9 @@ export interface StuckInstance {
   readonly deleted?: number
 }
 
-/** The VIPs of a director without VRRP. It needs each of them all the time. */
+/** The VIPs of a director without VRRP. Such a director needs all of them all the time. */
 export interface OwnVips {
-  /** This host accepts packets for them: they are on any interface, or a local route covers them. */
+  /** The VIPs for which this host accepts packets: they are on any interface, or a local route covers them. */
   readonly held: readonly string[]
   readonly missing: readonly MissingVip[]
   /** keepalived runs a script when a virtual server gains or loses its quorum. Such scripts often add and remove the VIP. */
@@ -44,6 +48,6 @@ export interface OwnVips {
 
 export interface MissingVip {
   readonly address: string
-  /** The interface in its network; undefined if a router is in between. */
+  /** The interface in the network of the VIP; undefined if a router is in between. */
   readonly link?: string
 }

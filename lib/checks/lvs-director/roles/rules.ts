@@ -12,12 +12,12 @@ interface ScriptValues {
   readonly holder?: 'nobody' | 'this host' | 'another host'
 }
 
-/** These show which VIPs this director has. */
+/** The data sources that show which VIPs this director has. */
 const vipSources = ['ip address', 'keepalived.conf'] as const
-/** These show why another director should have them, and whether it answers. */
+/** The data sources that show why another director should have the VIPs, and whether it answers. */
 const takeoverSources = ['journal', 'log file', 'keepalived.conf', 'ip address', 'ping'] as const
 
-/** Instances, their VIPs and their tracked scripts. */
+/** The rules about VRRP instances, their VIPs and their tracked scripts. */
 export const rolesRules = {
   'vip-bound-without-keepalived': {
     state: 'CRITICAL',

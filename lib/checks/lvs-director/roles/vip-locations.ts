@@ -1,3 +1,5 @@
+/** Derives the role of a VRRP instance from which of its VIPs are on this host, and finds the log errors that concern it. */
+
 import { familyOf } from '#core/address.ts'
 import type { LogError } from '#parsers/log/event.ts'
 import type { ExpectedGroup, ExpectedInstance, ExpectedVip, HeldVip } from '../facts.ts'
@@ -16,8 +18,9 @@ export interface VipLocation {
 export type VipRole = 'MASTER' | 'BACKUP' | 'partly' | 'unknown'
 
 /**
- * Finds the VIPs of an instance on this host. A director that is also a real server always has them on lo or on a dummy
- * interface. They count there only if keepalived.conf names that interface.
+ * Finds the VIPs of an instance on this host.
+ * A director that is also a real server always has them on lo or on a dummy interface.
+ * They count there only if keepalived.conf names that interface.
  */
 export function locateVips(instance: ExpectedInstance, holdings: readonly HeldVip[]): readonly VipLocation[] {
   return instance.vips.map(vip => {
@@ -53,7 +56,7 @@ export function failedScriptsOf(
   return lasting.filter(({ id, subject }) => id === 'script-failed' && scripts.includes(subject ?? ''))
 }
 
-/** The log error of an instance that accepts adverts with other VIPs than its own. */
+/** Returns the log error of an instance that accepts adverts with other VIPs than its own. */
 export function findOtherVips({ name }: ExpectedInstance, { lasting = [] }: LogFacts): LogError | undefined {
   return lasting.find(({ id, subject }) => id === 'other-vips' && subject === name)
 }
@@ -62,7 +65,7 @@ export function isSplit(roles: readonly VipRole[]): boolean {
   return roles.includes('MASTER') && roles.includes('BACKUP')
 }
 
-/** A change of role has begun and not ended. */
+/** True if a change of role is under way: an instance has only some of its VIPs, or a sync group is split. */
 export function isChangingRole(
   instances: readonly ExpectedInstance[],
   groups: readonly ExpectedGroup[],

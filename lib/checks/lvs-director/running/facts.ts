@@ -1,8 +1,8 @@
 import type { Connected } from '#shared/connected-clients.ts'
 
-/** What the kernel shows against the conclusions from keepalived.conf and from the settings. */
+/** The live state of the kernel that may contradict conclusions from keepalived.conf and from the settings. */
 export interface RunningFacts {
-  /** Only if a setting seems to stop clients. */
+  /** New client connections that got a response. Collected only if a setting seems to block clients. */
   readonly connected?: readonly Connected[]
   /** Real servers that the IPVS table only has with another forwarding method than keepalived.conf. */
   readonly withOtherMethod?: readonly string[]

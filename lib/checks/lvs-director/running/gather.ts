@@ -1,3 +1,8 @@
+/**
+ * Reads live kernel state that can correct conclusions from keepalived.conf: the names of vmacs, the forwarding methods in
+ * the IPVS table, and new client connections.
+ */
+
 import { type Deadline, remaining } from '@lvs/plugin'
 import { familyOf } from '#core/address.ts'
 import { formatService } from '#core/service.ts'
@@ -17,7 +22,10 @@ import { readingOf } from '#shared/packet-filter/facts.ts'
 import type { ExpectedFacts, ExpectedInstance, LocalFacts } from '../facts.ts'
 import type { RunningFacts } from './facts.ts'
 
-/** keepalived keeps the name of a vmac that exists already, for example at a reload. So only the kernel knows it. */
+/**
+ * Replaces the expected names of the vmacs with the actual ones.
+ * keepalived keeps the name of a vmac that exists already, for example at a reload, so only the kernel knows it.
+ */
 export async function renameVmacs(
   expected: Outcome<ExpectedFacts>,
   probes: Probes,
@@ -50,8 +58,9 @@ function renameVmac(instance: ExpectedInstance, interfaces: readonly Interface[]
 }
 
 /**
- * A healthy director costs nothing: the check only watches the connections if a setting seems to stop them.
- * @param table that in the network namespace of the check
+ * Adds the `RunningFacts`.
+ * The check only watches the connections if a setting seems to block them, so a healthy director costs nothing.
+ * `table` is the IPVS table in the network namespace of the check.
  */
 export async function addRunning(
   facts: LocalFacts,
@@ -117,7 +126,7 @@ async function watchConnections(table: Table, probes: Probes, deadline: Deadline
   )
 }
 
-/** Counts the connections with an answer, for each virtual server and real server that answers most of them. */
+/** Counts the connections with a response, for each virtual server and real server that responds to most of them. */
 export function countConnected(connections: readonly Connection[], { services }: Table): Connected[] {
   const marked = [...services.values()].filter(({ service }) => service.kind === 'fwmark')
   const groups = Map.groupBy(connections, ({ virtual, server }) => `${virtual} ${server}`)
@@ -137,7 +146,10 @@ export function countConnected(connections: readonly Connection[], { services }:
   })
 }
 
-/** If IPVS sees no answers, TIME_WAIT shows that packets of the client were lost: see countAnswers(). */
+/**
+ * True if the TCP state shows that the client got a response.
+ * If IPVS sees no responses, TIME_WAIT shows that packets of the client were lost: see `countAnswers`.
+ */
 function isAnswered(state: string, method: string | undefined): boolean {
   return state === 'ESTABLISHED' || state === 'FIN_WAIT' || (state === 'TIME_WAIT' && method === 'NAT')
 }

@@ -5,14 +5,20 @@ import type { DirectorView } from '../director-view.ts'
 import { directorRules } from '../rules.ts'
 import { nameRealServers } from '../words.ts'
 
-/** What runs outranks what keepalived.conf and the settings imply. */
+/**
+ * Softens findings that the live state of the kernel contradicts.
+ * That state outranks what keepalived.conf and the settings imply.
+ */
 export function believeKernel(findings: readonly Finding[], { facts }: DirectorView): Finding[] {
   const { connected, withOtherMethod = [] } = facts.running ?? {}
   const ofTable: Finding[] = findings.map(each => believeTable(each, new Set(withOtherMethod)))
   return believeClients(ofTable, connected, directorRules, findContradiction)
 }
 
-/** A new connection does not need all packets: a neighbour may know the MAC already, and a rule may only drop data. */
+/**
+ * The kinds of packets that every new connection needs.
+ * Others are optional: a neighbour may know the MAC already, and a rule may only drop data.
+ */
 const neededPackets: readonly unknown[] = ['first', 'forwarded']
 
 function findContradiction(finding: Finding): Contradiction | undefined {
@@ -51,13 +57,16 @@ function findContradiction(finding: Finding): Contradiction | undefined {
   }
 }
 
-/** These rules conclude from the forwarding method in keepalived.conf. */
+/** The rules that rely on the forwarding method in keepalived.conf, each with its text as a risk for the next start. */
 const risks: Readonly<Record<string, string>> = {
   'ip-forward-off': 'would use NAT, but the kernel does not forward packets',
   'real-server-off-link': 'would use DR behind a router',
 }
 
-/** check_ipvs_drift reports that the table differs. */
+/**
+ * Turns a finding into a risk if the IPVS table uses another forwarding method than keepalived.conf. check_ipvs_drift
+ * reports the difference itself.
+ */
 function believeTable(finding: Finding, withOtherMethod: ReadonlySet<string>): Finding {
   const risk: string | undefined = risks[finding.rule ?? '']
   const { realServers = [] } = finding.about ?? {}

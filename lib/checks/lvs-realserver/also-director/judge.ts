@@ -1,3 +1,8 @@
+/**
+ * Evaluates a real server that is also a director: which VIPs it needs as a standby, and whether requests loop between the
+ * directors.
+ */
+
 import { count, joinWords, say } from '@lvs/plugin/text'
 import { withoutForecast } from '#advice/forecast.ts'
 import { keepFilterRule, setSysctls } from '#advice/lasting.ts'
@@ -11,19 +16,22 @@ import { reportUnreadableSetting } from '../settings/rules.ts'
 import { aboutVips, isInUse, type Vip } from '../vips/vip-state.ts'
 import { report } from './rules.ts'
 
-/** This host is a director of the service. As MASTER it has the VIP, and its answers need no other director. */
+/** True if this host is a director of the service. As MASTER it has the VIP, and its responses need no other director. */
 export function isBalancedHere({ vip }: Pick<Target, 'vip'>, { director }: LocalFacts): boolean {
   return director !== undefined && (director.marks || director.vips.includes(vip ?? ''))
 }
 
-/** No other director sends clients of this VIP here, so keepalived adds it in time. */
+/**
+ * True if the VIP may be missing until this host becomes MASTER.
+ * No other director sends its clients here, so keepalived adds it in time.
+ */
 export function isAwaited(vip: Vip, facts: LocalFacts): boolean {
   const isUnshared = facts.expected.ok && facts.expected.value.unshared?.includes(vip.address) === true
   const isUnlisted = facts.director?.unlisted?.includes(vip.address) === true && !facts.redirectDoubt?.dropped
   return (isUnshared || isUnlisted) && !isInUse(vip) && isBalancedHere({ vip: vip.address }, facts)
 }
 
-/** A problem of the service hurts nobody yet if the clients of its VIPs are with another director. */
+/** Marks a finding as having no impact yet if all its VIPs are in `awaited`: another director serves their clients. */
 export function spareClients(finding: Finding, awaited: readonly Vip[]): Finding {
   const isSpared = finding.about?.vips?.every(vip => awaited.some(({ address }) => address === vip)) === true
   return isSpared ? { ...finding, text: withoutForecast(finding.text), clients: 'nothing yet' } : finding
@@ -31,7 +39,10 @@ export function spareClients(finding: Finding, awaited: readonly Vip[]): Finding
 
 const standby = placeholder('host', 'this backup director')
 
-/** A backup director that is a real server too may send requests back to the active one. */
+/**
+ * Reports a forwarding loop, or the risk of one: a backup director that is also a real server may send requests back to the
+ * active one.
+ */
 export function judgeDirectorLoop(vips: readonly Vip[], { director, redirects = {} }: LocalFacts): Finding[] {
   if (director?.backupOnly === undefined) return []
   if (!director.backupOnly.ok)

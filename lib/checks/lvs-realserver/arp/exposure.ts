@@ -1,3 +1,5 @@
+/** Computes from the kernel settings on which interfaces a real server answers ARP or NDP for a VIP, or announces it. */
+
 import { familyOf, fullLength } from '#core/address.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import { stopsArp } from '#parsers/firewall/arp-rules.ts'
@@ -5,26 +7,26 @@ import { announcesArp, answersArp, effective } from '#parsers/host/arp-settings.
 import { interfacesOf, type LocalFacts } from '../facts.ts'
 import { isInUse, type Vip } from '../vips/vip-state.ts'
 
-/** How an interface shows a VIP to its network, according to the settings of the kernel. */
+/** How an interface reveals a VIP to its network, according to the settings of the kernel. */
 export interface Exposure {
   readonly name: string
   /** Prefix length of the VIP if it is on this interface itself: arp_ignore 1 does not keep it quiet there. */
   readonly prefix?: number
   readonly answers: boolean
   readonly announces: boolean
-  /** The VIP is in a network of the interface, so its neighbours ask for it. */
+  /** The VIP is in a network of the interface, so its neighbours send requests for it. */
   readonly isNear: boolean
 }
 
 export type ArpFacts = Pick<LocalFacts, 'arp' | 'facing' | 'interfaces' | 'director'>
 
-/** Judged as the kernel decides, for each interface that leads to the directors. */
+/** Lists how each interface that leads to the directors reveals the VIP. It follows the logic of the kernel. */
 export function listExposures(vip: Vip, facts: ArpFacts): Exposure[] {
   if (!isInUse(vip)) return []
   return (facts.facing[vip.address] ?? []).flatMap(name => findExposure(vip, name, facts) ?? [])
 }
 
-/** Rules of the packet filter can replace the settings. */
+/** Lists the exposures that no firewall rule prevents. Rules for ARP can replace the settings. */
 export function listUnfiltered(vip: Vip, facts: LocalFacts): Exposure[] {
   const rules = familyOf(vip.address) === 4 ? (facts.arpFilter?.rules ?? []) : []
   return listExposures(vip, facts)
@@ -56,13 +58,13 @@ function findExposure({ address: vip, holdings }: Vip, name: string, facts: ArpF
   const scopes = holdings.map(({ address }) => address.scope)
   const scope = scopes.find(each => each !== 'host') ?? scopes[0]
   const ignore = effective(setting.ignore)
-  // With 2, the VIP and the host that asks must be in one network of the interface.
+  // With 2, the VIP and the requesting host must be in one network of the interface.
   const answers = answersArp(ignore, { onInterface: here !== undefined && (ignore !== 2 || isNear), scope })
   const announces = announcesArp(effective(setting.announce), isNear)
   return answers || announces ? { name, prefix: here?.prefix, answers, announces, isNear } : undefined
 }
 
-/** Whether a VIP can be added to lo without a change of the settings. */
+/** True if a VIP can be added to lo without a change of the ARP settings. */
 export function isArpQuiet({ arp, facing }: Pick<LocalFacts, 'arp' | 'facing'>): boolean {
   const names = Object.values(facing).flat()
   const settings = arp?.ok === true ? arp.value.filter(each => names.includes(each.interface)) : []
@@ -73,7 +75,10 @@ export function isArpQuiet({ arp, facing }: Pick<LocalFacts, 'arp' | 'facing'>):
   )
 }
 
-/** A tunnel may lead to a network in which nobody asks for the VIP. */
+/**
+ * True if the exposure does not matter: the VIP does not use DR and is in no network of the interface.
+ * A tunnel may lead to a network in which no host sends ARP requests for the VIP.
+ */
 export function isHarmless({ targets }: Vip, { isNear }: Exposure): boolean {
   return !isNear && targets.every(({ method }) => method !== 'DR')
 }

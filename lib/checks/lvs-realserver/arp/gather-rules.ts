@@ -9,7 +9,10 @@ import type { Probes } from '#probe/probes.ts'
 import { explainUnread, type FirewallFacts, readingOf } from '#shared/packet-filter/facts.ts'
 import type { ArpFilter } from '../facts.ts'
 
-/** Rules for ARP can replace the settings. If this user may not read them, the modules of the kernel show whether there are any. */
+/**
+ * Reads the firewall rules for ARP, which can replace the settings.
+ * If this user may not read them, the kernel modules show whether there are any.
+ */
 export async function gatherArpRules(
   firewall: FirewallFacts,
   probes: Probes,
@@ -39,7 +42,7 @@ export async function gatherArpRules(
   return { rules, unread: isLikely ? 'likely' : 'possible' }
 }
 
-/** Asks the first of these programs that is installed. Without any, nobody has made such rules. */
+/** Reads the rules with the first of these programs that is installed. Without any, nobody has made such rules. */
 async function askArptables(
   programs: readonly string[],
   probes: Probes,

@@ -9,7 +9,7 @@ import type { LocalFacts } from '../facts.ts'
 import type { Vip } from '../vips/vip-state.ts'
 import { type ArpFacts, isHarmless, listExposures } from './exposure.ts'
 
-/** Only if the settings do not keep ARP quiet. */
+/** Reads the firewall rules for ARP, but only if the settings do not keep ARP quiet. */
 export async function gatherArpFilter(
   vips: readonly Vip[],
   facts: ArpFacts & Pick<LocalFacts, 'firewall'>,
@@ -22,7 +22,7 @@ export async function gatherArpFilter(
   return (await import('./gather-rules.ts')).gatherArpRules(facts.firewall, probes, deadline)
 }
 
-/** Of the interfaces to the directors and of lo. IPv6 has no such settings. */
+/** Reads arp_ignore and arp_announce of the interfaces to the directors and of lo. IPv6 has no such settings. */
 export async function readArpSettings(
   vips: readonly string[],
   facing: LocalFacts['facing'],

@@ -17,11 +17,14 @@ import { nameVips } from '../words.ts'
 import { type Exposure, isArpQuiet, isHarmless, listUnfiltered } from './exposure.ts'
 import { report } from './rules.ts'
 
-/** Only the director may answer ARP for a VIP. */
+/**
+ * Reports interfaces that answer ARP or NDP for a VIP, which only the director may do, and interfaces that answer no ARP at
+ * all.
+ */
 export function judgeArp(vips: readonly Vip[], facts: LocalFacts): Finding[] {
   const settings = valueIfOk(facts.arp) ?? []
   const found = vips
-    // Then the result names the rules as not checked.
+    // If unread rules probably exist, the result names them as not checked instead.
     .filter(({ address }) => familyOf(address) === 6 || facts.arpFilter?.unread !== 'likely')
     .flatMap(vip => listUnfiltered(vip, facts).map(exposure => ({ vip, exposure })))
     .filter(({ vip, exposure }) => !isHarmless(vip, exposure))
@@ -37,7 +40,7 @@ export function judgeArp(vips: readonly Vip[], facts: LocalFacts): Finding[] {
   ]
 }
 
-/** An interface that has nothing but VIPs may be silent. */
+/** True if the interface must answer ARP for an address of its own. One that has only VIPs may be silent. */
 function needsArp(name: string, vips: readonly Vip[], facts: LocalFacts): boolean {
   const link = interfacesOf(facts).find(each => each.name === name)
   const isOwn = (address: string): boolean =>
@@ -73,7 +76,7 @@ function reportAnswers(
     const actions = [hintToRead(facts.firewall), askNetwork]
     return report('arp-answers', text, { case: 'if unread rules may prevent it', about, values, actions })
   }
-  // A router may send the VIP to an address of the directors. Then nobody asks for the VIP itself.
+  // A router may send the VIP to an address of the directors. Then nobody sends ARP requests for the VIP itself.
   const effect = isNear ? 'so clients may bypass the director' : 'which matters if a router asks for it'
   const text = `${name} ${does}${isUnread ? ' unless arptables prevents it' : ''}, ${effect}`
   const common = { about, case: isNear ? undefined : ('if the VIP is from another network' as const) }
@@ -111,19 +114,19 @@ function listChanges(setting: ArpSettings, answers: boolean, announces: boolean)
   ]
 }
 
-/** `0 (all 0, eth0 0)`: the larger one counts. */
+/** Formats a setting as `0 (all 0, eth0 0)`. The larger value counts. */
 function describe(setting: InterfaceSetting, name: string): string {
   return `${effective(setting)} (all ${setting.all}, ${name} ${setting.own})`
 }
 
-/** A common mistake: no request for the VIP ever arrives on lo. */
+/** True if the ARP settings were made for lo. This is a common mistake: no request for the VIP ever arrives on lo. */
 function isSetForLoopback(settings: readonly ArpSettings[], facts: LocalFacts): boolean {
   const isOfLoopback = (name: string) =>
     interfacesOf(facts).some(each => each.name === name && isLoopback(each))
   return settings.some(each => isOfLoopback(each.interface) && (each.ignore.own > 0 || each.announce.own > 0))
 }
 
-/** The settings that make `value` the effective one: the larger of all and own counts. */
+/** Returns the sysctl changes that make `value` the effective one: the larger of `all` and `own` counts. */
 function change(
   name: string,
   setting: string,

@@ -1,3 +1,5 @@
+/** Determines which services this real server should serve, from the options or from a copy of the directors' keepalived.conf. */
+
 import { chosenFamily, type Deadline } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
@@ -53,7 +55,10 @@ export async function listExpected(
   return success(gateway.length > 0 ? { ...all, gateways: gateway } : all)
 }
 
-/** A server at 127.0.0.1 is the director. So it is not this host, if the file has a real server with another of its addresses. */
+/**
+ * Selects the addresses that identify this host in the file. A server at 127.0.0.1 is the director.
+ * So it is not this host, if the file has a real server with another of its addresses.
+ */
 function selectOwn(addresses: readonly string[], { virtualServers }: Model): ReadonlySet<string> {
   const others = new Set(addresses.filter(each => !isOfLoopback(each)))
   const isListed = virtualServers.some(({ realServers }) =>
@@ -69,8 +74,8 @@ interface MarkVips {
 }
 
 /**
- * The VIPs behind the firewall marks of this host. Only the packet filter of a director names them, but they are usually VIPs of
- * the same file. undefined if that leaves a choice.
+ * Infers the VIPs behind the firewall marks of this host; undefined if they are ambiguous.
+ * Only the firewall of a director names them, but they are usually VIPs of the same file.
  */
 export function findMarkVips(
   model: DescribedModel,

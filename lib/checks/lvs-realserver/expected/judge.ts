@@ -11,14 +11,17 @@ import { report as reportInterface } from '../interfaces/rules.ts'
 import { report } from './rules.ts'
 import { serviceLimit, targetLimit } from './targets.ts'
 
-/** The check does not know what to expect. The addresses of this host decide which real server of the file it is. */
+/**
+ * Reports that the expected services are unknown, because the file or the addresses of this host are unreadable.
+ * The addresses decide which real server of the file this host is.
+ */
 export function reportUnreadable({ text, hint }: Failure, { interfaces }: LocalFacts): Finding {
   return interfaces.ok
     ? report('config-unreadable', text, { actions: hint })
     : reportInterface('addresses-unreadable', text, { actions: hint })
 }
 
-/** Services that are configured but not checked. */
+/** Reports services that are configured but not checked. */
 export function reportLimits({ from }: LocalFacts, { marks, excess, targets }: Expected): Finding[] {
   const actions = [fix('Name the VIPs and ports: --vip VIP -p PORT')]
   const unnamed = `firewall ${plural(marks.length, 'mark', 'marks')} ${withVerb(marks.map(String))} not checked: ${from} does not contain the VIPs`
@@ -31,7 +34,7 @@ export function reportLimits({ from }: LocalFacts, { marks, excess, targets }: E
   return found
 }
 
-/** The file of this standby does not show which services it has as real server. */
+/** Returns an OK result for a standby whose file does not show which services it has as a real server. */
 export function reportStandby({ from }: LocalFacts, { keyword, program }: NotifyScript): Finding {
   const text: string = `${from} has no virtual server on this standby, but ${keyword} ${program} may add some`
   const actions = [fix('Name the service: --vip VIP -p PORT')]

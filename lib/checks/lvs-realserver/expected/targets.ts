@@ -1,3 +1,5 @@
+/** Builds the list of services that the directors forward to this real server, from the options or from keepalived.conf. */
+
 import { familyOf, isOfLoopback, parseAddress, vipsOf } from '#core/address.ts'
 import type { Service, ServicePort } from '#core/service.ts'
 import type {
@@ -9,9 +11,9 @@ import type { Method } from '#parsers/keepalived/model.ts'
 import { servicesOf } from '#parsers/keepalived/services.ts'
 import type { Expected, Target } from '../facts.ts'
 
-/** The most services that the check looks at: a short line of keepalived.conf may contain a range of addresses. */
+/** Maximum number of services that the check examines. A short line of keepalived.conf may contain a range of addresses. */
 export const targetLimit = 2_000
-/** The same for all services, including those of other hosts or of the other family. */
+/** Maximum number of services to read from the file, including those of other hosts or of the other family. */
 export const serviceLimit = 20_000
 
 /** The services that options name. */
@@ -19,11 +21,11 @@ export interface Named {
   readonly vips: readonly string[]
   readonly ports: readonly ServicePort[]
   readonly method: Method
-  /** Skip the other family. */
+  /** If set, the other address family is skipped. */
   readonly family?: 4 | 6
 }
 
-/** Each VIP with each port. Behind NAT a port is enough. */
+/** Combines each VIP with each port. Behind NAT, a port is enough. */
 export function targetsOfOptions({ vips, ports, method }: Named): Target[] {
   const addresses = vips.length === 0 ? [undefined] : vips
   const services = ports.length === 0 ? [undefined] : ports
@@ -31,8 +33,8 @@ export function targetsOfOptions({ vips, ports, method }: Named): Target[] {
 }
 
 /**
- * The services that keepalived.conf forwards to one of these addresses.
- * @param named the VIPs and ports of firewall marks, which the file does not contain
+ * Returns the services that keepalived.conf forwards to one of the addresses in `own`.
+ * `named` has the VIPs and ports of firewall marks, which the file does not contain.
  */
 export function targetsOfModel(model: DescribedModel, own: ReadonlySet<string>, named: Named): Expected {
   const targets = new Map<string, Target>()
@@ -100,8 +102,8 @@ export function targetsOfModel(model: DescribedModel, own: ReadonlySet<string>, 
 }
 
 /**
- * IPv6 VIPs that this host probably serves, although no real server there has an address of this host: the same service for
- * IPv4 has this host, and as many real servers.
+ * Returns the IPv6 VIPs that this host probably serves, although none of their real servers has an address of this host: the
+ * same service for IPv4 has this host, and as many real servers.
  */
 export function listLikely(
   model: DescribedModel,
@@ -131,7 +133,10 @@ type ExpectedServer = Pick<DescribedRealServer, 'address' | 'port' | 'method'> &
   Partial<Pick<DescribedRealServer, 'checkers'>> &
   Pick<Target, 'tunnel'>
 
-/** A sorry server must serve too. */
+/**
+ * Returns the servers of a virtual server that have an address of this host.
+ * That includes the sorry server, which must serve too.
+ */
 function serversHere(
   { realServers, sorryServer }: DescribedVirtualServer,
   own: ReadonlySet<string>,
@@ -150,7 +155,7 @@ const protocolOfChecker: Readonly<Record<string, ServicePort['protocol']>> = {
   DNS_CHECK: 'UDP',
 }
 
-/** Only if all health checks use one other port of the real server. */
+/** Returns the port of the health checks, if they all use one TCP port that differs from that of the service. */
 function findCheckPort(
   { checkers = [] }: Pick<ExpectedServer, 'checkers'>,
   service: ServicePort | undefined,
@@ -163,7 +168,10 @@ function findCheckPort(
     : { checkPort: port }
 }
 
-/** The port that must be open. If the kernel balances every port, those of the options or of the health checks. */
+/**
+ * Returns the ports that must be open.
+ * If the kernel balances every port, they are those of the options or of the health checks.
+ */
 export function portsOf(
   { protocol }: DescribedVirtualServer,
   { method, port: own, checkers = [] }: Omit<ExpectedServer, 'address'>,
@@ -189,8 +197,8 @@ interface OwnEntry {
 }
 
 /**
- * The VIPs for which a director only serves its own clients: as its only real server, as its sorry server, or on its loopback.
- * @param own the addresses of this host
+ * Returns the VIPs for which a director only serves its own clients: as its only real server, as its sorry server, or on its
+ * loopback. `own` has the addresses of this host.
  */
 export function listUnshared(
   uses: readonly OwnEntry[],

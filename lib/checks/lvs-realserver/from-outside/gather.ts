@@ -9,7 +9,7 @@ import type { RemoteFacts } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
 import { httpOptionsOf, pingOptionsOf, portsToAsk } from './options.ts'
 
-/** Asks a real server itself, not through the directors: ping, TCP ports and a page, all at once. */
+/** Probes a real server directly, not through the directors: ping, TCP ports and a page, all at once. */
 export async function gatherRemote(
   options: RealServerOptions,
   probes: Probes,

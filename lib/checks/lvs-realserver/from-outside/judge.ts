@@ -37,7 +37,7 @@ function judgeHost(facts: RemoteFacts, options: RealServerOptions): Finding {
   const isAlive = facts.ports
     .concat(facts.page ?? [])
     .some(({ trouble }) => trouble === undefined || trouble.kind === 'refused')
-  // If the host is down or cannot be asked, its services are no problems of their own.
+  // If the host is down or cannot be reached, its services are not separate problems.
   if ((host?.state === 'CRITICAL' || host?.rule === 'own-network') && services.length > 0 && !isAlive)
     return { ...host, children: [...host.children, ...services] }
   const all = [...(host === undefined ? [] : [host]), ...services]

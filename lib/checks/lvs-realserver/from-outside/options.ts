@@ -4,7 +4,8 @@ import { type HttpGiven, httpOptions } from '#vip-service/http/options.ts'
 import { type TcpGiven, tcpOptions } from '#vip-service/tcp/options.ts'
 import type { RealServerOptions } from '../options.ts'
 
-// From the monitoring host a real server is asked as check_vip_ping and check_vip_service ask a VIP, with these options.
+// Translates the options of check_lvs_realserver -H into those of check_vip_ping and check_vip_service, whose code probes
+// the real server.
 
 export function pingOptionsOf(options: RealServerOptions): PingOptions {
   const { hostname = '', packets } = options
@@ -35,7 +36,7 @@ function pagePort({ port, ssl }: RealServerOptions): number {
   return port[0]?.port ?? (ssl ? 443 : 80)
 }
 
-/** The ports that only get a connection. A page needs a connection as well: its port is not asked twice. */
+/** Returns the ports that only get a TCP connection. The port of the page is left out, because its request connects anyway. */
 export function portsToAsk(options: RealServerOptions): number[] {
   const ports = [...new Set(options.port.map(({ port }) => port))]
   return options.url === undefined ? ports : ports.filter(port => port !== pagePort(options))

@@ -4,7 +4,10 @@ import { serverRules } from '#vip-service/rules.ts'
 
 const shared = { ...hostRules, ...serverRules } as const
 
-/** A real server that fails its health checks gets no clients. */
+/**
+ * The rule properties for a failure of the host.
+ * It has no impact yet: a real server that fails its health checks gets no clients.
+ */
 const ofHost = { basis: 'risk', clients: 'nothing yet', shows: 'reach', breaks: ['host'] } as const
 const ofPackets = { basis: 'risk', shows: 'reach', breaks: [] } as const
 const ofSilence = {
@@ -15,7 +18,7 @@ const ofSilence = {
 const ofPort = { basis: 'risk', clients: 'nothing yet', shows: 'program', breaks: ['program'] } as const
 const ofAnswer = { basis: 'risk', clients: 'nothing yet', shows: undefined, breaks: ['program'] } as const
 
-/** From the monitoring host: the rules of check_vip_ping and check_vip_service, with the links of a real server. */
+/** The rules with -H: those of check_vip_ping and check_vip_service, with the causes and effects of a real server. */
 export const remoteRules = {
   ...shared,
   'no-reply': { ...shared['no-reply'], ...ofSilence },

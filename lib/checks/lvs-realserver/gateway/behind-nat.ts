@@ -3,14 +3,17 @@ import { isInSubnet } from '#core/subnet.ts'
 import type { Interface } from '#parsers/host/interface.ts'
 import type { Target } from '../facts.ts'
 
-/** If no address is known, it is IPv4. */
+/** Returns the NAT services of one address family. A service without a known address counts as IPv4. */
 export function listBehindNat(targets: readonly Target[], family: 4 | 6): Target[] {
   return targets.filter(
     ({ method, vip = '', rip = vip }) => method === 'NAT' && (parseAddress(rip)?.family ?? 4) === family,
   )
 }
 
-/** A gateway is in a network of the real server; one of IPv6 may be link-local. */
+/**
+ * Selects the addresses that can be the gateway of these services: those in a network of the real server, or link-local ones
+ * with IPv6.
+ */
 export function listReachable(
   gateways: readonly string[],
   served: readonly Target[],

@@ -1,3 +1,8 @@
+/**
+ * Finds out how the responses of a real server behind NAT return to the directors: by the default route, by another route,
+ * or by SNAT.
+ */
+
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 import { familyOf } from '#core/address.ts'
 import type { Interface } from '#parsers/host/interface.ts'
@@ -14,7 +19,7 @@ import { listBehindNat, listReachable } from './behind-nat.ts'
 /** Seconds for a connection to a VIP. The kernel repeats a lost SYN after one second. */
 const connectSeconds = { usual: 1.3, overloaded: 4 }
 
-/** Reads the default routes. If one does not lead to the directors, it looks for the other ways back. */
+/** Reads the default routes. If one does not lead to the directors, looks for other return paths. */
 export async function gatherGateways(
   expected: Expected,
   interfaces: readonly Interface[],
@@ -63,11 +68,11 @@ async function findReturnPath(request: NatFamily, probes: Probes, deadline: Dead
     connectToVip(request, probes, deadline),
     router !== undefined && isOnSameHost(router, gateways, probes, deadline),
   ])
-  // The kernel also remembers the connection to the VIP. And with IPv6, health checks may come from the gateway.
+  // The kernel also records the test connection to the VIP. And with IPv6, health checks may come from the gateway.
   const isGateway = (client: string): boolean =>
     gateways.includes(client) && targets.every(({ vip }) => vip !== client)
   const usesSnat = isConnected ?? ((family === 4 && clients.some(isGateway)) || undefined)
-  // Only the source of its health checks tells the own address of a director from one that moves.
+  // Only the source of its health checks distinguishes the own address of a director from one that moves.
   const sources: string[] = [...clients, ...directors].filter(each => !gateways.includes(each))
   if (!isDirector || sources.length === 0) return { usesSnat }
   if (sources.includes(router ?? '')) return { usesSnat, director: 'own address' }
@@ -76,7 +81,10 @@ async function findReturnPath(request: NatFamily, probes: Probes, deadline: Dead
   return isNamed ? { usesSnat } : { usesSnat, director: 'other address' }
 }
 
-/** A second default route of the main table does not count: the first one wins. */
+/**
+ * Finds another route to the directors, in any table that is in use.
+ * A second default route of the main table does not count: the first one wins.
+ */
 async function findOtherRoute(
   { family, gateways }: NatFamily,
   probes: Probes,
@@ -95,7 +103,8 @@ async function findOtherRoute(
 }
 
 /**
- * Without SNAT, a real server cannot use its own VIP: the answer comes directly from its neighbour, with a wrong address.
+ * Tests for SNAT by connecting to a VIP: true if that works, false after a timeout.
+ * Without SNAT, a real server cannot use its own VIP: the response comes directly from its neighbour, with a wrong address.
  * A refusal shows nothing, because the VIP may have another port than this host.
  */
 async function connectToVip(
@@ -117,7 +126,7 @@ async function connectToVip(
   return outcome.ok || (outcome.kind === 'timeout' ? false : undefined)
 }
 
-/** Both addresses have the same MAC address. ping makes the kernel look for them. */
+/** True if the router has the same MAC address as one of the gateways. A ping makes the kernel resolve them. */
 async function isOnSameHost(
   router: string,
   gateways: readonly string[],

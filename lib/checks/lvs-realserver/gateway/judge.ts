@@ -15,7 +15,7 @@ import { aboutTargets } from '../words.ts'
 import { listBehindNat, listReachable } from './behind-nat.ts'
 import { report } from './rules.ts'
 
-/** The verdict on the way back: problems, or words for the first line, or a detail for -v. */
+/** The verdict on the return path: problems, or text for the first line, or a detail for -v. */
 export interface GatewayVerdict {
   readonly findings: readonly Finding[]
   readonly words: readonly string[]
@@ -35,7 +35,10 @@ interface Subject {
   readonly ways: readonly ClientPath[]
 }
 
-/** Behind NAT, answers must return through the director: clients drop those from any other address. */
+/**
+ * Evaluates the return path of NAT services.
+ * Responses must return through the director: clients drop those from any other address.
+ */
 export function judgeGateways(
   targets: readonly Target[],
   gateways: readonly string[],
@@ -75,7 +78,7 @@ function judgeFamily(
     findings: judgeDetours(doubted, expected),
   })
   if (expected.includes(route?.gateway ?? '')) return accept(`default route to ${route?.gateway}`, ways)
-  // Without a client that waits, the other ways may be those of administrators, or of this host itself.
+  // Without a client that waits, the other paths may be those of administrators, or of this host itself.
   const waiting = ways.filter(
     ({ waitsFor, isNear }) =>
       !isNear && waitsFor !== undefined && served.some(({ service }) => service?.port === waitsFor),
@@ -119,7 +122,10 @@ function hasOwnGateway({ expected, served }: Subject): boolean {
   return expected.some(each => !served.some(({ vip }) => vip === each))
 }
 
-/** The gateway moves between the directors. Only a virtual MAC address of VRRP moves with it. */
+/**
+ * Reports a permanent neighbour entry for the gateway.
+ * The gateway moves between the directors, and only a virtual MAC address of VRRP moves with it.
+ */
 function judgePinned(gateways: readonly string[], { path }: LocalFacts): Finding[] {
   const pinned = path?.pinned?.find(
     ({ address, mac = '' }) => gateways.includes(address) && !/^00:00:5e:00:0[12]/.test(mac),
@@ -131,7 +137,7 @@ function judgePinned(gateways: readonly string[], { path }: LocalFacts): Finding
   return [report('gateway', text, { clients: 'nothing yet', values: { gateway: address, mac }, actions })]
 }
 
-/** Some route leads to the director, but another one takes some clients past it. */
+/** Reports routes that take the responses to some clients past the director, although another route leads to it. */
 function judgeDetours(paths: readonly ClientPath[], expected: readonly string[]): Finding[] {
   const found = paths.flatMap(({ client, isKnown, served, answer, special }) => {
     if (!answer.ok) return []
@@ -182,7 +188,10 @@ const checkSnat: Action = elsewhere(
   inspect('If the directors should use SNAT or MASQUERADE, check it on the active one', showSnat),
 )
 
-/** @param isSeen clients wait for their answers. Otherwise SNAT may still serve them */
+/**
+ * Reports a default route that is missing or does not lead to the director.
+ * `isSeen` is true if clients wait for their responses. Otherwise SNAT may still serve them.
+ */
 function reportRoute(subject: Subject, route: DefaultRoute | undefined, isSeen: boolean): Finding {
   const { family, served, expected } = subject
   const { gateway, device } = route ?? {}

@@ -1,8 +1,10 @@
+/** Classifies the network interfaces of a real server, and finds those that lead to the directors. */
+
 import { familyOf } from '#core/address.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import { type Holding, type Interface, isLoopback, isRunning } from '#parsers/host/interface.ts'
 
-/** Interfaces that unpack packets, as iproute2 names their kinds. */
+/** The kinds of interfaces that decapsulate packets, as iproute2 names them. */
 const tunnelKinds = ['ipip', 'ip6tnl', 'sit', 'gre', 'ip6gre', 'vti', 'vti6']
 
 export function isTunnel({ kind }: Pick<Interface, 'kind'>): boolean {
@@ -17,7 +19,7 @@ export function hasAddress({ addresses }: Interface, sought: string): boolean {
   return addresses.some(({ address }) => address === sought)
 }
 
-/** The interface uses ARP, or neighbour discovery. */
+/** True if the interface uses ARP or neighbour discovery. */
 function hasNeighbours(each: Interface): boolean {
   return !isLoopback(each) && !each.flags.includes('NOARP') && !isTunnel(each)
 }
@@ -27,8 +29,8 @@ export function isInNetwork(address: string, { addresses }: Interface): boolean 
 }
 
 /**
- * The interfaces that lead to the directors, if none of them works: those with the address of the real server, or in the
- * network of the VIP if that address is unknown.
+ * Returns the interfaces that lead to the directors, if none of them works: those with the address of the real server, or in
+ * the network of the VIP if that address is unknown.
  */
 export function findDeadLinks(
   vip: string | undefined,
@@ -42,8 +44,8 @@ export function findDeadLinks(
 }
 
 /**
- * Names of the interfaces on which other hosts may ask for a VIP: those in its network or with the address of the real
- * server. Without such an interface: all that have a global address of its family.
+ * Returns the names of the interfaces on which ARP or NDP requests for a VIP may arrive: those in its network or with the
+ * address of the real server. Without such an interface: all that have a global address of its family.
  */
 export function findFacing(
   vip: string,
@@ -56,7 +58,10 @@ export function findFacing(
   return (near.length > 0 ? near : global).map(({ name }) => name)
 }
 
-/** The active director has the VIP on an interface that clients reach. A real server has it on lo, a dummy interface or a tunnel. */
+/**
+ * True if this host has the VIP as the active director does: on an interface that clients reach.
+ * A real server has it on lo, a dummy interface or a tunnel.
+ */
 export function isHolder(holdings: readonly Holding[]): boolean {
   return holdings.some(({ interface: own }) => !isLoopback(own) && own.kind !== 'dummy' && !isTunnel(own))
 }

@@ -2,7 +2,7 @@ import { type Interface, isLoopback } from '#parsers/host/interface.ts'
 import type { LocalFacts, Target } from '../facts.ts'
 import { findDeadLinks, isTunnel } from './director-links.ts'
 
-/** Only the interfaces that matter: a host may have thousands. */
+/** Keeps only the interfaces that matter for the services, because a host may have thousands. */
 export function trimInterfaces(
   interfaces: readonly Interface[],
   targets: readonly Target[],

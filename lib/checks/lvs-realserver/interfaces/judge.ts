@@ -21,7 +21,7 @@ export function judgeInterfaces(
   return [...judgeLinks(targets, facts), ...judgeLoopback(vips, facts), ...judgeOwnAddresses(targets, facts)]
 }
 
-/** Without a link to the directors nothing else on this host matters. */
+/** Reports interfaces to the directors that are down or have no link. Without such a link, nothing else on this host matters. */
 function judgeLinks(targets: readonly Target[], facts: LocalFacts): Finding[] {
   const dead = new Set(targets.flatMap(({ vip, rip }) => findDeadLinks(vip, rip, interfacesOf(facts))))
   return [...dead].map(link => {
@@ -42,7 +42,7 @@ export function isLoopbackDown(facts: LocalFacts): boolean {
   return interfacesOf(facts).some(each => isLoopback(each) && !each.flags.includes('UP'))
 }
 
-/** The kernel removes the IPv6 addresses of lo, and local programs cannot reach each other. */
+/** Reports that lo is down. The kernel then removes its IPv6 addresses, and local programs cannot reach each other. */
 function judgeLoopback(vips: readonly Vip[], facts: LocalFacts): Finding[] {
   if (!isLoopbackDown(facts)) return []
   const lost = vips.filter(each => belongsHere(each) && !isInUse(each)).map(({ address }) => address)
@@ -61,7 +61,10 @@ function judgeLoopback(vips: readonly Vip[], facts: LocalFacts): Finding[] {
   ]
 }
 
-/** The directors must find the address of the real server, for health checks and for clients. */
+/**
+ * Reports an address of the real server that is a duplicate, or whose interface has no ARP.
+ * The directors must find this address, for health checks and for clients.
+ */
 function judgeOwnAddresses(targets: readonly Target[], facts: LocalFacts): Finding[] {
   const rips = new Set(targets.flatMap(({ rip }) => rip ?? []))
   const held = [...rips].flatMap(rip => holdingsOf(rip, interfacesOf(facts)))
@@ -88,7 +91,7 @@ function judgeOwnAddresses(targets: readonly Target[], facts: LocalFacts): Findi
   ]
 }
 
-/** The other topics still judge the rest. */
+/** Reports addresses or local routes that cannot be read. The other topics still judge the rest. */
 export function judgeUnreadableAddresses({ interfaces, routes }: LocalFacts): Finding[] {
   const route = [routes[4], routes[6]].find(each => each?.ok === false)
   // Both come from ip: if it cannot run at all, that is one problem.

@@ -6,7 +6,7 @@ import type { LocalFacts } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
 import { report } from './rules.ts'
 
-/** Minutes. */
+/** The periods of the load averages, in minutes. */
 const periods = [1, 5, 15]
 
 export function loadMetrics(

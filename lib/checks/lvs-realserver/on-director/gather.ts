@@ -24,7 +24,10 @@ import { gatherPath } from '../path/gather/gather.ts'
 import { gatherSockets } from '../service/gather.ts'
 import { findListening } from '../service/listening.ts'
 
-/** Reads the facts about services that a director serves itself. Packets reach them as they reach a real server with DR. */
+/**
+ * Collects the facts for --local-service: services that a director serves itself.
+ * Packets reach them as they reach a real server with DR.
+ */
 export async function gatherOnDirector(
   options: RealServerOptions,
   probes: Probes,
@@ -83,7 +86,10 @@ export async function gatherOnDirector(
   }
 }
 
-/** Only for ports that should be open: a notify script may start a proxy after its VIP has arrived. */
+/**
+ * Adds the proxies that cannot open a closed port because its VIP is absent.
+ * Only ports that should be open count: a notify script may start a proxy after its VIP has arrived.
+ */
 async function addAbsentVips(
   sockets: Outcome<SocketFacts>,
   targets: readonly Target[],
@@ -99,7 +105,7 @@ async function addAbsentVips(
   return absentVips.length === 0 ? sockets : success({ ...sockets.value, absentVips })
 }
 
-/** `isElsewhere`: keepalived has a network namespace of its own. */
+/** Reads the keepalived.conf of this director. `isElsewhere` is true if keepalived has a network namespace of its own. */
 async function readOwnConfig(
   { config, 'config-id': configId }: RealServerOptions,
   probes: Probes,
@@ -117,7 +123,7 @@ async function readOwnConfig(
   return { model, isElsewhere, ownNamespace, ownConfig: read.ok ? undefined : read }
 }
 
-/** The interfaces on which packets for a VIP arrive or leave. That of a virtual MAC address may not exist on a standby. */
+/** Lists the interfaces on which packets for a VIP arrive or leave. That of a virtual MAC address may not exist on a standby. */
 function listLinks(vip: string, model: Model | undefined, all: readonly Interface[]): readonly string[] {
   const configured = (model?.instances ?? []).flatMap(({ vips, interface: main, ownInterface }) =>
     vips.flatMap(({ address, device }) =>

@@ -31,7 +31,10 @@ import { aboutTargets } from '../words.ts'
 import { isUntested, listOwnServices, type OwnService, type Readiness } from './readiness.ts'
 import { report } from './rules.ts'
 
-/** The verdict on services that a director serves itself. Without the VIP, each problem only costs the redundancy. */
+/**
+ * Evaluates the services that a director serves itself (--local-service).
+ * On a director without the VIP, a problem only reduces redundancy.
+ */
 export function judgeOnDirector(facts: LocalFacts, options: RealServerOptions): Finding {
   const services = listOwnServices(facts)
   const seen = services.filter(each => !isUntested(each))
@@ -69,7 +72,10 @@ export function judgeOnDirector(facts: LocalFacts, options: RealServerOptions): 
   return { ...verdict, notes: describeUnmatched('unused-pool', unmatched, 'pool') }
 }
 
-/** Without the VIP, only keepalived.conf shows whether a port must be open. The sockets of another namespace are hidden. */
+/**
+ * Reports services that could not be tested. Without the VIP, only keepalived.conf shows whether a port must be open.
+ * The sockets of another namespace are hidden.
+ */
 function judgeUnseen(services: readonly OwnService[], facts: LocalFacts): Finding[] {
   const unseen = services.filter(({ socket }) => socket === 'unknown')
   const { ownVips = [], ownConfig, ownNamespace, interfaces } = facts
@@ -137,7 +143,10 @@ function judgeServices(
   )
 }
 
-/** The log of a program may show why it accepts no connections, for example a limit of open files. */
+/**
+ * Adds the last logged error of the program to a finding.
+ * It may show why the program accepts no connections, for example a limit of open files.
+ */
 function addLoggedError(finding: Finding, { programs = [] }: LocalFacts): Finding {
   const program = programs.find(({ services }) =>
     services.some(key => finding.about?.services?.includes(key)),
@@ -154,13 +163,19 @@ function addLoggedError(finding: Finding, { programs = [] }: LocalFacts): Findin
   }
 }
 
-/** Clients of other networks may arrive on any interface of a director. Only its counter shows that rp_filter drops them. */
+/**
+ * Returns the client paths, without rp_filter for clients of other networks unless its counter has risen.
+ * They may arrive on any interface of a director, so only the counter shows that they are dropped.
+ */
 function listProvenPaths({ ways, rises }: PathFacts): PathFacts['ways'] {
   if ((rises?.IPReversePathFilter ?? 0) > 0) return ways
   return ways.map(path => (path.isNear ? path : { ...path, rpFilter: undefined }))
 }
 
-/** No health check sends the clients of a director to another server. */
+/**
+ * Adapts a finding to the director that holds the VIP.
+ * A closed or blocked port affects all clients there: no health check sends them to another server.
+ */
 function reportAsHolder(finding: Finding): Finding {
   const { checksPass: _, blocks, ...values } = finding.values ?? {}
   const isTotal =

@@ -1,3 +1,8 @@
+/**
+ * Determines whether a director could serve each of its own services (--local-service), from its sockets, its firewall and
+ * its role.
+ */
+
 import { isOfLoopback } from '#core/address.ts'
 import { keyOfService } from '#core/service.ts'
 import { isWildcard } from '#parsers/host/socket.ts'
@@ -8,8 +13,9 @@ import { listJourneys } from '../packet-filter/packets-to-follow.ts'
 import { findListening, type Listening } from '../service/listening.ts'
 
 /**
- * `VIP only`: a request to another address does not reach the service. `forwarded`: the packet filter sends the port elsewhere.
- * `hidden`: the port answers without a socket, for example through the IPVS table of another program.
+ * The states of the socket of a service. `VIP only`: a request to another address does not reach the service.
+ * `forwarded`: the firewall sends the port elsewhere.
+ * `hidden`: the port responds without a socket, for example through the IPVS table of another program.
  * `not started`: no socket yet, but a notify script may start the service.
  * `name server`: it listens on the addresses of a standby, and may add the VIP when that arrives, as BIND does.
  */
@@ -24,9 +30,9 @@ export const socketStates = [
   'unknown',
 ] as const
 
-/** What a director sees of one of its own services. */
+/** The state of one service that a director serves itself. */
 export interface Readiness {
-  /** As formatService() writes it. */
+  /** The service, as `formatService` writes it. */
   readonly key: string
   readonly isHeld: boolean
   readonly socket: (typeof socketStates)[number]
@@ -36,12 +42,12 @@ export interface OwnService extends Readiness {
   readonly listening: Listening
 }
 
-/** The sockets of this standby do not show whether it could serve. */
+/** True if the sockets of this standby do not show whether it could serve. */
 export function isUntested({ socket }: Pick<Readiness, 'socket'>): boolean {
   return socket === 'not started' || socket === 'name server' || socket === 'unknown'
 }
 
-/** Empty if the sockets are unreadable. */
+/** Lists the services of --local-service with their states. Empty if the sockets are unreadable. */
 export function listOwnServices(facts: LocalFacts): OwnService[] {
   const { expected, sockets, ownVips = [] } = facts
   if (!expected.ok || sockets?.ok !== true) return []
@@ -70,7 +76,10 @@ function findState(
   return role === 'standby with a script' ? 'not started' : 'closed'
 }
 
-/** A container, or a program on another port, needs no socket on the port of the service. */
+/**
+ * Returns the services that the firewall redirects.
+ * A container, or a program on another port, needs no socket on the port of the service.
+ */
 function findForwarded(targets: readonly Target[], facts: LocalFacts): Set<Target> {
   const reading = readingOf(facts.firewall)
   if (reading === undefined) return new Set()

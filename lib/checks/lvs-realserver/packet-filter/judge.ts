@@ -20,7 +20,10 @@ type FilterFacts = Pick<
   'firewall' | 'facing' | 'interfaces' | 'directors' | 'clients' | 'redirects' | 'connected'
 >
 
-/** All packets of the service must pass. A filter that cannot be read matters only with --firewall. */
+/**
+ * Reports firewall rules that stop or limit packets of the service.
+ * A firewall that cannot be read is reported only with --firewall.
+ */
 export function judgePacketFilter(
   targets: readonly Target[],
   facts: FilterFacts,
@@ -46,8 +49,9 @@ function judgeRules(ruleset: Ruleset, targets: readonly Target[], facts: FilterF
 }
 
 /**
- * Health checks and clients meet different rules, except behind NAT. Of each, the first packet that ends is enough: if the
- * checks of all directors fail, no rule is about a single one.
+ * Returns the key under which only the first blocked packet is reported.
+ * Health checks and clients meet different rules, except behind NAT.
+ * One packet of each is enough: if the checks of all directors fail, no rule is about a single one.
  */
 function subjectOf({ target, kind }: ServerJourney): string {
   const isCheck = kind === 'health check' && target.method !== 'NAT'

@@ -1,3 +1,5 @@
+/** Builds the sample packets that the check traces through the firewall rules of a real server. */
+
 import { familyOf, parseAddress } from '#core/address.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { networkOf } from '#core/subnet.ts'
@@ -9,15 +11,15 @@ import type { Journey } from '#shared/packet-filter/packet-to-follow.ts'
 import { interfacesOf, type LocalFacts, servedAddress, type Target } from '../facts.ts'
 import { hasAddress, isTunnel } from '../interfaces/director-links.ts'
 
-/** A packet of the service, and whose it is. */
+/** A sample packet of a service, with its kind. */
 export interface ServerJourney extends Journey {
   readonly kind: 'request' | 'answer' | 'tunnel' | 'discovery' | 'health check'
   readonly target: Target
 }
 
 /**
- * The packets that must pass: those of clients, the answers to them, and the health checks. With DR and TUN, the answers come
- * from the VIP. With TUN, the requests arrive in packets of the director.
+ * Lists the packets that must pass: those of clients, the responses to them, and the health checks.
+ * With DR and TUN, the responses come from the VIP. With TUN, the requests arrive inside packets of the director.
  */
 export function listJourneys(
   targets: readonly Target[],
@@ -92,7 +94,11 @@ export function listJourneys(
   })
 }
 
-/** A host in the network of a VIP sends to its virtual MAC address. A router elsewhere may send to any address of this host. */
+/**
+ * Returns the interfaces on which requests for a VIP arrive.
+ * A host in the network of the VIP sends to its virtual MAC address.
+ * A router elsewhere may send to any address of this host.
+ */
 function findEntrances(
   vip: string,
   links: readonly string[] | undefined,
@@ -109,18 +115,21 @@ function findEntrances(
   return isNear && holding.length > 0 ? holding.map(({ name }) => name) : links
 }
 
-/** Hosts that use the address of the real server, but not the VIP: directors, not clients. */
+/** Lists the hosts that use the address of the real server, but not the VIP. They are directors, not clients. */
 function listCheckers({ vip = '', rip = '' }: Target, clients: NonNullable<LocalFacts['clients']>): string[] {
   return (clients[rip] ?? []).filter(each => clients[vip]?.includes(each) === false)
 }
 
-/** Behind NAT, clients are never in the network of the real server: the answers would not return through the director. */
+/**
+ * Lists the networks of the real server's address.
+ * Behind NAT, clients are never in them: the responses would not return through the director.
+ */
 function listNetworks(interfaces: readonly Interface[], rip: string): string[] {
   const own = interfaces.flatMap(({ addresses }) => addresses.filter(({ address }) => address === rip))
   return own.flatMap(({ prefix }) => networkOf(rip, prefix) ?? [])
 }
 
-/** The rest of the way, after a rule has sent a packet to another port of this host. */
+/** Returns the rest of the path of a packet, after a rule has sent it to another port of this host. */
 export function followRedirect({ how, to = '' }: Stop, { packet }: Journey): Journey | undefined {
   const [isLocal, port = packet.port] = /^(?:this host|port (\d+))$/.exec(to) ?? []
   if (how !== 'redirected' || isLocal === undefined) return undefined
@@ -130,7 +139,7 @@ export function followRedirect({ how, to = '' }: Stop, { packet }: Journey): Jou
   }
 }
 
-/** Both directions of a connection from this host to itself. */
+/** Returns the packets of both directions of a connection from this host to itself. */
 export function followOwnConnection(host: string, port: number): Journey[] {
   const both = {
     family: familyOf(host),
@@ -151,7 +160,7 @@ export function followOwnConnection(host: string, port: number): Journey[] {
   ])
 }
 
-/** Where a rule sends clients: `192.0.2.30:8080`, `port 3128`. undefined if the check cannot connect to it. */
+/** Parses where a rule sends clients: `192.0.2.30:8080`, `port 3128`. undefined if the check cannot connect to it. */
 export function placeOf(
   to: string | undefined,
   { target, packet }: ServerJourney,

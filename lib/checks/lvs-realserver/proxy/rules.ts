@@ -3,22 +3,25 @@ import { makeReporter } from '#core/finding.ts'
 import type { Rules } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 
-/** The proxy takes the place of the program of a real server, and chooses among the servers as an IPVS table does. */
+/**
+ * What a failure of the proxy breaks.
+ * The proxy takes the place of the program of a real server, and chooses among the servers as an IPVS table does.
+ */
 const breaks = ['program', 'choice'] as const
 const reads = ['proxy', 'proxy state'] as const
 
 export interface PoolValues {
   /** `standby`: this director would not serve what the MASTER serves. */
   readonly role?: 'proxy' | 'standby'
-  /** The reason of each server. */
+  /** The reason why each server is unusable. */
   readonly cause?: string
-  /** The same for a first line. */
+  /** The short form of `cause`, for the first line. */
   readonly summary?: string
   readonly defect?: DefectKind
   readonly seconds?: number
   readonly pool?: string
   readonly isHeld?: boolean
-  /** What has a downtime that excuses it. */
+  /** What is in a scheduled downtime that covers the problem. */
   readonly downtime?: 'website' | 'servers'
 }
 

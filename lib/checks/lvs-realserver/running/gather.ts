@@ -12,7 +12,10 @@ import type { LocalFacts, Target } from '../facts.ts'
 import { groupByTunnel, listDevices } from '../tunnel/devices.ts'
 import { judgeUnpacking } from '../tunnel/unpacking.ts'
 
-/** A healthy host costs nothing: the check only watches the connections if a setting seems to stop them. */
+/**
+ * Adds the new client connections that work, as evidence against a setting that seems to block them.
+ * Without such a setting, the check does not watch connections, so a healthy host costs nothing.
+ */
 export async function addConnected(
   facts: LocalFacts,
   probes: Probes,

@@ -3,7 +3,10 @@ import { believeClients, type Contradiction, contradictFilter } from '#shared/co
 import type { LocalFacts } from '../facts.ts'
 import { realServerRules } from '../rules.ts'
 
-/** What runs outranks what the packet filter and the tunnel interfaces imply. */
+/**
+ * Softens findings that new client connections contradict.
+ * Working connections outrank what the firewall and the tunnel interfaces imply.
+ */
 export function believeSockets(
   findings: readonly Finding[],
   { connected }: Pick<LocalFacts, 'connected'>,
@@ -11,7 +14,10 @@ export function believeSockets(
   return believeClients(findings, connected, realServerRules, findContradiction)
 }
 
-/** A client shows nothing about health checks, and a director may know the MAC of this host already. */
+/**
+ * The kinds of packets that a client connection proves to pass.
+ * It shows nothing about health checks, and a director may know the MAC of this host already.
+ */
 const neededPackets: readonly unknown[] = ['request', 'answer', 'tunnel']
 
 function findContradiction(finding: Finding): Contradiction | undefined {

@@ -16,15 +16,15 @@ import { forFirstReading } from '#probe/share.ts'
 import { type PortAnswer, type SocketFacts, type Target, waitingSeconds } from '../facts.ts'
 import { findListening, socketPlaceOf } from './listening.ts'
 
-/** How often the check looks for waiting connections during `waitingSeconds`. */
+/** Number of snapshots of the accept queues during `waitingSeconds`. */
 const looks = 5
 
-/** The most connections to ports without a visible socket. */
+/** Maximum number of test connections to ports without a visible socket. */
 const askedLimit = 20
 
 /**
- * The sockets that listen on expected ports. If a TCP port has no socket, one connection from this host shows whether
- * the port is open: the packet filter may forward it (containers), and an IPv6 socket may accept IPv4.
+ * Collects the sockets that listen on expected ports. If a TCP port has no socket, one connection from this host shows
+ * whether the port is open: the firewall may forward it (containers), and an IPv6 socket may accept IPv4.
  */
 export async function gatherSockets(
   targets: readonly Target[],
@@ -50,7 +50,7 @@ export async function gatherSockets(
   return success({ ...facts, ...(await findOwners(targets, facts, probes, deadline)) })
 }
 
-/** Asks only about ports with a problem. */
+/** Finds the programs and systemd units behind the ports that have a problem. */
 async function findOwners(
   targets: readonly Target[],
   facts: SocketFacts,
@@ -70,7 +70,7 @@ async function findOwners(
   return { ...(programs.length > 0 && { programs }), ...(units.length > 0 && { units }) }
 }
 
-/** Connects once to each of the first `most` endpoints. */
+/** Connects once to each of the first `max` endpoints. */
 export async function tryPorts(
   endpoints: readonly { readonly host: string; readonly port: number }[],
   max: number,
@@ -99,7 +99,7 @@ function placeOf(socket: Socket): string {
   return `${portOf(socket)} ${socket.family} ${socket.address}`
 }
 
-/** Processes that share a port have a queue each. */
+/** Merges the sockets of processes that share a port, and adds up their queues. */
 function mergeSockets(sockets: readonly Socket[]): readonly Socket[] {
   return groupAlike(sockets, placeOf).map(same => {
     const waiting = sumOf(same, each => each.waiting ?? 0)
@@ -112,7 +112,7 @@ function withQueue({ waiting: _, ...socket }: Socket, waiting: number): Socket {
   return waiting > 0 ? { ...socket, waiting } : socket
 }
 
-/** Counts the connections that wait at every look: each busy service has some for a moment. */
+/** Counts the connections that wait in every snapshot: each busy service has some for a moment. */
 async function watchQueues(
   first: readonly Socket[],
   again: () => Promise<readonly Socket[]>,
@@ -127,7 +127,7 @@ async function watchQueues(
   return sockets
 }
 
-/** Whether a target depends on an IPv6 socket that may or may not accept IPv4. */
+/** True if a target depends on an IPv6 socket that may or may not accept IPv4. */
 function isUnclear(target: Target, sockets: readonly Socket[]): boolean {
   const { address, service } = socketPlaceOf(target)
   if (address === undefined || service === undefined) return false
@@ -135,7 +135,10 @@ function isUnclear(target: Target, sockets: readonly Socket[]): boolean {
   return serving.includes('perhaps') && !serving.includes('yes')
 }
 
-/** The endpoint of a TCP port without a socket. If the VIP is missing here, another host would answer for it. */
+/**
+ * Returns the endpoint to test for a TCP port without a socket.
+ * A VIP that is missing here is not used, because another host would answer for it.
+ */
 function findInvisible(
   target: Target,
   sockets: readonly Socket[],

@@ -21,7 +21,7 @@ import { aboutTargets, impactOf } from '../words.ts'
 import { type Listening, socketPlaceOf } from './listening.ts'
 import { report } from './rules.ts'
 
-/** Closed ports at addresses that this host has: it refuses the clients. */
+/** Reports closed ports at addresses that this host has: it refuses the clients. */
 export function judgeClosedPorts(
   ports: readonly Listening[],
   sockets: SocketFacts,
@@ -78,7 +78,10 @@ export function judgeClosedPorts(
   })
 }
 
-/** The kernel accepts connections for a service that hangs, so a TCP_CHECK of the directors passes. */
+/**
+ * Reports connections that the service does not accept.
+ * The kernel completes connections for a service that hangs, so a TCP_CHECK of the directors passes.
+ */
 export function judgeQueues(
   targets: readonly Target[],
   facts: SocketFacts,
@@ -125,7 +128,10 @@ function isOnlyForChecks(socket: Socket, targets: readonly Target[]): boolean {
   )
 }
 
-/** The kernel counts these drops only without SYN cookies. */
+/**
+ * Reports connections that were dropped because half-open ones fill the backlog.
+ * The kernel counts these drops only without SYN cookies.
+ */
 export function judgeBacklog(rises: PathFacts['rises']): Finding[] {
   const dropped = rises?.TCPReqQFullDrop ?? 0
   if (dropped === 0) return []
@@ -141,7 +147,7 @@ export function judgeUnreadableSockets({ sockets }: LocalFacts): Finding[] {
   ]
 }
 
-/** A stopped service, or a drained real server, usually concerns several VIPs. */
+/** Merges findings that differ only in the VIP. A stopped service, or a drained real server, usually concerns several VIPs. */
 export function joinServices(problems: readonly Finding[]): Finding[] {
   const ofService: readonly RuleId[] = ['service-down', 'service-not-on-vip', 'drained']
   const keyOf = ({ rule }: Finding) => ofService.find(each => each === rule)
@@ -163,7 +169,7 @@ function nameProgram(program: ListeningProgram | undefined): string {
   return program?.unit ?? program?.name ?? 'the service'
 }
 
-/** Why these ports are closed, if a unit shows that, and what to do. */
+/** Returns why these ports are closed, if a systemd unit shows that, and what to do. */
 function explainClosed(
   ports: readonly ServicePort[],
   { units = [], absentVips = [] }: SocketFacts,

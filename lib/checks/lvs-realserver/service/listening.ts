@@ -4,19 +4,19 @@ import type { ServicePort } from '#core/service.ts'
 import { isWildcard, type Socket, servesAddress } from '#parsers/host/socket.ts'
 import { type SocketFacts, servedAddress, type Target } from '../facts.ts'
 
-/** The port of a target: is it open, and where? */
+/** Whether and where the port of a target is open. */
 export interface Listening {
   readonly target: Target
   readonly port: ServicePort
-  /** It is open at the address where clients arrive. */
+  /** The port is open at the address where clients arrive. */
   readonly isOpen: boolean
   /** Health checks, which connect to the address of the real server itself, pass. */
   readonly checksPass: boolean
-  /** All addresses on which it is open. */
+  /** All addresses on which the port is open. */
   readonly openOn: readonly string[]
 }
 
-/** Where a socket must accept the clients. */
+/** Returns the address and port at which a socket must accept the clients, after any redirect. */
 export function socketPlaceOf(target: Target): {
   readonly address: string | undefined
   readonly service: ServicePort | undefined
@@ -29,7 +29,7 @@ export function socketPlaceOf(target: Target): {
   }
 }
 
-/** The targets whose port is known. */
+/** Returns the state of the port of each target whose port is known. */
 export function findListening(targets: readonly Target[], facts: SocketFacts): Listening[] {
   return targets.flatMap(target => {
     const { address, service } = socketPlaceOf(target)

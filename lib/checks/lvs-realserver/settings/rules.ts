@@ -12,7 +12,7 @@ export const settingsRules = {
 
 const report = makeReporter(settingsRules)
 
-/** @param subject comes before the reason: `the ARP settings are unknown` */
+/** Reports a kernel setting that cannot be read. `subject` comes before the reason: `the ARP settings are unknown`. */
 export function reportUnreadableSetting(
   subject: string,
   { text, hint }: Failure,

@@ -6,6 +6,7 @@ import { isTunnel } from '../interfaces/director-links.ts'
 import { aboutTargets } from '../words.ts'
 import type { Device, Tunnelled } from './unpacking.ts'
 
+/** Groups the TUN services by tunnel type, real server address and address families. */
 export function groupByTunnel(targets: readonly Target[]): Tunnelled[] {
   const all = targets.flatMap(target => {
     const { method, vip, rip } = target

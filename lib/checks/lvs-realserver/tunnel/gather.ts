@@ -13,7 +13,7 @@ export async function gatherTunnels(
   deadline: Deadline,
 ): Promise<Pick<LocalFacts, 'rpFilter' | 'fouPorts'>> {
   if (!targets.some(({ method }) => method === 'TUN')) return {}
-  // The kernel checks unpacked packets as if the tunnel interface had received them.
+  // The kernel checks decapsulated packets as if the tunnel interface had received them.
   const settings = interfaces
     .filter(isTunnel)
     .map(async ({ name }) => [name, await readSetting(name, 'rp_filter', probes)] as const)

@@ -10,7 +10,7 @@ import { groupByTunnel, listDevices } from './devices.ts'
 import { report } from './rules.ts'
 import { type Device, judgeUnpacking, selectUsed, type Tunnelled } from './unpacking.ts'
 
-/** TUN needs an interface that unpacks, and no setting that drops the unpacked packets. */
+/** Reports problems of TUN. It needs an interface that decapsulates the packets, and no setting that drops them afterwards. */
 export function judgeTunnels(targets: readonly Target[], facts: LocalFacts): Finding[] {
   const { interfaces, fouPorts } = facts
   if (!interfaces.ok) return []
@@ -47,7 +47,10 @@ function judgeMtu(
   return [report('mtu', text, { about, values: { interface: name, mtu, expected }, actions })]
 }
 
-/** This host cannot see whether packets from clients become too large for the tunnel. */
+/**
+ * Returns general advice about TUN for the details.
+ * This host cannot see whether packets from clients become too large for the tunnel.
+ */
 export function adviseOnTunnels(targets: readonly Target[]): string[] {
   const tunnelled = targets.filter(({ method }) => method === 'TUN')
   if (tunnelled.length === 0) return []

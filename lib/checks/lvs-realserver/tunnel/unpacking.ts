@@ -1,4 +1,7 @@
-/** Whether a real server unpacks what the directors send. The monitoring host asks this too, if only it knows both. */
+/**
+ * Decides whether a real server can decapsulate the tunnel packets (IPIP, GRE, GUE) that the directors send.
+ * The monitoring host runs this too, if only it knows both sides.
+ */
 
 import { joinWords, type Phrase, plural, quoteWord, say } from '@lvs/plugin/text'
 import { linkRaising, looseRpFilter } from '#advice/kernel.ts'
@@ -17,9 +20,9 @@ import { report } from './rules.ts'
 
 /** The packets that the directors send to one address of a real server, in one kind of tunnel. */
 export interface Tunnelled {
-  /** undefined if it is unknown. */
+  /** The type of the tunnel; undefined if it is unknown. */
   readonly tunnel: Tunnel | undefined
-  /** The family of the VIPs. */
+  /** The address family of the VIPs. */
   readonly inner: 4 | 6
   readonly outer: 4 | 6
   readonly rip: string | undefined
@@ -32,18 +35,18 @@ export interface Tunnelled {
 export interface Device extends Pick<Interface, 'name' | 'flags' | 'mtu' | 'carries' | 'limits'> {
   readonly kind?: string
   readonly addresses: readonly string[]
-  /** undefined if it is unknown. */
+  /** The rp_filter setting; undefined if it is unknown. */
   readonly rpFilter?: InterfaceSetting
 }
 
-/** The interface that a module makes for all peers. */
+/** The fallback interface that a tunnel module creates for all peers. */
 interface Fallback {
   readonly kind: string
   readonly module: string
   readonly name: string
 }
 
-/** GUE ends in the same interface as IPIP. */
+/** Returns the fallback interface for a type of tunnel. GUE ends in the same interface as IPIP. */
 function findFallback(type: Tunnel['type'], { inner, outer }: Tunnelled): Fallback {
   if (type === 'gre' && outer === 6) return { kind: 'ip6gre', module: 'ip6_gre', name: 'ip6gre0' }
   if (type === 'gre') return { kind: 'gre', module: 'ip_gre', name: 'gre0' }
@@ -56,7 +59,7 @@ function isUp({ flags }: Device): boolean {
   return flags.includes('UP')
 }
 
-/** The interfaces that are meant for these packets, whether they are up or not. */
+/** Returns the interfaces that are meant for these packets, whether they are up or not. */
 function selectFitting(sent: Tunnelled, devices: readonly Device[]): Device[] {
   const { tunnel, rip } = sent
   const types: readonly Tunnel['type'][] = tunnel === undefined ? ['ipip', 'gre'] : [tunnel.type]
@@ -67,7 +70,10 @@ function selectFitting(sent: Tunnelled, devices: readonly Device[]): Device[] {
   )
 }
 
-/** The interfaces that may get these packets. The kernel prefers one with the local address to one for all addresses. */
+/**
+ * Returns the interfaces that may receive these packets.
+ * The kernel prefers one with the local address to one for all addresses.
+ */
 function selectReceivers(sent: Tunnelled, devices: readonly Device[]): Device[] {
   const up = selectFitting(sent, devices).filter(isUp)
   const isShadowed = ({ kind, limits }: Device): boolean =>
@@ -76,7 +82,10 @@ function selectReceivers(sent: Tunnelled, devices: readonly Device[]): Device[] 
   return sent.rip === undefined ? up : up.filter(each => !isShadowed(each))
 }
 
-/** A host may have tunnels for other purposes. One with a VIP is meant for the directors, and one with a fixed peer rarely is. */
+/**
+ * Returns the interfaces that the directors most likely use. A host may have tunnels for other purposes.
+ * One with a VIP is meant for the directors, and one with a fixed peer rarely is.
+ */
 export function selectUsed(sent: Tunnelled, devices: readonly Device[]): Device[] {
   const receivers = selectReceivers(sent, devices)
   const withVip = receivers.filter(({ addresses }) => sent.vips.some(vip => addresses.includes(vip)))
@@ -85,8 +94,8 @@ export function selectUsed(sent: Tunnelled, devices: readonly Device[]): Device[
 }
 
 /**
+ * Reports why the host cannot decapsulate these packets. `ports` is undefined if the FOU ports are unknown.
  * Each fix only adds something: another service may use the tunnels and ports that the host has.
- * @param ports undefined if they are unknown
  */
 export function judgeUnpacking(
   sent: Tunnelled,
@@ -174,9 +183,10 @@ interface RpFilterFix {
 }
 
 /**
- * Unpacked packets have the client as their source, and the route to the client uses another interface: rp_filter 1 drops
- * them. On an interface without an address, 2 does too (fib_validate_source() in the kernel's net/ipv4/fib_frontend.c).
- * undefined if the packets pass. IPv6 has no rp_filter.
+ * Returns the fix if rp_filter drops the decapsulated packets; undefined if they pass.
+ * They have the client as their source, and the route to the client uses another interface, so rp_filter 1 drops them.
+ * On an interface without an address, 2 does too (fib_validate_source() in the kernel's net/ipv4/fib_frontend.c).
+ * IPv6 has no rp_filter.
  */
 function findRpFilterFix(
   { name, addresses, rpFilter }: Device,

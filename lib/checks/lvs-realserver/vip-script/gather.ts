@@ -6,7 +6,7 @@ import { success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { ScriptFacts } from '../facts.ts'
 
-/** Reads the script, but never runs it. */
+/** Reads the script of --vip-script and compares it with its backup, but never runs it. */
 export async function gatherScript(
   path: string,
   backup: string | undefined,

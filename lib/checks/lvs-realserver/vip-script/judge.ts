@@ -8,7 +8,7 @@ import type { ScriptFacts } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
 import { report } from './rules.ts'
 
-/** The findings about the script and its backup. Those of a good backup are OK. */
+/** Returns the findings about the VIP script and its backup. Those about a good backup are OK. */
 export function judgeScript(facts: ScriptFacts | undefined, options: RealServerOptions): Finding[] {
   if (facts === undefined) return []
   const { path, script, backups } = facts

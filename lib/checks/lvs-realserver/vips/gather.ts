@@ -6,7 +6,10 @@ import { type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { LocalFacts } from '../facts.ts'
 
-/** The local routes decide which packets the kernel accepts: for addresses in use, and for whole networks. */
+/**
+ * Reads the local routes that cover the VIPs.
+ * They decide which packets the kernel accepts: for addresses in use, and for whole networks.
+ */
 export async function readLocalRoutes(
   vips: readonly string[],
   probes: Probes,

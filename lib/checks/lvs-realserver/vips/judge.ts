@@ -30,8 +30,9 @@ import {
 } from './vip-state.ts'
 
 /**
- * Without its VIP the host drops what the directors send. If the service is stopped too, they send nothing any more: this
- * is the right way to remove a real server, first the service, then the VIP.
+ * Reports VIPs that are missing from this real server, which then drops what the directors send.
+ * If the service is stopped too, they send nothing, and the host counts as drained.
+ * That is the right way to remove a real server: first the service, then the VIP.
  */
 export function judgeMissingVips(
   vips: readonly Vip[],
@@ -56,10 +57,10 @@ export function judgeMissingVips(
 
 interface Absence {
   readonly location: VipStatus
-  /** All its ports, if none is open and no health check passes. */
+  /** All ports of the VIP, if none is open and no health check passes. */
   readonly closed: readonly ServicePort[]
   readonly checksPass: boolean | undefined
-  /** The packet filter redirects some of its services. */
+  /** The firewall redirects some services of the VIP. */
   readonly isPartly: boolean
 }
 
@@ -123,13 +124,13 @@ function reportAbsence(
   return report('vip-not-bound', text, { ...lost, actions })
 }
 
-/** With these VIPs on lo, this backup director would balance their requests again. */
+/** True if, with these VIPs on lo, this backup director would balance their requests again. */
 function wouldLoop(vips: readonly string[], { director }: LocalFacts): boolean {
   const isGuarded: boolean = director?.backupOnly?.ok !== true || director.backupOnly.value !== 0
   return !isGuarded && vips.some(vip => director?.shared.includes(vip))
 }
 
-/** A few rules only: they must fit into one line. */
+/** Returns the hint to add REDIRECT rules, but only for a few ports: the rules must fit into one line. */
 function hintToRedirect(ports: readonly Listening[]): Action[] {
   if (ports.length === 0 || ports.length > 3) return []
   const rules = ports.map(({ target, port: { protocol, port }, isOpen }) => {
@@ -141,12 +142,12 @@ function hintToRedirect(ports: readonly Listening[]): Action[] {
   return [keepFilterRule(fix('If this host takes the VIP with REDIRECT, add the rule', joinCommands(rules)))]
 }
 
-/** Then lo is the problem, which judgeLoopback() reports with all its VIPs. */
+/** True if the VIP is only on lo, and lo is down. `judgeLoopback` reports that, with all its VIPs. */
 function isOnDeadLoopback({ holdings }: Vip): boolean {
   return holdings.length > 0 && holdings.every(({ interface: own }) => isLoopback(own) && !isRunning(own))
 }
 
-/** The command after which the kernel accepts packets for these VIPs. */
+/** Returns the command after which the kernel accepts packets for these VIPs. */
 function activateVips(vips: readonly Vip[]): string {
   const absent = vips.flatMap(({ address, holdings }) =>
     holdings.length === 0 ? `${address}/${fullLength(address)}` : [],
@@ -167,12 +168,12 @@ function activateVip(address: string, holding: Vip['holdings'][number]): string 
   return isRunning(holding.interface) ? addAgain(address, prefix, name) : linkRaising(name)
 }
 
-/** On other interfaces than lo this host would answer ARP for the VIP. */
+/** Returns the command that moves a VIP to lo. On other interfaces, this host would answer ARP for it. */
 export function moveToLoopback(vip: string, prefix: number, name: string): string {
   return `ip address del ${vip}/${prefix} dev ${quoteWord(name)} && ip address replace ${vip}/${fullLength(vip)} dev lo`
 }
 
-/** On lo, an address with a shorter prefix makes its whole network local. */
+/** Reports VIPs on lo that are not host addresses. On lo, an address with a shorter prefix makes its whole network local. */
 export function judgeNetmasks(vips: readonly Vip[], paths: readonly ClientPath[] = []): Finding[] {
   return vips.filter(belongsHere).flatMap(({ address: vip, holdings }) => {
     const full = fullLength(vip)

@@ -1,3 +1,5 @@
+/** Determines and describes the state of each VIP on a real server: in use, missing, redirected, or present but unusable. */
+
 import { joinWords, type Phrase, say } from '@lvs/plugin/text'
 import { familyOf } from '#core/address.ts'
 import type { About } from '#core/finding.ts'
@@ -13,7 +15,7 @@ export interface Vip {
   readonly targets: readonly Target[]
   /** Interfaces that have the address, in use or not. */
   readonly holdings: readonly Holding[]
-  /** The route by which the kernel accepts packets for it; `missing`: it does not accept them. */
+  /** The route by which the kernel accepts packets for the VIP; `missing`: it does not accept them. */
   readonly route: LocalRoute | 'missing' | 'unknown'
 }
 
@@ -29,22 +31,22 @@ export function listVips(
   })
 }
 
-/** The kernel accepts packets for the VIP. */
+/** True if the kernel accepts packets for the VIP. */
 export function isInUse({ route }: Pick<Vip, 'route'>): boolean {
   return typeof route === 'object'
 }
 
-/** Clients reach this host: it has the VIP, or the packet filter redirects each of its services. */
+/** True if clients reach this host: it has the VIP, or the firewall redirects each of its services. */
 export function isReceived(vip: Vip): boolean {
   return isInUse(vip) || (belongsHere(vip) && listUnredirected(vip).length === 0)
 }
 
-/** The services that need the VIP on this host. */
+/** Returns the services that need the VIP on this host. */
 export function listUnredirected({ targets }: Vip): Target[] {
   return targets.filter(({ method, redirect }) => method !== 'NAT' && redirect === undefined)
 }
 
-/** Behind NAT only the directors have the VIP. */
+/** True if this host needs the VIP. Behind NAT, only the directors have it. */
 export function belongsHere({ targets }: Pick<Vip, 'targets'>): boolean {
   return targets.some(({ method }) => method !== 'NAT')
 }
@@ -63,7 +65,7 @@ export interface VipStatus {
   readonly interfaces: readonly string[]
   /** The local route that covers a VIP which no interface has. */
   readonly network?: string
-  /** The chain that redirects it, if the check has read it. */
+  /** The chain that redirects the VIP, if the check has read it. */
   readonly chain?: string
 }
 
@@ -84,7 +86,7 @@ export function locateVip(vip: Vip): VipStatus {
   return { status: running.length > 0 ? 'no local route' : 'down', interfaces }
 }
 
-/** `on lo`, `missing from this host`. */
+/** Formats the status of a VIP: `on lo`, `missing from this host`. */
 export function describeLocation({ status, interfaces, network, chain }: VipStatus): Phrase {
   const names = joinWords(interfaces)
   if (status === 'unknown') return `on ${names || 'no interface'}, but the local routes are unknown`
@@ -104,7 +106,10 @@ export function describeLocation({ status, interfaces, network, chain }: VipStat
   return `on ${names} but not in use, because ${reason}`
 }
 
-/** Behind NAT, packets for a VIP never reach this host. */
+/**
+ * Returns the VIPs and services that a finding about these VIPs concerns.
+ * NAT services are left out: their packets for the VIP never reach this host.
+ */
 export function aboutVips(vips: readonly Vip[]): About {
   return aboutTargets(vips.flatMap(({ targets }) => targets.filter(({ method }) => method !== 'NAT')))
 }

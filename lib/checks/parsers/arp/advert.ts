@@ -1,3 +1,5 @@
+/** Captures VRRP adverts with tcpdump: builds its arguments, parses its output, and groups the adverts by sender. */
+
 import { parseAddress } from '#core/address.ts'
 import { parseMac } from './mac.ts'
 
@@ -15,8 +17,8 @@ export interface Advert {
 }
 
 /**
- * The arguments of tcpdump for whole adverts of both families, without names and times. sudo lets a user join words. So
- * no number comes before the filter, and the brackets make a part of it invalid.
+ * Returns the arguments of tcpdump for whole adverts of both families, without names and times. sudo lets a user join words.
+ * So no number comes before the filter, and the brackets make a part of it invalid.
  */
 export function tcpdumpArguments(device: string): string[] {
   return ['-n', '-l', '-e', '-t', '-v', '-i', device, ...'(ip proto 112 or ip6 proto 112)'.split(' ')]
@@ -60,7 +62,7 @@ function parsePacket(packet: string): Advert | undefined {
 
 /** A host that sent adverts of one virtual router. */
 export interface Sender extends Omit<Advert, 'version' | 'priority'> {
-  /** That of its last advert. */
+  /** The priority of its last advert. */
   readonly priority: number
   /** The positions of its adverts among all that were received. */
   readonly places: readonly number[]
@@ -81,7 +83,10 @@ export function listSenders(adverts: readonly Advert[]): Sender[] {
   return [...senders.values()]
 }
 
-/** True if each sent two adverts after the other had begun. One alone may have crossed the first advert of a new MASTER. */
+/**
+ * True if both hosts send at the same time: each sent two adverts after the other had begun.
+ * A single one may have crossed the first advert of a new MASTER.
+ */
 export function sendAtOnce(one: Sender, other: Sender): boolean {
   const after = (sender: Sender, begin: number) => sender.places.filter(place => place > begin).length
   return after(one, other.places[0] ?? 0) >= 2 && after(other, one.places[0] ?? 0) >= 2

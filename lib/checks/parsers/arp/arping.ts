@@ -1,7 +1,7 @@
 import { parseMac } from './mac.ts'
 import { type ArpAnswer, makeRound, type Round } from './round.ts'
 
-/** Three programs are called arping. They do the same, but their options differ. `old-iputils` ignores `-s 0.0.0.0`. */
+/** The implementations of arping. They do the same, but their options differ. `old-iputils` ignores `-s 0.0.0.0`. */
 export type ArpingKind = 'iputils' | 'old-iputils' | 'habets' | 'busybox'
 
 /** Recognizes an arping by what `arping -h` prints, on stdout or stderr; undefined for any other program. */
@@ -15,8 +15,8 @@ export function parseArpingHelp(help: string): Exclude<ArpingKind, 'old-iputils'
 const firstObeying = 20190324
 
 /**
- * Reads `arping -V`: `arping utility, iputils-s20180629`, `arping from iputils 20240117`. A build without a date counts as
- * old, because the options of the old one are safe with each release.
+ * Parses `arping -V`: `arping utility, iputils-s20180629`, `arping from iputils 20240117`.
+ * A build without a date counts as old, because the options of the old one are safe with each release.
  */
 export function parseIputilsVersion(version: string): ArpingKind | undefined {
   const [line, date = '0'] = /\biputils\b(?:[- ]s{0,2}(\d{8})\b)?/.exec(version) ?? []
@@ -37,12 +37,12 @@ export interface ArpingRequest {
   readonly sender?: string
 }
 
-/** These programs send from 0.0.0.0 only with -D, which ends at the first answer. */
+/** True if arping ends at the first response. BusyBox and old iputils send from 0.0.0.0 only with -D, which has this effect. */
 export function endsAtFirstAnswer(kind: ArpingKind, { quiet }: ArpingRequest): boolean {
   return quiet && (kind === 'busybox' || kind === 'old-iputils')
 }
 
-/** The arguments of arping. Each request is a broadcast, so that a second host with the address answers too. */
+/** Returns the arguments of arping. Each request is a broadcast, so that a second host with the address responds too. */
 export function arpingArguments(kind: ArpingKind, request: ArpingRequest): string[] {
   const { address, quiet } = request
   const count = ['-c', String(request.count)]
@@ -53,8 +53,8 @@ export function arpingArguments(kind: ArpingKind, request: ArpingRequest): strin
 }
 
 /**
- * Reads the output of any of the three; undefined if it does not show that requests were sent. iputils also prints
- * requests that it receives from the address. They count as answers: their sender claims the address.
+ * Parses the output of any of the three arping programs; undefined if it does not show that requests were sent. iputils also
+ * prints requests that it receives from the address. They count as responses: their sender claims the address.
  */
 export function parseArping(stdout: string): Round | undefined {
   const [, probes, packets] = /^(?:Sent (\d{1,9}) probe|(\d{1,9}) packets transmitted)/m.exec(stdout) ?? []
@@ -63,16 +63,22 @@ export function parseArping(stdout: string): Round | undefined {
   const round = makeRound(readAnswers(stdout), number === undefined ? undefined : Number(number))
   const [, responses, received] =
     /^(?:Received (\d{1,9}) response|\d{1,9} packets transmitted, (\d{1,9}) packets)/m.exec(stdout) ?? []
-  // Without a total, or with a higher one, the output is cut or has answers in an unknown form.
+  // Without a total, or with a higher one, the output is cut or has responses in an unknown form.
   return round.replies >= Number(responses ?? received) ? round : { ...round, gap: 'output' }
 }
 
-/** True if the first line shows requests from the very address that they ask for. Its other holders do not answer those. */
+/**
+ * True if the first line shows that the requests came from the very address that they query.
+ * Other hosts with that address do not respond to those.
+ */
 export function hasAnnounced(stdout: string): boolean {
   return /^ARPING (\S{1,50}) from \1 /m.test(stdout)
 }
 
-/** `Unicast reply from 192.0.2.10 [00:00:5E:00:53:01]  0.553ms`, `42 bytes from 00:00:5e:00:53:01 (192.0.2.10): index=0 time=8.650 usec`. */
+/**
+ * Parses lines such as `Unicast reply from 192.0.2.10 [00:00:5E:00:53:01]  0.553ms` and
+ * `42 bytes from 00:00:5e:00:53:01 (192.0.2.10): index=0 time=8.650 usec`.
+ */
 function readAnswers(stdout: string): ArpAnswer[] {
   return stdout.split('\n').flatMap(line => {
     const [, iputils, habets] =

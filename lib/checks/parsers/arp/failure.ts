@@ -11,7 +11,10 @@ export function lacksPermission(output: string): boolean {
   )
 }
 
-/** @param output stderr and stdout: arping of iputils prints some errors on stdout */
+/**
+ * Classifies the error of arping, ndisc6 or tcpdump.
+ * `output` is both stderr and stdout: arping of iputils prints some errors on stdout.
+ */
 export function explainArpFailure(output: string, device: string): ArpFailure | undefined {
   if (lacksPermission(output)) return { kind: 'denied', text: 'this user may not send the requests' }
   if (/no such device|not available|doesn't exist/i.test(output))

@@ -1,6 +1,6 @@
 import { parseAddress } from '#core/address.ts'
 
-/** Lower case with colons, or undefined: `00-00-5E-00-53-01` and `00:00:5e:00:53:01` are the same MAC. */
+/** Returns a MAC address in lower case with colons, or undefined: `00-00-5E-00-53-01` and `00:00:5e:00:53:01` are the same MAC. */
 export function parseMac(text: string): string | undefined {
   const isMac = /^[0-9a-f]{2}([:-])(?:[0-9a-f]{2}\1){4}[0-9a-f]{2}$/i.test(text)
   return isMac ? text.toLowerCase().replaceAll('-', ':') : undefined

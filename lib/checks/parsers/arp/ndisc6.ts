@@ -1,7 +1,7 @@
 import { parseMac } from './mac.ts'
 import { makeRound, type Round } from './round.ts'
 
-/** The arguments of ndisc6: it sends one solicitation and collects all answers for `wait` milliseconds. */
+/** Returns the arguments of ndisc6: it sends one solicitation and collects all responses for `wait` milliseconds. */
 export function ndiscArguments(address: string, device: string, wait: number): string[] {
   return ['-m', '-n', '-r', '1', '-w', String(wait), address, device]
 }
@@ -15,12 +15,12 @@ export function parseNdisc(stdout: string): Round | undefined {
     macs.map(mac => ({ mac })),
     1,
   )
-  // Each answer has two lines, and the second one names its sender.
+  // Each response has two lines, and the second one names its sender.
   const senders = stdout.match(/^ from \S{1,100}\n/gm)?.length ?? 0
   return senders === macs.length && stdout.endsWith('\n') ? round : { ...round, gap: 'output' }
 }
 
-/** One round from several calls with one solicitation each. */
+/** Merges consecutive calls of ndisc6, with one solicitation each, into one round. */
 export function joinRounds(rounds: readonly Round[]): Round {
   const answers = rounds.flatMap((round, request) => round.answers.map(each => ({ ...each, request })))
   const total = (field: 'sent' | 'replies') => rounds.reduce((sum, each) => sum + (each[field] ?? 0), 0)

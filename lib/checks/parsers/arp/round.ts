@@ -1,29 +1,34 @@
-/** An answer to an ARP request or to a neighbour solicitation. */
+/**
+ * The responses to a series of ARP requests or neighbour solicitations for one address, and what they show about the hosts
+ * that have it.
+ */
+
+/** A response to an ARP request or to a neighbour solicitation. */
 export interface ArpAnswer {
   /** Lower case with colons. */
   readonly mac: string
   /** Milliseconds since the last request, if the program prints them. */
   readonly time?: number
-  /** The request that it followed, counted from 0, if known. */
+  /** The index of the request that this response followed, counted from 0, if known. */
   readonly request?: number
 }
 
-/** Several requests for one address, and the answers in the order in which they arrived. */
+/** Several requests for one address, and the responses in the order in which they arrived. */
 export interface Round {
-  /** Requests; undefined if the program was killed before it printed their number. */
+  /** The number of requests; undefined if the program was killed before it printed that. */
   readonly sent: number | undefined
-  /** At most `answerLimit`, but at least one for each MAC. */
+  /** The responses: at most `answerLimit`, but at least one for each MAC. */
   readonly answers: readonly ArpAnswer[]
-  /** The number of all answers. */
+  /** The number of all responses. */
   readonly replies: number
-  /** Why answers may be missing: the program ends at the first one, or a part of its output is cut or unknown. */
+  /** Why responses may be missing: the program ends at the first one, or a part of its output is cut or unknown. */
   readonly gap?: 'first-answer' | 'output'
 }
 
 const answerLimit = 100
 const macLimit = 20
 
-/** Keeps a flood of answers small, without losing a MAC that answers late. */
+/** Builds a round. It truncates a flood of responses, without losing a MAC that responds late. */
 export function makeRound(answers: readonly ArpAnswer[], sent: number | undefined): Round {
   const known = new Set<string>()
   const kept = answers.filter(({ mac }, at) => {
@@ -35,8 +40,9 @@ export function makeRound(answers: readonly ArpAnswer[], sent: number | undefine
 }
 
 /**
- * One round from several programs that have each sent one request at the same time. Each hears the answers to the others too,
- * so the answers are those of the best listener, and those of hosts that it has missed.
+ * Merges the rounds of several programs that have each sent one request at the same time.
+ * Each receives the responses to the others too.
+ * So the result has those of the program that received the most, plus those of hosts that it has missed.
  */
 export function joinSimultaneous(rounds: readonly Round[]): Round {
   const [best, ...others] = rounds.toSorted((one, other) => other.replies - one.replies)
@@ -53,8 +59,8 @@ export function macsOf({ answers }: Round): string[] {
 
 /**
  * True if the address may have moved from one host to another during the round, and perhaps back: one host stopped
- * answering before another began, or there are no more answers than requests. Two hosts that both hold the address
- * both answer each request.
+ * responding before another began, or there are no more responses than requests.
+ * Two hosts that both hold the address both respond to each request.
  */
 export function mayHaveMoved({ answers, sent, replies }: Round): boolean {
   const order = answers.map(({ mac }) => mac)
@@ -64,7 +70,7 @@ export function mayHaveMoved({ answers, sent, replies }: Round): boolean {
   return macs.some(one => macs.some(other => other !== one && order.lastIndexOf(one) < order.indexOf(other)))
 }
 
-/** True if two hosts answered with the same MAC, as two MASTERs of one virtual router do: each request got two answers. */
+/** True if two hosts responded with the same MAC, as two MASTERs of one virtual router do: each request got two responses. */
 export function isAnsweredTwice({ answers, sent }: Round, mac: string): boolean {
   if (sent === undefined || sent < 2) return false
   const own = answers.filter(each => each.mac === mac)

@@ -1,3 +1,5 @@
+/** Encodes DNS queries and decodes the responses, with limits on the number and size of the records. */
+
 import { type Answer, decode, encode, RECURSION_DESIRED, type RecordType } from 'dns-packet'
 import { decodeBytes } from '#core/bytes.ts'
 
@@ -9,7 +11,7 @@ export interface DnsQuestion {
 
 export interface DnsRecord {
   readonly type: string
-  /** As a zone file has it, but without quotes and last dots: `10 mail.example.com`. */
+  /** The data as in a zone file, but without quotes and last dots: `10 mail.example.com`. */
   readonly data: string
 }
 
@@ -19,24 +21,27 @@ export interface DnsResponse {
   readonly isAuthoritative: boolean
   /** The records did not fit into a datagram. */
   readonly isTruncated: boolean
-  /** Those of the name in the question, and of the names that it is an alias for. */
+  /** The records of the name in the question, and of the names that it is an alias for. */
   readonly records: readonly DnsRecord[]
   /** The server has followed each alias to its end. Without recursion, it may leave another zone to the client. */
   readonly isFinal?: boolean
-  /** So many further records are beyond the limits below. */
+  /** The number of further records that exceed the limits below. */
   readonly unread: number
 }
 
 const headerBytes: number = 12
 const soaType: number = 6
-/** The name of each record may lead through thousands of pointers, and its data may be a list of thousands of types. */
+/**
+ * Limits for decoding.
+ * The name of each record may lead through thousands of pointers, and its data may be a list of thousands of types.
+ */
 const maxRecords: number = 100
 const maxBytes: number = 16_384
 
-/** By their numbers. */
+/** The names of the response codes, in the order of their numbers. */
 const rcodes = 'NOERROR FORMERR SERVFAIL NXDOMAIN NOTIMP REFUSED YXDOMAIN YXRRSET NXRRSET NOTAUTH NOTZONE'
 
-/** @param udpBytes offers EDNS, and accepts answers of this size */
+/** Encodes a query. With `udpBytes`, it offers EDNS and accepts responses of this size. */
 export function writeQuery({ name, type }: DnsQuestion, id: number, udpBytes?: number): Buffer {
   const edns = { type: 'OPT', name: '.', udpPayloadSize: udpBytes, options: [] } as unknown as Answer
   return encode({
@@ -48,7 +53,10 @@ export function writeQuery({ name, type }: DnsQuestion, id: number, udpBytes?: n
   })
 }
 
-/** The id of a message that answers this question, or why it does not. The records are not read, so this costs little. */
+/**
+ * Returns the id of a message that answers this question, or the reason why it does not.
+ * The records are not read, so this costs little.
+ */
 export function identifyResponse(message: Buffer, { name, type }: DnsQuestion): number | string {
   const foreign: string = 'the answer is not a DNS response'
   if (message.length < headerBytes || message.readUInt16BE(4) > 1) return foreign
@@ -65,7 +73,7 @@ export function identifyResponse(message: Buffer, { name, type }: DnsQuestion): 
   }
 }
 
-/** Reads a message that identifyResponse() has accepted. undefined if it is damaged. */
+/** Decodes a message that `identifyResponse` has accepted. undefined if it is damaged. */
 export function readResponse(message: Buffer, question: DnsQuestion): DnsResponse | undefined {
   try {
     const {
@@ -101,14 +109,14 @@ function isSameName(one: string, other: string): boolean {
   return one.toLowerCase() === other.toLowerCase()
 }
 
-/** A copy whose header announces only the first records. */
+/** Returns a copy of the message whose header announces only the first `count` records. */
 function keepRecords(message: Buffer, count: number): Buffer {
   const copy: Buffer = Buffer.from(message.subarray(0, count === 0 ? 512 : maxBytes)).fill(0, 6, headerBytes)
   copy.writeUInt16BE(count, 6)
   return copy
 }
 
-/** Where the question ends, and each record of all sections. Throws if one of them is missing. */
+/** Returns the offsets at which the question and each record of all sections end. Throws if one of them is missing. */
 function findEnds(message: Buffer): number[] {
   let end: number = message.readUInt16BE(4) === 0 ? headerBytes : skipName(message, headerBytes) + 4
   const ends: number[] = [end]
@@ -130,7 +138,7 @@ function skipName(message: Buffer, start: number): number {
   }
 }
 
-/** Clients ignore records for other names, and of other types. */
+/** Selects the records that answer the question, following CNAMEs. Clients ignore records for other names, and of other types. */
 function selectRecords(answers: readonly Answer[], question: DnsQuestion): DnsRecord[] {
   const byName = Map.groupBy(answers, ({ name }) => name.toLowerCase())
   const names = new Set<string>([question.name.toLowerCase()])

@@ -1,25 +1,28 @@
 import type { Downstream, Replication } from '#core/replication.ts'
 
-/** What a database tells about its other clients, and about its replication. Each part is absent if it does not show that. */
+/**
+ * What a database reports about its other clients, and about its replication.
+ * Each part is absent if the server does not show it.
+ */
 export interface Condition {
-  /** Why it refuses writes. A node of Galera refuses all statements. */
+  /** Why the server refuses writes. A node of Galera refuses all statements. */
   readonly refusal?: 'memory' | 'replicas' | 'galera' | undefined
-  /** Bytes. Only if it cannot evict keys. */
+  /** Used and maximum memory in bytes. Set only if the server cannot evict keys. */
   readonly memory?: Usage | undefined
   readonly connections?: Usage | undefined
-  /** It has rejected a connection while the check was watching. */
+  /** The server has rejected a connection during the check. */
   readonly isRejecting?: boolean | undefined
   /** The clients that have waited longer than `lockSeconds`, and the longest time. */
   readonly waiting?: { readonly clients: number; readonly seconds: number } | 'no privilege' | undefined
   /** The commits that hang. */
   readonly stall?: Stall | 'no privilege' | undefined
-  /** Its settings let each commit wait for more replicas than it has. An idle server shows that too. */
+  /** The settings let each commit wait for more replicas than the server has. An idle server shows that too. */
   readonly lacksSyncReplica?: boolean | undefined
-  /** Only a replica has it. */
+  /** The state of replication. Set only for a replica. */
   readonly replication?: Replication | undefined
-  /** Only a primary has them. */
+  /** The connected replicas. Set only for a primary. */
   readonly replicas?: readonly Downstream[] | 'no privilege' | undefined
-  /** The server has not answered these questions. */
+  /** The server has not answered these queries. */
   readonly isUnread?: true
 }
 
@@ -38,7 +41,10 @@ const nearShare: number = 0.9
 
 export const secondReadingMs: number = 1_000
 
-/** A server shows the age of a statement, but not of its commit. The commit of a long statement is over a moment later. */
+/**
+ * Queries the server, and again a moment later if commits seem to hang.
+ * A server shows the age of a statement, but not of its commit. The commit of a long statement is over a moment later.
+ */
 export async function confirmStall(
   ask: () => Promise<Condition>,
   wait: (ms: number) => Promise<void>,
@@ -53,13 +59,13 @@ export function isNearLimit(usage: Usage | undefined): usage is Usage {
   return usage !== undefined && usage.used >= nearShare * usage.limit
 }
 
-/** undefined for anything but a plain number that is not negative. */
+/** Parses a plain number that is not negative; undefined for anything else. */
 export function readAmount(value: unknown): number | undefined {
   const text: string = typeof value === 'number' || typeof value === 'string' ? `${value}` : ''
   return /^\d{1,15}(?:\.\d{1,9})?$/.test(text) ? Number(text) : undefined
 }
 
-/** For a time. The schemas of a look accept no larger one. */
+/** Parses a duration in seconds, and caps it at the maximum that the schemas of a snapshot accept. */
 export function readSeconds(value: unknown): number | undefined {
   const seconds: number | undefined = readAmount(value)
   return seconds && Math.min(Math.round(seconds), 1e9)

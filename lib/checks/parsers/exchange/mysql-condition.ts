@@ -1,4 +1,7 @@
-/** The server counts and may log each denied statement, so the grants of the account decide what the check asks. */
+/**
+ * Queries MySQL or MariaDB for connections, lock waits, hanging commits and replication.
+ * The server counts and may log each denied statement, so the grants of the account decide which queries run.
+ */
 import { catchUpSeconds, follows, patience, type Replication } from '#core/replication.ts'
 import { type Condition, lockSeconds, readAmount, readSeconds, readUsage, type Stall } from './condition.ts'
 
@@ -12,13 +15,13 @@ const variablesQuery: string = `SHOW GLOBAL VARIABLES WHERE ${semiSync} OR Varia
 const statusQuery: string = `SHOW GLOBAL STATUS WHERE ${semiSync} OR Variable_name IN
 ('Threads_connected', 'Uptime', 'wsrep_ready', 'wsrep_local_state', 'Innodb_row_lock_current_waits')`
 
-/** Often only the first commit shows the cause, and the others queue behind it. */
+/** Counts the commits that hang, and their causes. Often only the first commit shows the cause, and the others queue behind it. */
 const stallQuery: string = `SELECT COUNT(*) AS clients, SUM(state LIKE '%semi-sync%') AS for_replica, SUM(state LIKE '%space') AS for_disk
 FROM information_schema.processlist WHERE command IN ('Query', 'Execute') AND user <> 'system user'
 AND (state = 'Waiting for someone to free space' OR time >= ${lockSeconds}
   AND (state LIKE 'Waiting for semi-sync ACK%' OR state IN ('Commit', 'waiting for handler commit')))`
 
-/** Clients wait on purpose in the state "User lock". */
+/** Lists the clients that wait for a lock. The state "User lock" is left out, because clients wait in it on purpose. */
 const tableWaits: string = `SELECT time AS seconds FROM information_schema.processlist
 WHERE command IN ('Query', 'Execute') AND state LIKE 'Waiting for %lock' AND user <> 'system user'`
 const rowWaits: string = `SELECT TIMESTAMPDIFF(SECOND, trx_wait_started, CONVERT_TZ(NOW(), @@time_zone, 'SYSTEM'))
@@ -46,13 +49,16 @@ export async function askMysqlCondition(query: Query, isReadOnly: boolean | unde
   return { ...common, replication, lacksSyncReplica: lacksSyncReplica(variables) }
 }
 
-/** State 4 is in sync. A donor has state 2, and so has a node with wsrep_desync. */
+/** Maps wsrep_local_state to a replication state. State 4 is in sync. A donor has state 2, and so has a node with wsrep_desync. */
 function readGalera(state: number | undefined): Replication {
   if (state === 2) return { state: 'stopped', reason: 'paused', isDesynced: true }
   return state === 4 ? follows : { state: 'starting' }
 }
 
-/** After its timeout, the server continues without replicas. The default is 10 s. */
+/**
+ * True if commits wait long for semi-synchronous replicas that are missing.
+ * After its timeout, the server continues without replicas. The default is 10 s.
+ */
 function lacksSyncReplica(variables: Variables): boolean {
   const read = (name: string): unknown =>
     variables.get(`rpl_semi_sync_master_${name}`) ??

@@ -1,16 +1,24 @@
+/** Parses the greeting of the MySQL protocol handshake, and classifies the errors of the server. */
+
 import { readPacket } from '../greeting/mysql.ts'
 import { describeError, describeForeign, namesAddress, type Standing } from './standing.ts'
 
 export const quit: string = '\x01\0\0\0\x01'
 const tlsCapability = 0x800
 
-/** Too many connections, no memory, a shutdown, no thread, a node of Galera that is not ready, the offline mode, no back end of ProxySQL. */
+/**
+ * Errors that affect all clients: too many connections, no memory, a shutdown, no thread, a node of Galera that is not
+ * ready, the offline mode, no backend of ProxySQL.
+ */
 const generalErrors: readonly number[] = [1040, 1037, 1041, 1053, 1135, 1047, 3032, 9001]
-/** A wrong, locked or expired login, a limit of the account, or a demand for TLS. */
+/** Errors that affect only this login: a wrong, locked or expired login, a limit of the account, or a demand for TLS. */
 const loginErrors: readonly number[] = [1044, 1045, 1698, 1203, 1226, 1820, 1862, 3118, 3159, 4151]
 const hostErrors = { blocked: 1129, unknown: 1130 }
 
-/** Whether the server offers TLS, or the error that it sends instead of a greeting. */
+/**
+ * Returns whether the server offers TLS, or the error that it sends instead of a greeting; undefined while the packet is
+ * incomplete.
+ */
 export function readMysqlGreeting(heard: Buffer, ownAddress: string): boolean | Standing | undefined {
   if (heard.subarray(2, 4).some(byte => byte !== 0)) return describeForeign(heard)
   const body: Buffer | undefined = readPacket(heard)?.body

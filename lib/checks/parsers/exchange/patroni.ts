@@ -1,27 +1,30 @@
-/** What `/health` of each member shows about the replicas. Version 3.0 has no `replication_state`. */
+/** Derives the replication state of the members of a Patroni cluster from their responses to `/health`. */
+
+/** What `/health` of a member shows about replication. Patroni 3.0 has no `replication_state`. */
 import { catchUpSeconds, follows, leastLagBytes, patience, type Replication } from '#core/replication.ts'
 import { readAmount } from './condition.ts'
 
+/** What `/health` of a member shows about replication. Patroni 3.0 has no `replication_state`. */
 export interface Member {
   readonly isReplica: boolean
   readonly isRunning: boolean
-  /** Milliseconds since the epoch. */
+  /** The start time of PostgreSQL, in milliseconds since the epoch. */
   readonly started: number
   readonly replayed: number
   readonly timeline: number | undefined
-  /** The bytes of WAL that it has written or replayed. */
+  /** The bytes of WAL that the member has written or replayed. */
   readonly location: number | undefined
   readonly isPaused: boolean
   readonly isStreaming: boolean
-  /** Such a member may be delayed on purpose. */
+  /** The member has the tag nofailover or noloadbalance, so it may be delayed on purpose. */
   readonly isExcluded: boolean
-  /** It only reads an archive. */
+  /** The member has the tag nostream: it only reads an archive. */
   readonly isOffline: boolean
-  /** The name and the address of each client that it sends WAL to. */
+  /** The name and the address of each client to which the member sends WAL. */
   readonly receivers: readonly (readonly unknown[])[]
 }
 
-/** undefined for the answer of another program. */
+/** Parses the body of `/health`; undefined for the response of another program. */
 export function readMember(body: string): Member | undefined {
   try {
     const { patroni, role, state, xlog = {}, tags = {}, replication = [], ...rest } = JSON.parse(body)
@@ -48,14 +51,13 @@ export function readMember(body: string): Member | undefined {
 }
 
 export interface NamedMember extends Member {
-  /** Its name and its address in the pool. */
+  /** The name and the address of the member in the pool. */
   readonly names: readonly string[]
 }
 
 /**
- * undefined for the leader, and if none is known: then no replica can follow.
- * @param all the members of one cluster
- * @param now milliseconds since the epoch
+ * Returns the replication state of a member. undefined for the leader, and if no single leader is known: then no replica can
+ * follow. `all` are the members of one cluster, and `now` is in milliseconds since the epoch.
  */
 export function findReplication(
   member: NamedMember,
@@ -77,7 +79,7 @@ export function findReplication(
     if (member.isExcluded || age < patience.behind || !(lag >= leastLagBytes)) return follows
     return uptime < catchUpSeconds ? { state: 'starting' } : { state: 'behind', seconds: age }
   }
-  // It may connect with another name and from another address.
+  // The member may connect with another name and from another address.
   const hasStranger: boolean = receivers.some(each => !all.some(one => isOf(one, each)))
   // A switchover begins a new timeline.
   const isStale: boolean =

@@ -1,4 +1,7 @@
-/** These queries return only numbers, and the addresses of replicas. They need a privilege only for the latter, and for wait events. */
+/**
+ * The queries for the connections, lock waits and replication of PostgreSQL, and the parsers of their results.
+ * They return only numbers, and the addresses of replicas. They need a privilege only for the latter, and for wait events.
+ */
 import { parseAddress } from '#core/address.ts'
 import {
   catchUpSeconds,
@@ -13,12 +16,13 @@ import { type Condition, lockSeconds, readAmount, readSeconds, readUsage } from 
 
 export type Row = Readonly<Record<string, unknown>>
 
-/** A query that fails would leave an error in the log. */
+/** Tests whether the other queries can run. A query that fails would leave an error in the log. */
 export const accessQuery: string = `SELECT current_setting('server_version_num')::int >= 100000 AND count(*) = 4 AS allowed
 FROM pg_class WHERE relname IN ('pg_locks', 'pg_stat_activity', 'pg_stat_replication', 'pg_stat_wal_receiver')
 AND has_table_privilege(oid, 'SELECT')`
 
 /**
+ * The query for connections, lock waits, commits and replication.
  * Clients wait on purpose for an advisory lock, and CREATE INDEX CONCURRENTLY for a virtualxid. Autovacuum has no user.
  * `waitstart` exists since version 14. Without a privilege, `sync_state` is null, so each replica may be synchronous.
  */
@@ -49,11 +53,11 @@ SELECT (SELECT count(*) FROM clients) AS connections,
   round(extract(epoch FROM now() - pg_last_xact_replay_timestamp())) AS age,
   round(extract(epoch FROM now() - pg_postmaster_start_time())) AS uptime`
 
-/** A logical replica has a database, and is a client. */
+/** Lists the physical replicas. A logical replica has a database, and counts as a client. */
 export const replicasQuery: string = `SELECT host(r.client_addr) AS address, r.state, round(extract(epoch FROM flush_lag)) AS lag
 FROM pg_stat_replication r JOIN pg_stat_activity a USING (pid) WHERE a.datid IS NULL LIMIT ${maxReplicas}`
 
-/** @param replicas undefined for a replica */
+/** Parses the row of `conditionQuery` and those of `replicasQuery`. `replicas` is undefined if the server is a replica. */
 export function readPostgresqlCondition(row: Row, replicas: readonly Row[] | undefined): Condition {
   const clients: number | undefined = readAmount(row.waiting)
   if (clients === undefined) return { isUnread: true }
@@ -84,7 +88,7 @@ function readReplication(row: Row): Replication {
   if (row.is_paused === 't') return { state: 'stopped', reason: 'paused' }
   if (row.is_streaming !== 't') {
     if (uptime < patience.interrupted) return { state: 'starting' }
-    // It only connects after it has applied all that it has, and some replicas only read an archive.
+    // A replica only connects after it has applied all that it has, and some replicas only read an archive.
     const mayWait: boolean = row.has_streamed !== 't' && (delay > 0 || row.has_archive === 't')
     return mayWait ? { state: 'unknown' } : { state: 'interrupted', reason: 'no link' }
   }
@@ -93,7 +97,10 @@ function readReplication(row: Row): Replication {
   return uptime < catchUpSeconds ? { state: 'starting' } : { state: 'behind', seconds: age }
 }
 
-/** The primary cannot tell a slow replay from a delay on purpose. So only the time until the replica has the data counts. */
+/**
+ * Parses a row of `replicasQuery`. The primary cannot distinguish a slow replay from an intended delay.
+ * So only the time until the replica has the data counts.
+ */
 function readReplica({ address: given, state, lag }: Row): Downstream {
   const address: string = parseAddress(`${given}`)?.text ?? ''
   const seconds: number = readSeconds(lag) ?? 0

@@ -1,4 +1,7 @@
-/** The start of a session. PostgreSQL logs nothing if a client leaves when it is asked for its password. */
+/**
+ * Writes and parses the messages at the start of a PostgreSQL session.
+ * PostgreSQL logs nothing if a client leaves when its password is requested.
+ */
 
 import { describeError, describeForeign, type Standing, serves } from './standing.ts'
 
@@ -6,7 +9,7 @@ export const tlsRequest: Buffer = Buffer.from('0000000804d2162f', 'hex')
 export const terminate: string = 'X\0\0\0\x04'
 const version = 0x30000
 
-/** Whether the server offers TLS. If it cannot start a process, it sends an error as plain text. */
+/** Returns whether the server offers TLS. If it cannot start a process, it sends an error as plain text instead. */
 export function readTlsOffer(heard: Buffer): boolean | Standing | undefined {
   const text: string = heard.toString()
   if (text === 'S' || text === 'N') return text === 'S'
@@ -24,19 +27,19 @@ export function writeStartup(user: string, database: string): Buffer {
   return message
 }
 
-/** The first answer to the startup message: a request for the password, an error, or an accepted login. */
+/** Parses the first response to the startup message: a request for the password, an error, or an accepted login. */
 export function readLoginAnswer(heard: Buffer): Standing | undefined {
   if (!/^(?:[RE]\0{0,2}$|[RE]\0\0|$)/.test(heard.toString('latin1', 0, 3))) return describeForeign(heard)
   const [first] = listMessages(heard)
   return first && (first.type === 'E' ? readError(first.body) : serves)
 }
 
-/** The server needs no password. */
+/** True if the server has accepted the login without a password. */
 export function isLoggedIn(heard: Buffer): boolean {
   return heard.toString('latin1', 0, 9) === 'R\0\0\0\x08\0\0\0\0'
 }
 
-/** The rest after an accepted login. Since version 14, it shows a standby. */
+/** Parses the messages after an accepted login. Since version 14, they show whether the server is a standby. */
 export function readSession(heard: Buffer): Standing | undefined {
   let isReadOnly: boolean | undefined
   // This may concern the whole server, or only the role of the check.
@@ -68,7 +71,7 @@ function readError(body: string): Standing {
   return classifyPostgresql(find('C'), find('M'))
 }
 
-/** PgBouncer uses one SQLSTATE for all its errors, so only their words tell them apart. */
+/** Patterns for the errors of PgBouncer. It uses one SQLSTATE for all of them, so only their texts distinguish them. */
 const ofPooler = {
   code: '08P01',
   ours: /no such (?:user|database)|authentication failed|for this user|max_user_/,
@@ -76,7 +79,7 @@ const ofPooler = {
     /no more connections|cannot connect|wait_timeout|login has been failing|server_login_retry|shutting down|is disabled|server down|connections exceeded/,
 } as const
 
-/** @param code the SQLSTATE */
+/** Classifies an error of PostgreSQL or PgBouncer by its SQLSTATE (`code`) and its text. */
 export function classifyPostgresql(code: string, words: string): Standing {
   return describeError(findKind(code, words), words, code)
 }

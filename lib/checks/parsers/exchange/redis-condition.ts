@@ -1,11 +1,17 @@
-/** The sections of INFO. A forbidden CONFIG would leave an entry in the ACL log. */
+/**
+ * Derives the memory usage, connections and replication of Redis from INFO alone.
+ * A forbidden CONFIG would leave an entry in the ACL log.
+ */
+
+/** The fields of the sections of INFO. */
 import { parseAddress } from '#core/address.ts'
 import { type Downstream, follows, maxReplicas, patience, type Replication } from '#core/replication.ts'
 import { type Condition, isNearLimit, readAmount, readSeconds, readUsage, type Usage } from './condition.ts'
 
+/** The fields of the sections of INFO. */
 export type Info = ReadonlyMap<string, string>
 
-/** The fields in the answers to so many INFO commands. undefined while they are incomplete. */
+/** Parses the fields in the responses to `answers` INFO commands. undefined while they are incomplete. */
 export function readInfo(heard: Buffer, answers: number): Info | undefined {
   const text: string = heard.toString('latin1')
   let at: number = 0
@@ -18,7 +24,7 @@ export function readInfo(heard: Buffer, answers: number): Info | undefined {
   return new Map(text.matchAll(/^(\w+):(.*)$/gm).map(([, key = '', value = '']) => [key, value]))
 }
 
-/** @param earlier the same fields a moment ago */
+/** Derives the health of Redis from INFO. `earlier` has the same fields from a moment ago, to show which counters rise. */
 export function readRedisCondition(info: Info, earlier: Info = info): Condition {
   const connections: Usage | undefined = readUsage(info.get('connected_clients'), info.get('maxclients'))
   if (!info.has('used_memory')) return { isUnread: true }
@@ -33,11 +39,14 @@ export function readRedisCondition(info: Info, earlier: Info = info): Condition 
   return { connections, isRejecting, memory, refusal, replicas: listReplicas(info) }
 }
 
-/** An old rise of a counter does not count. If its cause may last, only a second reading shows that. */
+/**
+ * True if INFO must be read again to see whether an error counter still rises.
+ * An old rise does not count, but its cause may last.
+ */
 export function needsSecondReading(info: Info): boolean {
   const { refusal, memory, connections } = readRedisCondition(info)
   const has = (key: string): boolean => readCounter(info, key) > 0
-  // INFO does not show how many replicas it demands.
+  // INFO does not show how many replicas the server demands.
   const good: number = Number(info.get('min_slaves_good_slaves'))
   const hasFew: boolean = good === 1 || good < Number(info.get('connected_slaves'))
   const mayRefuse: boolean =
@@ -45,7 +54,7 @@ export function needsSecondReading(info: Info): boolean {
   return (refusal === undefined && mayRefuse) || (has('rejected_connections') && isNearLimit(connections))
 }
 
-/** Such a policy can only evict keys that expire. The section `keyspace` counts them. */
+/** True if the eviction policy can only evict keys that expire. The section `keyspace` counts them. */
 export function evictsVolatile(info: Info): boolean {
   return info.get('maxmemory') !== '0' && /^volatile/.test(info.get('maxmemory_policy') ?? '')
 }
@@ -74,7 +83,7 @@ function readLink(info: Info): Replication {
   return { state: 'interrupted', reason: 'no link', seconds }
 }
 
-/** Of `slave0:ip=192.0.2.22,port=6379,state=online,offset=42,lag=0`. */
+/** Parses lines such as `slave0:ip=192.0.2.22,port=6379,state=online,offset=42,lag=0`. */
 function listReplicas(info: Info): Downstream[] {
   const lines = [...info].filter(([key]) => /^slave\d+$/.test(key)).slice(0, maxReplicas)
   return lines.map(([, line]): Downstream => {

@@ -4,7 +4,7 @@ export function writeCommand(...words: readonly string[]): string {
   return `*${words.length}\r\n${words.map(word => `$${Buffer.byteLength(word)}\r\n${word}\r\n`).join('')}`
 }
 
-/** The answer to AUTH or PING. Redis also refuses PING while it loads its data, or cannot save them. */
+/** Parses the response to AUTH or PING. Redis also refuses PING while it loads its data, or cannot save them. */
 export function readRedisStatus(heard: Buffer): Standing | undefined {
   const [line = '', rest] = heard.toString().split('\r\n', 2)
   if (/^[^+-]/.test(line)) return describeForeign(heard)
@@ -17,7 +17,7 @@ export function readRedisStatus(heard: Buffer): Standing | undefined {
   return describeError(/^(?:NOAUTH|NOPERM|WRONGPASS)|password/.test(words) ? 'refuses us' : 'unclear', words)
 }
 
-/** The answer to INFO replication. A Sentinel has no role, and a server may forbid the command. */
+/** Parses the role in the response to INFO replication. A Sentinel has no role, and a server may forbid the command. */
 export function readRedisRole(heard: Buffer): Standing | undefined {
   const text: string = heard.toString('latin1')
   if (!text.includes('\n')) return undefined

@@ -1,6 +1,9 @@
 import { describeError, describeForeign, namesAddress, type Standing, serves } from './standing.ts'
 
-/** The last line counts: postscreen begins with 220, and may end with 421. A 5xx may come from a block list. */
+/**
+ * Classifies an SMTP greeting; undefined while it is incomplete.
+ * The last line counts: postscreen begins with 220, and may end with 421. A 5xx may come from a block list.
+ */
 export function readSmtpGreeting(heard: Buffer, ownAddress: string): Standing | undefined {
   const text: string = heard.toString()
   if (!/^(?:[245]\d\d[ \r\n-]|\d{0,3}$)/.test(text)) return describeForeign(heard)

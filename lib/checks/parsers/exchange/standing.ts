@@ -1,3 +1,5 @@
+/** The result of a protocol handshake with PostgreSQL, MySQL, Redis or SMTP, and helpers for the parsers that produce it. */
+
 import { admit, withheld } from '../foreign/admit.ts'
 import type { Condition } from './condition.ts'
 
@@ -11,24 +13,27 @@ export const productNames: Readonly<Record<Protocol, string>> = {
   smtp: 'SMTP',
 }
 
-/** What the first exchange shows about a server. */
+/** What the protocol handshake shows about a server. */
 export interface Standing {
-  /** `refuses us`: the error only concerns our login or host. `unclear`: it may concern all clients. `foreign`: another protocol. */
+  /**
+   * `refuses us`: the error only concerns the login or the host of the check. `unclear`: it may concern all clients.
+   * `foreign`: the server speaks another protocol.
+   */
   readonly kind: 'serves' | 'rejects clients' | 'refuses us' | 'unclear' | 'foreign'
-  /** The known parts of the error of the server. */
+  /** The known parts of the server's error text. */
   readonly words?: string
-  /** Absent if the server does not show it. */
+  /** Whether the server is read-only. Absent if it does not show that. */
   readonly isReadOnly?: boolean
-  /** Only if the exchange asks for it, and the server lets the check in. */
+  /** The health of the database. Set only if it was requested, and the server has accepted the login. */
   readonly condition?: Condition
 }
 
-/** Gets all that the server has sent since the last request. Returns undefined while that is incomplete. */
+/** Parses all that the server has sent since the last request. Returns undefined while that is incomplete. */
 export type Reader<T = Standing> = (heard: Buffer) => T | undefined
 
 export const serves: Standing = { kind: 'serves' }
 
-/** @param code names an error whose words are unknown, for example because they are translated */
+/** Builds the result for an error of the server. `code` is shown if the text is unknown, for example because it is translated. */
 export function describeError(kind: Standing['kind'], words: string, code = ''): Standing {
   const shown: string = admit(words)
   return { kind, words: shown === withheld && /^[\dA-Z]{4,5}$/.test(code) ? `error ${code}` : shown }
@@ -38,7 +43,10 @@ export function describeForeign(heard: Buffer): Standing {
   return describeError('foreign', heard.toString('utf8', 0, 100))
 }
 
-/** Behind a proxy, an error names the address of the proxy, which all clients share. */
+/**
+ * True if an error text contains this address.
+ * Behind a proxy, an error names the address of the proxy, which all clients share.
+ */
 export function namesAddress(words: string, address: string): boolean {
   return words.split(/[^\w.:]+/).some(word => word.replace(/[.:]$/, '') === address)
 }

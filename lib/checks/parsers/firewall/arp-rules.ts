@@ -1,3 +1,5 @@
+/** Parses the rules of arptables and nft that keep a real server from answering ARP for a VIP, or from announcing it. */
+
 import { type Fields, isObject, objectsIn, textIn } from '../host/json.ts'
 import { type FindNamed, listOf, readAddress, readValue } from './nft-condition.ts'
 import { contains, spanOf } from './span.ts'
@@ -5,9 +7,9 @@ import { contains, spanOf } from './span.ts'
 /** A rule that drops or rewrites ARP packets about some addresses of this host. Plain JSON. */
 export interface ArpRule {
   readonly addresses: readonly string[]
-  /** It is about all other addresses. */
+  /** The rule is negated: it applies to all other addresses. */
   readonly not?: true
-  /** `announcements` are the requests of this host, which name their sender. */
+  /** What the rule prevents. `announcements` are the requests of this host, which name their sender. */
   readonly stops: readonly ('answers' | 'announcements')[]
 }
 
@@ -27,7 +29,10 @@ interface ArpMatch {
   readonly operation: 'request' | 'reply' | undefined
 }
 
-/** The VIP is the target of the requests that arrive, and the sender of all that leaves. */
+/**
+ * Converts a match into a rule, if it can keep a VIP quiet.
+ * The VIP is the target of the requests that arrive, and the sender of all that leaves.
+ */
 function toRule({ hook, field, addresses, isNegated, operation }: ArpMatch): ArpRule[] {
   if (hook === (field === 'target' ? 'output' : 'input') || hook === 'forward') return []
   const answers = operation !== (field === 'target' ? 'reply' : 'request')
@@ -39,7 +44,7 @@ function toRule({ hook, field, addresses, isNegated, operation }: ArpMatch): Arp
   return [{ addresses, ...(isNegated && { not: true }), stops }]
 }
 
-/** The output of `arptables -L -n`, of both variants; undefined for any other text. */
+/** Parses the output of `arptables -L -n`, of both variants; undefined for any other text. */
 export function parseArptables(text: string): ArpRule[] | undefined {
   const [before, ...chains] = text.split(/^Chain /m)
   if (before?.trim() !== '' || (text !== '' && !text.endsWith('\n'))) return undefined
@@ -66,7 +71,7 @@ function readLine(line: string, hook: string): ArpRule[] {
   )
 }
 
-/** A rule of nft in a table of the family arp or netdev. */
+/** Parses a rule of nft in a table of the family arp or netdev. */
 export function readNftArpRule({ expr }: Fields, hook: string, findNamed: FindNamed): ArpRule[] {
   const statements = objectsIn(expr)
   if (!statements.some(each => ['drop', 'mangle', 'xt', 'jump', 'goto'].some(name => name in each))) return []

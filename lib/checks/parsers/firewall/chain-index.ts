@@ -1,14 +1,19 @@
+/** Indexes of firewall chains and rules, so that packets can be traced quickly through a large ruleset. */
+
 import { type Chain, listPorts, listValues, type Rule, type Ruleset } from './ruleset.ts'
 import { type Span, spanOf } from './span.ts'
 
-/** A rule that may match, and whether the chain allows other packets up to there. */
+/** A rule with its position. `allows` is true if the chain has an accepting rule up to this position. */
 export interface IndexedRule {
   readonly at: number
   readonly rule: Rule
   readonly allows: boolean
 }
 
-/** Many hosts have a rule for each address or port. Each packet needs only those for its own. */
+/**
+ * Indexes the rules of a chain by destination address and port.
+ * Many hosts have a rule for each address or port, and a packet only needs those for its own.
+ */
 export class ChainIndex {
   readonly #all: readonly IndexedRule[]
   readonly #general: IndexedRule[] = []
@@ -29,7 +34,7 @@ export class ChainIndex {
     }
   }
 
-  /** The rules that may match packets to this address and port, in their order. */
+  /** Returns the rules that may match packets to this address and port, in their order. */
   select(address: Span | undefined, port: number | undefined): readonly IndexedRule[] {
     if ((address === undefined && this.#byAddress.size > 0) || (port === undefined && this.#byPort.size > 0))
       return this.#all
@@ -42,7 +47,7 @@ export class ChainIndex {
 
 const named = new WeakMap<Ruleset, Map<string, Map<string, Chain>>>()
 
-/** Kubernetes makes thousands of chains. */
+/** Finds a chain by table and name in a cached index, because Kubernetes makes thousands of chains. */
 export function findChain(ruleset: Ruleset, table: string, name: string): Chain | undefined {
   let tables = named.get(ruleset)
   if (tables === undefined) {
@@ -53,7 +58,7 @@ export function findChain(ruleset: Ruleset, table: string, name: string): Chain 
   return tables.get(table)?.get(name)
 }
 
-/** The selected rules of these chains, and of all chains to which a selected rule leads. */
+/** Returns the selected rules of these chains, and of all chains to which a selected rule leads. */
 export function mapReached(
   ruleset: Ruleset,
   starts: readonly Chain[],
@@ -69,7 +74,7 @@ export function mapReached(
   return reached
 }
 
-/** The most rules that a packet can meet: a chain counts once for each way to it. */
+/** Returns the maximum number of rules that a packet can meet: a chain counts once for each path to it. */
 export function countReachable(ruleset: Ruleset): number {
   const counts = new Map<Chain, number>()
   const countFrom = (chain: Chain | undefined): number => {
@@ -88,13 +93,13 @@ export function countReachable(ruleset: Ruleset): number {
   return ruleset.reduce((sum, chain) => sum + (chain.base === undefined ? 0 : countFrom(chain)), 0)
 }
 
-/** The only port that a rule is about. */
+/** Returns the destination port of a rule, if it has exactly one. */
 function portOf({ conditions }: Rule): number | undefined {
   const ranges = listPorts(conditions)
   return ranges.length === 1 && ranges[0]?.[0] === ranges[0]?.[1] ? ranges[0]?.[0] : undefined
 }
 
-/** The only address that a rule is about. */
+/** Returns the destination address of a rule, if it has exactly one. */
 function addressOf({ conditions }: Rule): number | bigint | undefined {
   const [value, ...others] = listValues(conditions, 'address')
   if (value === undefined || others.length > 0) return undefined

@@ -12,7 +12,7 @@ const names: Readonly<Record<string, string>> = {
   hops: 'ttl',
 }
 
-/** A rule of nft in a few words, because its JSON has no text: `tcp dport 80 drop`. */
+/** Formats a rule of nft in a few words, because its JSON has no text: `tcp dport 80 drop`. */
 export function describeRule({ conditions, actions }: Omit<Rule, 'text'>): string {
   return [...conditions.flatMap(describeCondition), ...actions.map(describeAction)].join(' ')
 }

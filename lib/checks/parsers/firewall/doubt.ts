@@ -1,3 +1,8 @@
+/**
+ * Finds the firewall rule that keeps the check from deciding whether a client's packet passes, so that it can be reported as
+ * not checked.
+ */
+
 import { follow } from './follow.ts'
 import { type Assume, type Match, matchAll, type Traced } from './match.ts'
 import type { Packet } from './packet.ts'
@@ -22,8 +27,8 @@ export interface Doubt {
 }
 
 /**
- * Undefined if the packet of an ordinary client passes, whatever the unknown parts of the rules do. Rules may also let in only
- * some addresses: that is intended.
+ * Returns the rule at which it is undecided whether a packet passes. undefined if the packet of an ordinary client passes,
+ * whatever the unknown parts of the rules do. Rules may also let in only some addresses: that is intended.
  */
 export function findDoubt(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet): Doubt | undefined {
   if (!meetsRules(ruleset, hooks, packet)) return undefined
@@ -41,19 +46,22 @@ export function findDoubt(ruleset: Ruleset, hooks: readonly Hook[], packet: Pack
 }
 
 function blame({ doubt, marker, packet }: PacketPath, stop: Doubt | undefined): Doubt | undefined {
-  // The check does not know whether the packet enters the chain. Its rule says more than that.
+  // The check does not know whether the packet enters the chain. The rule that stops it is more informative.
   if (doubt?.rule.text === '') return stop
   const asksForMark = doubt?.rule.conditions.some(({ on }) => on === 'mark')
   return asksForMark && packet.mark === undefined ? (marker ?? doubt) : doubt
 }
 
-/** The packet for each sender that the rules let in, if these are few. One rule may allow a sender that another one bans. */
+/**
+ * Returns a copy of the packet for each sender that the rules let in, if these are few.
+ * One rule may allow a sender that another one bans.
+ */
 function listClients(ruleset: Ruleset, packet: Packet): readonly Packet[] {
   const outside = packet.outside?.map(spanOf) ?? []
   const friends = listFriends(ruleset).filter(
     each => each.includes(':') === (packet.family === 6) && !outside.some(one => contains(one, spanOf(each))),
   )
-  // The whole network stands for the clients that no rule names.
+  // The whole network represents the clients that no rule names.
   const clients = [...friends, packet.family === 4 ? '0.0.0.0/0' : '::/0']
   // Other destinations that the rules allow are the servers of this host, not its clients.
   if (packet.address === undefined && packet.sourcePort !== undefined)
@@ -63,7 +71,7 @@ function listClients(ruleset: Ruleset, packet: Packet): readonly Packet[] {
     : [packet]
 }
 
-/** Whether the check reports that the packet is dropped. Then it needs no doubt. */
+/** True if the packet is certainly dropped. The check reports that, so it needs no gap. */
 export function isDropped(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet): boolean {
   return follow(ruleset, hooks, packet)?.how === 'dropped'
 }
@@ -79,10 +87,13 @@ function listPassing({ passed, ends }: Walk): PacketPath[] {
   return [...passed, ...ends.flatMap(({ way, stop }) => (stop.how === 'dropped' ? [] : way))]
 }
 
-/** The ports from which Linux connects. Most of those of other systems are among them. */
+/** The ephemeral ports from which Linux connects. Most of those of other systems are among them. */
 const clientPorts: Range = [32_768, 60_999]
 
-/** What ordinary clients do. judgeLimits() reports the limits that are too low for them. */
+/**
+ * Decides open conditions as they would be for an ordinary client.
+ * `judgeLimits` reports the limits that are too low for such clients.
+ */
 const assumeUsualClient: Assume = (condition, packet) => {
   switch (condition.on) {
     case 'limit':
@@ -95,7 +106,7 @@ const assumeUsualClient: Assume = (condition, packet) => {
     case 'reverse path':
       return 'no'
     case 'place':
-      // An answer goes to another host. The packets of health checks name their own port.
+      // A response goes to another host. The packets of health checks name their own port.
       if (packet.sourcePort === undefined || packet.port !== undefined) return 'maybe'
       return condition.values.includes('unicast') ? 'yes' : 'no'
     case 'in':
@@ -114,7 +125,10 @@ function isClientPort({ on }: Condition, { port, sourcePort }: Traced): boolean 
   return (on === 'port' ? sourcePort : port) !== undefined
 }
 
-/** @param few so many values of the range make no difference */
+/**
+ * Returns `yes` if the ranges cover nearly all of a range, and `no` if they cover nearly none.
+ * Up to `few` values make no difference.
+ */
 function matchMost(ranges: readonly Range[], [from, to]: Range, few = 100): Match {
   const count = ranges.reduce(
     (sum, [low, high]) => sum + Math.max(0, Math.min(high, to) - Math.max(low, from) + 1),
@@ -124,7 +138,7 @@ function matchMost(ranges: readonly Range[], [from, to]: Range, few = 100): Matc
   return count > to - from - few ? 'yes' : 'maybe'
 }
 
-/** These fields differ from packet to packet, and the check understands each rule about them. */
+/** The fields that differ from packet to packet. The check understands each rule about them. */
 const varying: readonly Condition['on'][] = [
   'source',
   'address',
@@ -136,7 +150,7 @@ const varying: readonly Condition['on'][] = [
   'flags',
 ]
 
-/** After a redirect, a packet has one of the addresses of this host. */
+/** True if the condition tests the destination of a redirected packet, which is one of the addresses of this host. */
 function isOwnAddress({ on }: Condition, { isRedirected }: Traced): boolean {
   return on === 'address' && isRedirected === true
 }
@@ -151,7 +165,7 @@ function isUnknown(condition: Condition, packet: Traced): boolean {
 
 const ofAnyClient: Assumptions = { assume: assumeUsualClient, isUnknown }
 
-/** No rule names the address of this client. */
+/** The assumptions for a client whose address no rule names. */
 const ofStranger: Assumptions = {
   assume: (condition, packet) =>
     condition.on === 'source' || (condition.on === 'address' && !isOwnAddress(condition, packet))

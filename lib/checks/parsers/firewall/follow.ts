@@ -1,3 +1,5 @@
+/** Traces a sample packet through a firewall ruleset: where it stops, whether it is translated, and which mark it gets. */
+
 import type { Packet } from './packet.ts'
 import type { Hook, Ruleset } from './ruleset.ts'
 import { type FilterPosition, meetsRules, type Stop, Walk } from './walk.ts'
@@ -5,8 +7,8 @@ import { type FilterPosition, meetsRules, type Stop, Walk } from './walk.ts'
 export type { FilterPosition, Stop }
 
 /**
- * Follows a packet through the hooks. Returns a stop only if the packet ends there whatever the unknown conditions are. So
- * undefined means: it passes, or it may. findDoubt() tells these apart.
+ * Follows a packet through the hooks. Returns a stop only if the packet ends there whatever the unknown conditions are.
+ * So undefined means that it passes, or may pass. `findDoubt` distinguishes these two.
  */
 export function follow(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet): Stop | undefined {
   if (!meetsRules(ruleset, hooks, packet)) return undefined
@@ -26,17 +28,17 @@ export function mayStop(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet
   return ends.length > 0 || hasGivenUp
 }
 
-/** The first rule that may change an address or a port of the packet. */
+/** Returns the first rule that may change an address or a port of the packet. */
 export function findTranslation(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet): Stop | undefined {
   return new Walk(ruleset, hooks, packet).ends.find(({ stop }) => stop.how !== 'dropped')?.stop
 }
 
-/** Whether the packet meets so many rules that follow() gives up. */
+/** True if the packet meets so many rules that `follow` gives up. */
 export function exceedsLimit(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet): boolean {
   return new Walk(ruleset, hooks, packet).hasGivenUp
 }
 
-/** The rule that gives a packet its last firewall mark, and this mark; undefined if both are not certain. */
+/** Returns the rule that gives a packet its last firewall mark, and this mark; undefined unless both are certain. */
 export function followMark(
   ruleset: Ruleset,
   hooks: readonly Hook[],

@@ -2,8 +2,8 @@
 export type Variant = 'nft' | 'legacy'
 
 /**
- * The variant in the first comment of iptables-save, or in its version: `iptables-save v1.8.9 (nf_tables)`. Versions before
- * 1.8 have only one. Undefined if the line does not show it.
+ * Parses the variant from the first comment of iptables-save, or from its version: `iptables-save v1.8.9 (nf_tables)`.
+ * Versions before 1.8 have only one. Undefined if the line does not show it.
  */
 export function parseVariant(line: string): Variant | undefined {
   if (line.includes('(nf_tables)')) return 'nft'

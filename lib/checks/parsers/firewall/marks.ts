@@ -1,3 +1,5 @@
+/** Finds the firewall rules that set a mark for an IPVS fwmark service, and the packets to which they apply. */
+
 import { findChain, mapReached } from './chain-index.ts'
 import { type FilterPosition, followMark } from './follow.ts'
 import type { Packet } from './packet.ts'
@@ -13,8 +15,8 @@ import {
 } from './ruleset.ts'
 
 /**
- * The ports of the rules that may give a packet this mark before it reaches a service of this host; `any` if one of them
- * names no ports.
+ * Returns the ports of the rules that may give a packet this mark before it reaches a service of this host; `any` if one of
+ * them names no ports.
  */
 export function findMarkedPorts(ruleset: Ruleset, family: 4 | 6, mark: number): readonly Range[] | 'any' {
   const rules = findSetters(ruleset, family, mark)
@@ -22,14 +24,14 @@ export function findMarkedPorts(ruleset: Ruleset, family: 4 | 6, mark: number): 
   return ports.some(({ length }) => length === 0) ? 'any' : ports.flat()
 }
 
-/** The addresses and ports for which a rule sets this mark, as far as it names them. */
+/** Returns a sample packet for each rule that sets this mark, with the address and port as far as the rule names them. */
 export function findMarkedPackets(ruleset: Ruleset, family: 4 | 6, mark: number): Packet[] {
   return findSetters(ruleset, family, mark).map(({ conditions }) =>
     packetFor(conditions, family, () => undefined),
   )
 }
 
-/** The interfaces or addresses to which all rules for this mark are limited; none if one of them is not. */
+/** Returns the interfaces or addresses to which all rules for this mark are limited; none if one of the rules has no such limit. */
 export function findMarkedValues(
   ruleset: Ruleset,
   family: 4 | 6,
@@ -52,8 +54,8 @@ function findSetters(ruleset: Ruleset, family: 4 | 6, mark: number): readonly Ru
 }
 
 /**
- * A later rule that certainly replaces this mark, for all packets that get it.
- * @param findLinks the interfaces by which packets to this address arrive; without an address, those of all VIPs
+ * Finds a later rule that certainly replaces this mark, for all packets that get it.
+ * `findLinks` returns the interfaces by which packets to an address arrive; without an address, those of all VIPs.
  */
 export function findOverwriter(
   ruleset: Ruleset,
@@ -89,7 +91,10 @@ function packetFor(
 
 const marking = new WeakMap<Ruleset, Map<4 | 6, readonly FilterPosition[]>>()
 
-/** The rules that may change the mark of an incoming packet. After a reload, a chain may exist to which no rule leads. */
+/**
+ * Lists the rules that may change the mark of an incoming packet.
+ * Only reachable chains count: after a reload, a chain may exist to which no rule leads.
+ */
 function listMarking(ruleset: Ruleset, family: 4 | 6): readonly FilterPosition[] {
   const starts = ruleset.filter(
     ({ base, families }) =>
@@ -103,12 +108,15 @@ function listMarking(ruleset: Ruleset, family: 4 | 6): readonly FilterPosition[]
   return found
 }
 
-/** What looks like a jump to an unknown chain is a target that the parser does not know, such as TPROXY: it may set marks. */
+/**
+ * True if the action is a target that the parser does not know, such as TPROXY.
+ * It looks like a jump to an unknown chain, and may set marks.
+ */
 function isTarget(action: Action, { table }: Chain, ruleset: Ruleset): boolean {
   return action.do === 'jump' && findChain(ruleset, table, action.chain) === undefined
 }
 
-/** Bits outside the mask may come from another rule. */
+/** True if the action may set this mark. Bits outside the mask may come from another rule. */
 function maySet(action: Action, mark: number): boolean {
   if (action.do === 'mark') return ((action.value ^ mark) & action.mask) === 0 && action.value !== 0
   return action.do === 'restore mark' || action.do === 'unknown'

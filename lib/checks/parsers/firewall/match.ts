@@ -1,14 +1,16 @@
+/** Evaluates the conditions of a firewall rule for a sample packet, with the result yes, no or maybe. */
+
 import type { Packet } from './packet.ts'
 import type { Condition, Hook, TextField } from './ruleset.ts'
 import { contains, isWhole, type Span, spanOf } from './span.ts'
 
-/** Whether a condition matches a packet: a field that is unknown may have any value. */
+/** Whether a condition matches a packet. A field that is unknown may have any value. */
 export type Match = 'yes' | 'no' | 'maybe'
 
-/** Decides a condition that the packet leaves open, without regard to its `not`. */
+/** A function that decides a condition which the packet leaves open, without regard to its `not`. */
 export type Assume = (condition: Condition, packet: Traced) => Match
 
-/** A packet with its addresses as numbers: each rule needs them. */
+/** A packet with its addresses also as numbers, because each rule needs them. */
 export interface Traced extends Packet {
   readonly to: Span | undefined
   readonly from: Span | undefined
@@ -17,7 +19,10 @@ export interface Traced extends Packet {
 
 const noInterface = ['']
 
-/** All results have the same fields in the same order. With `...packet`, V8 would need several times longer for each rule. */
+/**
+ * Prepares a packet for matching.
+ * All results have the same fields in the same order: with `...packet`, V8 would need several times longer for each rule.
+ */
 export function trace(packet: Packet, hooks: readonly Hook[] = []): Traced {
   const { family, protocol, source, outside, address, place, sourcePort, port, out, states, flags, type } =
     packet
@@ -154,7 +159,7 @@ function matchText(condition: TextCondition, packet: Traced): Match {
   }
 }
 
-/** Several values are possible: it matches if all of them do. */
+/** Matches a field that has several possible values: `yes` if all of them pass the test, `maybe` if some do. */
 function matchEach(possible: readonly string[] | undefined, test: (value: string) => boolean): Match {
   if (possible === undefined) return 'maybe'
   if (possible.every(test)) return 'yes'
@@ -171,7 +176,7 @@ function matchUnknownAddress({ notTo }: Traced, values: readonly string[]): Matc
   return isExcluded ? 'no' : 'maybe'
 }
 
-/** A client may have any address, except those of some networks. */
+/** Matches an unknown source address. A client may have any address, except those of some networks. */
 function matchClients({ except }: Traced, spans: readonly Span[]): Match {
   if (spans.some(isWhole)) return 'yes'
   return spans.every(span => except.some(each => contains(each, span))) ? 'no' : 'maybe'
@@ -181,7 +186,7 @@ function isAmong(address: Span, condition: TextCondition): boolean {
   return spansOf(condition).some(span => contains(span, address))
 }
 
-/** The addresses of a condition as numbers. Each packet needs them again. */
+/** Caches the addresses of a condition as numbers, because each packet needs them again. */
 const known = new WeakMap<TextCondition, readonly Span[]>()
 
 function spansOf(condition: TextCondition): readonly Span[] {

@@ -1,3 +1,5 @@
+/** Translates the `match` expressions in the JSON output of nft into the conditions of the firewall model. */
+
 import { type Fields, isObject, numberIn, textIn } from '../host/json.ts'
 import { nameProtocol } from './protocols.ts'
 import {
@@ -10,22 +12,25 @@ import {
   unknown,
 } from './ruleset.ts'
 
-/** The elements of `@NAME`, or the fields of `limit NAME`. */
+/** Looks up a named object of the table: the elements of `@NAME`, or the fields of `limit NAME`. */
 export type FindNamed = (name: string) => unknown
 
-/** What a rule compares. `tcp dport` implies that the packet is one of TCP, even with `!=`. */
+/** A packet field that a rule compares. `implied` has further conditions: `tcp dport` implies TCP, even with `!=`. */
 interface Field {
   readonly implied: readonly Condition[]
-  /** The condition that the field has one of these values. */
+  /** Returns the condition that the field has one of these values. */
   readonly equals: (values: readonly unknown[]) => Condition
-  /** The condition that it has one of these bits. */
+  /** Returns the condition that the field has one of these bits. */
   readonly has?: (bits: unknown) => Condition
 }
 
-/** Many rules may use the same large set. The key of the inner map is the field that they look up. */
+/**
+ * Caches the conditions of named sets, because many rules may use the same large set.
+ * The key of the inner map is the field that they look up.
+ */
 const ofSets = new WeakMap<object, Map<string, Condition>>()
 
-/** The condition of a `match`, after those that it implies. Each form that is not listed here is unknown. */
+/** Returns the condition of a `match`, after those that it implies. Each form that is not listed here is unknown. */
 export function readCondition({ op, left, right }: Fields, findNamed: FindNamed): readonly Condition[] {
   const field = readField(left)
   return [...field.implied, compare(field, op, left, right, findNamed)]
@@ -58,20 +63,20 @@ function negate({ not, ...condition }: Condition): Condition {
   return not ? condition : { ...condition, not: true }
 }
 
-/** `{ 80, 443 }`, `{ "set": [80, 443] }` or a single value. */
+/** Returns the elements of `{ 80, 443 }` or `{ "set": [80, 443] }`, or a single value as a list. */
 export function listOf(value: unknown): readonly unknown[] {
   if (value === undefined || value === null) return []
   if (Array.isArray(value)) return value
   return isObject(value) && 'set' in value ? listOf(value.set) : [value]
 }
 
-/** An element of a set may have a timeout, a counter or a comment. */
+/** Returns the bare value of a set element, which may also have a timeout, a counter or a comment. */
 export function readValue(value: unknown): unknown {
   return isObject(value) && isObject(value.elem) ? value.elem.val : value
 }
 
 const unknownField: Field = { implied: [], equals: () => unknown }
-/** A rule about a header never matches a packet without it. */
+/** A field of a header that the sample packets do not have. A rule about it never matches. */
 const absentField: Field = { implied: [never], equals: () => unknown }
 
 function readField(field: unknown): Field {
@@ -97,7 +102,7 @@ function readTuple(fields: readonly Field[]): Field {
   }
 }
 
-/** @param read returns undefined for a value that it does not know */
+/** Builds a field with text values. `read` returns undefined for a value that it does not know. */
 function texts(
   on: TextField,
   read: (value: unknown) => string | readonly string[] | undefined,
@@ -173,7 +178,7 @@ const metaFields = new Map<unknown, Field>([
   ['length', numbers('length')],
 ])
 
-/** `ct state new`, `ct status dnat`: iptables shows both as states. */
+/** Parses `ct state new` and `ct status dnat`. iptables shows both as states. */
 function readTracking(key: unknown): Field {
   if (key !== 'state' && key !== 'status') return unknownField
   const { equals } = texts('state', key === 'state' ? textIn : readAmong({ dnat: ['dnat'], snat: ['snat'] }))
@@ -241,7 +246,7 @@ function readMasked([field, mask]: readonly unknown[]): Field {
   }
 }
 
-/** In the order of their bits. */
+/** The TCP flags, in the order of their bits. */
 const allFlags: readonly string[] = ['fin', 'syn', 'rst', 'psh', 'ack', 'urg', 'ecn', 'cwr']
 
 function flagsAmong(among: readonly string[]): Field {

@@ -1,3 +1,5 @@
+/** Translates one rule in the JSON output of nft into the conditions and actions of the firewall model. */
+
 import { type Fields, isObject, numberIn, textIn } from '../host/json.ts'
 import { type FindNamed, listOf, readCondition, readValue } from './nft-condition.ts'
 import { type Action, type Condition, type Rule, unknown } from './ruleset.ts'
@@ -5,7 +7,7 @@ import { type Action, type Condition, type Rule, unknown } from './ruleset.ts'
 /** Statements that only count, log or copy. */
 const harmless = ['counter', 'log', 'last', 'comment', 'dup', 'flow', 'ct helper', 'secmark']
 
-/** A rule of nft. One with a verdict map becomes a rule for each verdict. */
+/** Parses a rule of nft. One with a verdict map becomes a rule for each verdict. */
 export function readRule({ expr, handle, family }: Fields, findNamed: FindNamed): Rule[] {
   const text = `handle ${numberIn(handle) ?? 0}`
   const conditions: Condition[] = []
@@ -40,11 +42,11 @@ export function readRule({ expr, handle, family }: Fields, findNamed: FindNamed)
       actions.push(...readAction(name, content))
     }
   }
-  // An array that has grown has room for 17 items, but its copy has none to spare.
+  // The copies save memory: an array that has grown has room for 17 items, but its copy has none to spare.
   return [{ text, conditions: conditions.slice(), actions: actions.slice() }]
 }
 
-/** The conditions of a statement that may end its rule; undefined for other statements. */
+/** Returns the conditions of a statement that may end its rule; undefined for other statements. */
 function readTests(name: string, content: unknown, findNamed: FindNamed): readonly Condition[] | undefined {
   const fields = isObject(content) ? content : {}
   switch (name) {
@@ -66,7 +68,10 @@ function readTests(name: string, content: unknown, findNamed: FindNamed): readon
   }
 }
 
-/** `reject with icmp …` applies only to IPv4, and `reject with tcp reset` only to TCP. nft hides these conditions. */
+/**
+ * Returns the condition that a statement implies, and that nft hides:
+ * `reject with icmp …` applies only to IPv4, and `reject with tcp reset` only to TCP.
+ */
 function findImplied(content: unknown, family: unknown): Condition | undefined {
   const word = isObject(content) ? (content.type ?? content.family) : undefined
   if (word === 'tcp reset') return { on: 'protocol', values: ['tcp'] }
@@ -75,7 +80,7 @@ function findImplied(content: unknown, family: unknown): Condition | undefined {
   return word === 'icmpv6' || word === 'ip6' ? { on: 'family', values: ['6'] } : undefined
 }
 
-/** `add @flood { ip saddr limit rate over 100/second }`: a limit for each client. */
+/** Parses a limit for each client: `add @flood { ip saddr limit rate over 100/second }`. */
 function readMeter({ key, elem, stmt, set }: Fields, findNamed: FindNamed): readonly Condition[] {
   const left = readValue(key ?? elem)
   const isClient = isObject(left) && isObject(left.payload) && left.payload.field === 'saddr'
@@ -117,7 +122,7 @@ function readCount({ val, inv }: Fields): Condition {
   return { on: 'connections', above: numberIn(val) ?? 0, isShared: true, ...(inv !== true && { not: true }) }
 }
 
-/** Values with the same verdict become one rule. */
+/** Converts a verdict map into rules. Values with the same verdict become one rule. */
 function readVerdicts({ key, data }: Fields, findNamed: FindNamed): Omit<Rule, 'text'>[] {
   const elements = typeof data === 'string' ? findNamed(data) : isObject(data) ? data.set : undefined
   if (!Array.isArray(elements)) return [{ conditions: [], actions: [{ do: 'unknown' }] }]
@@ -176,14 +181,14 @@ function readAction(name: string, content: unknown): Action[] {
   }
 }
 
-/** As iptables writes it: `192.0.2.21`, `:8080`, `[2001:db8::21]:8080`. */
+/** Formats the destination of DNAT as iptables writes it: `192.0.2.21`, `:8080`, `[2001:db8::21]:8080`. */
 function nameDestination({ addr, port }: Fields): string {
   const address: string = listOf(addr).join()
   if (port === undefined) return address
   return `${address.includes(':') ? `[${address}]` : address}:${listOf(port).join()}`
 }
 
-/** Changes of these fields have no effect on the way of a packet. */
+/** Matches the fields whose changes have no effect on the path of a packet. */
 const unimportant =
   /^(?:ct (?:mark|label|helper|event|secmark)|meta (?:nftrace|priority|secmark)|payload (?:dscp|ecn|ttl|hoplimit|flowlabel)|tcp option size)$/
 

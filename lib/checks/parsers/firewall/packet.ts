@@ -8,8 +8,8 @@ export interface Packet {
   /** `tcp`, `udp`, `sctp`, `ipencap`, `icmpv6`, `vrrp`, `ah`. */
   readonly protocol: string
   /**
-   * undefined: any client. Rules about single clients then match only some of these packets. A network stands for those of
-   * its hosts that no narrower rule names.
+   * The source address. undefined means any client: rules about single clients then match only some of these packets.
+   * A network represents those of its hosts that no narrower rule names.
    */
   readonly source?: string
   /** Networks that the unknown source is not in. */
@@ -21,38 +21,38 @@ export interface Packet {
   readonly place?: string
   readonly sourcePort?: number
   readonly port?: number
-  /** The interfaces by which it may arrive, or leave. */
+  /** The interfaces by which the packet may arrive (`in`) or leave (`out`). */
   readonly in?: readonly string[]
   readonly out?: readonly string[]
-  /** What connection tracking may say of it: `new`, `established`, `related`, `invalid`, `untracked`. */
+  /** The states that connection tracking may give it: `new`, `established`, `related`, `invalid`, `untracked`. */
   readonly states?: readonly string[]
   /** TCP flags that are set. */
   readonly flags?: readonly string[]
   /** The type of ICMP. */
   readonly type?: string
-  /** undefined: unknown. */
+  /** The firewall mark; undefined if it is unknown. */
   readonly mark?: number
-  /** So many packets like this one arrive in a second: most of them exceed a lower limit. */
+  /** The number of such packets per second. Most of them exceed a lower limit. */
   readonly rate?: number
-  /** So many bytes like these arrive in a second. */
+  /** The bytes per second of such packets. */
   readonly bytes?: number
-  /** Its client has just opened so many connections, and all clients together have so many. */
+  /** The number of connections that its client has just opened (`own`), and that all clients have together (`all`). */
   readonly connections?: { readonly own: number; readonly all: number }
   /** Rules that match by chance match this one. */
   readonly isUnlucky?: true
-  /** It has come out of a tunnel, but the answer does not use one. */
+  /** The packet has come out of a tunnel, but the response does not use one. */
   readonly isUnpacked?: boolean
   /** A rule of NAT has changed its destination. */
   readonly isRedirected?: true
-  /** Bytes. */
+  /** The length in bytes. */
   readonly length?: number
-  /** The tables of NAT do not see it. */
+  /** The NAT tables do not see the packet. */
   readonly skipsNat?: boolean
-  /** It also works with another source address, so SNAT and MASQUERADE let it pass. */
+  /** The packet also works with another source address, so SNAT and MASQUERADE let it pass. */
   readonly mayBeMasked?: boolean
 }
 
-/** Only the first packet of a connection meets the rules of NAT. */
+/** True if the packet meets the rules of NAT. Only the first packet of a connection does. */
 export function meetsNat({ states, skipsNat }: Packet): boolean {
   return !skipsNat && states?.every(state => state === 'new') === true
 }
@@ -63,7 +63,10 @@ export const out: readonly Hook[] = ['output', 'postrouting']
 
 export const betweenDirectors = { states: ['new'], mark: 0, skipsNat: true } as const
 
-/** An answer without a known connection is invalid if it confirms one, and new otherwise. */
+/**
+ * Returns the states and flags that responses through NAT may have.
+ * A response without a tracked connection is invalid if it confirms one, and new otherwise.
+ */
 export function answersThroughNat(
   isTcp: boolean,
   conntrack: boolean | undefined,

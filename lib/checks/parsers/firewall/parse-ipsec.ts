@@ -5,8 +5,8 @@ import { type Condition, type Hook, type Rule, type Ruleset, unknown } from './r
 const hooks: Readonly<Record<string, Hook>> = { in: 'input', fwd: 'forward', out: 'output' }
 
 /**
- * The output of `ip xfrm policy`, which contains no secrets.
- * @param hasKeys without any, a policy that demands encryption drops its packets
+ * Parses the output of `ip xfrm policy`, which contains no secrets, into firewall chains.
+ * If `hasKeys` is false, a policy that demands encryption drops its packets.
  */
 export function parseIpsecPolicies(text: string, hasKeys: boolean): Ruleset {
   const policies = text.split(/^(?=src )/m).flatMap(each => readPolicy(each, hasKeys) ?? [])

@@ -31,8 +31,8 @@ const harmless =
   /^(?:LOG|NFLOG|ULOG|TRACE|AUDIT|TCPMSS|TCPOPTSTRIP|CLASSIFY|DSCP|TOS|TTL|HL|ECN|CHECKSUM|SET|TEE|SECMARK|CONNSECMARK|RATEEST|IDLETIMER|LED)$/
 
 /**
- * The output of `iptables-save` or `ip6tables-save`; undefined for any other text, and if it ends inside a table.
- * @param program the one that changes these rules, such as `iptables-legacy`
+ * Parses the output of `iptables-save` or `ip6tables-save`; undefined for any other text, and if it ends inside a table.
+ * `program` is the one that changes these rules, such as `iptables-legacy`.
  */
 export function parseIptablesSave(
   text: string,
@@ -86,11 +86,11 @@ function readRule(text: string): Rule {
   const words = splitWords(text.replace(/^([^"]* )?-m comment --comment "[^"\\]*" /, '$1-m comment '))
   const at = words.findIndex(word => word === '-j' || word === '-g')
   const target = at < 0 ? [] : words.splice(at)
-  // An array that has grown has room for 17 items, but its copy has none to spare.
+  // The copy saves memory: an array that has grown has room for 17 items, but its copy has none to spare.
   return { text, conditions: readMatches(words).slice(), actions: readTarget(target) }
 }
 
-/** iptables-save quotes words with blanks, as in `--comment "a \"b\""`. */
+/** Splits a rule into words. iptables-save quotes words with blanks, as in `--comment "a \"b\""`. */
 function splitWords(text: string): string[] {
   if (!text.includes('"')) return text.split(' ')
   return (text.match(/"(?:[^"\\]|\\.)*"|\S+/g) ?? []).map(word =>
@@ -138,7 +138,7 @@ function readTarget(words: readonly string[]): Action[] {
     case 'MASQUERADE':
       return [{ do: 'source' }]
     default:
-      // Names of chains have no rules of spelling: without such a chain, it is a target that the check does not know.
+      // A chain may have any name. If no such chain exists, this is a target that the check does not know.
       return [{ do: 'jump', chain: target }]
   }
 }
@@ -178,7 +178,7 @@ const rangeFields = new Map<string, RangeField>([
   ['--sports', 'source port'],
 ])
 
-/** The conditions of a rule of `iptables-save`, without its target. */
+/** Parses the conditions of a rule of `iptables-save`, without its target. */
 function readMatches(words: readonly string[]): Condition[] {
   const conditions: Condition[] = []
   for (let at = 0; at < words.length; at++) {
@@ -314,7 +314,7 @@ function readHashlimit(options: readonly string[]): Condition {
   return { on: 'connections', above, ...(most !== undefined && { not: true }) }
 }
 
-/** Without a port or a number of hits, it is a list of banned clients. */
+/** Parses the options of the module recent. Without a port or a number of hits, it is a list of banned clients. */
 function readRecent(options: readonly string[], rule: readonly string[]): Condition {
   if (options.includes('--set')) return always
   if (options.includes('--rdest')) return unknown

@@ -22,19 +22,19 @@ const familiesOf: Readonly<Record<string, readonly (4 | 6)[]>> = {
 const hooks: readonly string[] = ['prerouting', 'input', 'forward', 'output', 'postrouting'] satisfies Hook[]
 
 export interface NftReading {
-  /** The chains, without those that iptables-save has shown, such as `ip filter INPUT`. */
+  /** Returns the chains, without those that iptables-save has shown, such as `ip filter INPUT`. */
   readonly readRuleset: (shown?: ReadonlySet<string>) => Ruleset
-  /** The chains with which the kernel starts. A table without one has no effect. */
+  /** The base chains, which are attached to a hook. A table without one has no effect. */
   readonly hooked: readonly { readonly table: string; readonly name: string }[]
   /** Tables of iptables-nft, such as `ip filter`: only iptables-save shows their rules completely. */
   readonly foreign: readonly string[]
-  /** Those with matches or targets of iptables, of which nft shows only the name. */
+  /** The tables with matches or targets of iptables, of which nft shows only the name. */
   readonly opaque: readonly string[]
-  /** These may keep ARP quiet for a VIP, in place of sysctls. */
+  /** Rules that may keep ARP quiet for a VIP, in place of sysctls. */
   readonly arpRules: readonly ArpRule[]
 }
 
-/** The output of `nft -j list ruleset`, or of a part of it (libnftables-json(5)); undefined for any other text. */
+/** Parses the output of `nft -j list ruleset`, or of a part of it (libnftables-json(5)); undefined for any other text. */
 export function parseNftRuleset(text: string): NftReading | undefined {
   const chains: Fields[] = []
   const sets = new Map<string, unknown>()
@@ -107,7 +107,7 @@ function isCounting(statements: unknown): boolean {
   return listOf(statements).every(each => isObject(each) && 'counter' in each)
 }
 
-/** The condition under which a packet enters a base chain. */
+/** Returns the condition under which a packet enters a base chain. */
 function readReach({ family, table, hook, dev }: Fields, flags: unknown): Condition | undefined {
   // nft 1.0.6 prints a random value in place of a single flag. It may be dormant, but firewalld only sets owner.
   const names = listOf(flags)
@@ -120,14 +120,17 @@ function readReach({ family, table, hook, dev }: Fields, flags: unknown): Condit
   return { on: 'any', lists: [[own], [unknown]] }
 }
 
-/** Other packets skip the chain. */
+/** Adds a first rule with which packets that do not meet the condition `reach` skip the chain. */
 function restrict(chain: Chain, reach: Condition | undefined): Chain {
   if (reach === undefined) return chain
   const skip: Rule = { text: '', conditions: [{ ...reach, not: true }], actions: [{ do: 'accept' }] }
   return { ...chain, rules: [skip, ...chain.rules] }
 }
 
-/** The rules of a bridge name its ports, but the check knows only the bridge of a packet. */
+/**
+ * Makes the interface conditions of a bridge rule unknown.
+ * They name ports of the bridge, but the check knows only the bridge of a packet.
+ */
 function withoutLinks(rule: Rule): Rule {
   return {
     ...rule,
@@ -135,13 +138,13 @@ function withoutLinks(rule: Rule): Rule {
   }
 }
 
-/** No string of JSON can contain this, because its quotation marks would be escaped. */
+/** The text at which the JSON can be split. No JSON string can contain it, because its quotation marks would be escaped. */
 const nextRule = ', {"rule": {'
 const pieceSize = 65_536
 
 /**
- * Parses the list in pieces, because its objects need five times the memory of its text.
- * @returns whether the whole text has the known format
+ * Calls `visit` for each item of the ruleset, and returns whether the whole text has the known format.
+ * It parses in pieces, because the objects need five times the memory of the text.
  */
 function visitItems(text: string, visit: (item: Fields) => void): boolean {
   for (let start = 0; ; ) {
@@ -162,7 +165,7 @@ function readItems(text: string): readonly Fields[] | undefined {
   return items.length === value.nftables.length && items.every(isKnown) ? items : undefined
 }
 
-/** A chain or a rule without its place would be lost. */
+/** True if the item has the known format. A chain or a rule without its table or chain would be lost. */
 function isKnown({ metainfo, chain, rule }: Fields): boolean {
   const hasTexts = (item: unknown, ...keys: readonly string[]) =>
     item === undefined || (isObject(item) && keys.every(key => textIn(item[key]) !== undefined))
@@ -178,18 +181,18 @@ function tableOf({ family, table }: Fields): string {
   return `${textIn(family)} ${textIn(table)}`
 }
 
-/** nft shows matches and targets of iptables only by their name. */
+/** True if the rule has a match or target of iptables, which nft shows only by its name. */
 function isForeign({ expr }: Fields): boolean {
   return objectsIn(expr).some(each => 'xt' in each)
 }
 
-/** iptables writes the names of its chains in capitals. */
+/** True if a base chain is named after its hook in capitals, as those of iptables are. */
 function hasForeignName({ family, name, hook }: Fields): boolean {
   const isIp = family === 'ip' || family === 'ip6'
   return isIp && textIn(hook) !== undefined && name === textIn(hook)?.toUpperCase()
 }
 
-/** The hooks of devices and bridges come before and after all those of IP. */
+/** The priority offset for the hooks of devices and bridges, which come before and after all those of IP. */
 const outer = 1e10
 
 function readBase({ family, hook, type, prio, policy }: Fields): Base | undefined {

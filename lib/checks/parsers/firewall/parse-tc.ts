@@ -2,7 +2,10 @@ import { parseShaping } from '../host/traffic-control.ts'
 import { nameProtocol } from './protocols.ts'
 import { type Action, type Chain, type Condition, type Rule, unknown } from './ruleset.ts'
 
-/** The output of `tc filter show dev DEVICE ingress` or `egress`. These filters are the first and the last that see a packet. */
+/**
+ * Parses the output of `tc filter show dev DEVICE ingress` or `egress` into a chain.
+ * These filters are the first and the last that see a packet.
+ */
 export function parseTcFilters(text: string, device: string, name: 'ingress' | 'egress'): Chain {
   const [on, hook, priority] =
     name === 'ingress' ? (['in', 'prerouting', -1000] as const) : (['out', 'postrouting', 1000] as const)
@@ -58,7 +61,10 @@ function readKey(key: string): Condition {
   return unknown
 }
 
-/** u32 compares four bytes of the headers: `match c000020a/ffffffff at 16`. undefined if every packet matches. */
+/**
+ * Parses a key of u32, which compares four bytes of the headers:
+ * `match c000020a/ffffffff at 16`. undefined if every packet matches.
+ */
 function readBytes(key: string, protocol: string): Condition | undefined {
   const [, digits = '', mask = '', at] = /^match (\w{8})\/(\w{8}) at (\d+)$/.exec(key) ?? []
   if (mask === '00000000') return undefined

@@ -16,7 +16,7 @@ const names: Readonly<Record<string, string>> = {
   '132': 'sctp',
 }
 
-/** The same word for the same protocol. */
+/** Returns the canonical name of a protocol, given its number or another name. */
 export function nameProtocol(text: string): string {
   return names[text] ?? text
 }

@@ -1,6 +1,6 @@
 import type { Action, Ruleset } from './ruleset.ts'
 
-/** /proc/net/netfilter/nfnetlink_queue: the number of a queue is the first column of its line. */
+/** Parses /proc/net/netfilter/nfnetlink_queue: the number of a queue is the first column of its line. */
 export function parseQueues(text: string): ReadonlySet<number> {
   return new Set([...text.matchAll(/^ *(\d+) /gm)].map(([, number]) => Number(number)))
 }
@@ -9,7 +9,10 @@ export function hasQueues(ruleset: Ruleset): boolean {
   return ruleset.some(({ rules }) => rules.some(({ actions }) => actions.some(each => each.do === 'queue')))
 }
 
-/** The kernel drops packets for a queue that no program reads, as after the end of an intrusion detection. */
+/**
+ * Replaces each action for a queue that no program reads with a drop, as the kernel does.
+ * That happens when an intrusion detection system has ended.
+ */
 export function dropUnread(ruleset: Ruleset, read: ReadonlySet<number>): Ruleset {
   const decide = (action: Action): Action =>
     action.do === 'queue' && !read.has(action.number) ? { do: 'drop' } : action

@@ -1,6 +1,8 @@
+/** The common model of firewall rules, into which the output of iptables, nft, tc and IPsec is parsed. */
+
 import { quoteWord, splitWords } from '@lvs/plugin/text'
 
-/** The rules of all packet filters of a network namespace, as plain JSON. */
+/** The rules of all firewalls of a network namespace, as plain JSON. */
 export type Ruleset = readonly Chain[]
 
 export type Hook = 'prerouting' | 'input' | 'forward' | 'output' | 'postrouting'
@@ -10,7 +12,7 @@ export interface Chain {
   readonly table: string
   readonly name: string
   readonly families: readonly (4 | 6)[]
-  /** Where the kernel starts with this chain; undefined if only other chains lead here. */
+  /** The hook to which this base chain is attached; undefined if only other chains lead here. */
   readonly base?: Base
   readonly rules: readonly Rule[]
 }
@@ -19,18 +21,21 @@ export interface Base {
   readonly hook: Hook
   /** Chains with a lower number come first. */
   readonly priority: number
-  /** It sees only the first packet of a connection. */
+  /** The chain belongs to NAT, so it sees only the first packet of a connection. */
   readonly isNat: boolean
-  /** It drops packets that no rule decides about. */
+  /** The policy of the chain drops packets that no rule decides about. */
   readonly drops: boolean
 }
 
 export interface Rule {
-  /** As its program shows it: `-p tcp --dport 80 -j DROP`, `handle 7`. Empty: it stands for the packets that skip its chain. */
+  /**
+   * The rule as its program shows it: `-p tcp --dport 80 -j DROP`, `handle 7`.
+   * Empty for the artificial rule with which packets skip a chain.
+   */
   readonly text: string
-  /** All of them must match. */
+  /** The conditions, which must all match. */
   readonly conditions: readonly Condition[]
-  /** What it does with a packet, one after the other. */
+  /** What the rule does with a packet, in order. */
   readonly actions: readonly Action[]
 }
 
@@ -38,7 +43,7 @@ export interface Rule {
 export type Condition = { readonly not?: true } & (
   | { readonly on: TextField; readonly values: readonly string[] }
   | { readonly on: RangeField; readonly ranges: readonly Range[] }
-  /** `not` and a missing mask as in `mark & mask == value`. */
+  /** Matches if `mark & mask == value`. */
   | { readonly on: 'mark'; readonly value: number; readonly mask: number }
   /** Of these TCP flags, only `set` are set. */
   | { readonly on: 'flags'; readonly among: readonly string[]; readonly set: readonly string[] }
@@ -56,7 +61,7 @@ export type Condition = { readonly not?: true } & (
   | { readonly on: 'chance' }
   /** The sender is in a list that the check does not read, such as the bans in an ipset. */
   | { readonly on: 'listed' }
-  /** The parser does not know it. */
+  /** A condition that the parser does not know. */
   | { readonly on: 'unknown' }
 )
 
@@ -90,13 +95,13 @@ export type Action =
   | { readonly do: 'jump' | 'goto'; readonly chain: string }
   /** The new mark is `(mark & ~mask) ^ value`. */
   | { readonly do: 'mark'; readonly value: number; readonly mask: number }
-  /** It hands the packet to a program, and drops it if none reads this queue. */
+  /** Passes the packet to a program, and drops it if none reads this queue. */
   | { readonly do: 'queue'; readonly number: number }
-  /** It restores a mark that the check does not know. */
+  /** Restores a mark that the check does not know. */
   | { readonly do: 'restore mark' }
-  /** DNAT and REDIRECT, with the new place if the rule names one; `source` is SNAT and MASQUERADE. */
+  /** `redirect` is DNAT and REDIRECT, with the new destination if the rule names one; `source` is SNAT and MASQUERADE. */
   | { readonly do: 'redirect' | 'source'; readonly to?: string }
-  /** It may decide about the packet. */
+  /** An action that the parser does not know. It may decide about the packet. */
   | { readonly do: 'unknown' }
 
 /** The ports to which these conditions limit a rule. */
@@ -109,7 +114,10 @@ export function listValues(conditions: readonly Condition[], on: TextField): str
   return conditions.flatMap(each => (each.on === on && each.not !== true ? each.values : []))
 }
 
-/** The values of the conditions about the sender that pass the test. A host may ban 50,000 clients, so this makes no other list. */
+/**
+ * Returns the source addresses in the conditions that pass the test.
+ * It builds no intermediate list, because a host may ban 50,000 clients.
+ */
 export function listSources(
   ruleset: Ruleset,
   isSelected: (value: string, isNegated: boolean, rule: Rule) => boolean,
@@ -126,7 +134,7 @@ export function listSources(
 const friends = new WeakMap<Ruleset, readonly string[]>()
 const fewFriends = 10
 
-/** The senders that rules name for another reason than a ban. None if they are many. */
+/** Returns the senders that rules name for another reason than a ban. Empty if they are many. */
 export function listFriends(ruleset: Ruleset): readonly string[] {
   return friends.getOrInsertComputed(ruleset, () => {
     const found = new Set<string>()
@@ -139,7 +147,7 @@ export function listFriends(ruleset: Ruleset): readonly string[] {
   })
 }
 
-/** The command that removes a rule. */
+/** Returns the command that removes a rule. */
 export function removalOf(chain: Pick<Chain, 'table' | 'name'>, rule: Pick<Rule, 'text'>): string {
   const [program = '', ...names] = chain.table.split(' ').map(quoteWord)
   const name = quoteWord(chain.name)
@@ -154,7 +162,7 @@ export function removalOf(chain: Pick<Chain, 'table' | 'name'>, rule: Pick<Rule,
     : `${programIn(program, names)} -D ${name} ${text}`
 }
 
-/** `iptables`, `ip6tables -t mangle`: filter is the default table. */
+/** Formats a program with its table: `iptables`, `ip6tables -t mangle`. filter is the default table. */
 export function programIn(program: string, [table = 'filter']: readonly string[]): string {
   return table === 'filter' ? program : `${program} -t ${table}`
 }

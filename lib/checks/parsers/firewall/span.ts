@@ -1,13 +1,13 @@
 import { parsePlain, toBits } from '../keepalived/values/address.ts'
 
-/** Addresses from `first` to `last`, as numbers: those of IPv4 are compared thousands of times. */
+/** A range of addresses from `first` to `last`. They are numbers, because those of IPv4 are compared thousands of times. */
 export interface Span {
   readonly family: 4 | 6
   readonly first: number | bigint
   readonly last: number | bigint
 }
 
-/** `192.0.2.10`, `192.0.2.0/24`, `192.0.2.0/255.255.255.0` or `192.0.2.1-192.0.2.9`. */
+/** Parses `192.0.2.10`, `192.0.2.0/24`, `192.0.2.0/255.255.255.0` or `192.0.2.1-192.0.2.9`, and the same forms of IPv6. */
 export function spanOf(text: string): Span {
   return text.includes(':') ? spanOf6(text) : spanOf4(text)
 }
@@ -57,7 +57,7 @@ export function contains(outer: Span, inner: Span): boolean {
   return outer.family === inner.family && outer.first <= inner.first && inner.last <= outer.last
 }
 
-/** All addresses of a family. */
+/** True if the range covers all addresses of its family. */
 export function isWhole({ family, first, last }: Span): boolean {
   return first === (family === 4 ? 0 : 0n) && last === (family === 4 ? whole4 : whole6)
 }

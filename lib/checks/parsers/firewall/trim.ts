@@ -1,19 +1,21 @@
+/** Reduces a firewall ruleset to the chains and rules that can matter for some sample packets, to keep the facts small. */
+
 import { mapReached } from './chain-index.ts'
 import { meetsNat, type Packet } from './packet.ts'
 import { type Chain, type Condition, listFriends, type Rule, type Ruleset } from './ruleset.ts'
 import { isWhole, type Span, spanOf } from './span.ts'
 
-/** Longer lists of addresses, such as those of banned clients, are shortened. */
+/** Maximum length of a list of addresses. Longer ones, such as those of banned clients, are shortened. */
 const limit = 50
 
-/** The chains that one of these packets may reach, with the rules that may match. Facts contain no others. */
+/** Returns the chains that one of these packets may reach, with the rules that may match. The facts contain no others. */
 export function trimRuleset(ruleset: Ruleset, packets: readonly Packet[]): Ruleset {
   const trimFrom = (isNat: boolean, meeting: readonly Packet[]): ReadonlyMap<Chain, readonly Rule[]> => {
     const selection = new Selection(packets, meeting, listFriends(ruleset))
     const bases = ruleset.filter(({ base }) => base?.isNat === isNat)
     return mapReached(ruleset, bases, ({ rules }) => rules.flatMap(rule => selection.trim(rule) ?? []))
   }
-  // An answer may go to any address, but never meets the thousands of chains that Kubernetes has for NAT.
+  // A response may go to any address, but never meets the thousands of chains that Kubernetes has for NAT.
   const [ofAll, ofNat] = [trimFrom(false, packets), trimFrom(true, packets.filter(meetsNat))]
   return ruleset.flatMap(chain => {
     const rules = ofAll.get(chain) ?? ofNat.get(chain)
@@ -26,13 +28,10 @@ class Selection {
   readonly #sources: Numbers
   readonly #ports: Numbers
   readonly #outside: readonly Span[]
-  /** Many rules may use the same large set. */
+  /** Caches the results for large sets, because many rules may use the same one. */
   readonly #foreign = new Map<Condition, boolean>()
 
-  /**
-   * @param meeting those of the packets that meet these rules
-   * @param friends senders whose bans matter too
-   */
+  /** `meeting` are those of the packets that meet these rules. `friends` are senders whose bans matter too. */
   constructor(packets: readonly Packet[], meeting: readonly Packet[], friends: readonly string[]) {
     const bits = (text: string | undefined) => (text === undefined ? undefined : spanOf(text).first)
     this.#addresses = new Numbers([...new Set(meeting.map(({ address }) => address))].map(bits))
@@ -92,7 +91,7 @@ class Selection {
   }
 }
 
-/** Sorted numbers, to find one in a range quickly. With an unknown one, any range may contain it. */
+/** Sorted numbers, to find one in a range quickly. If one of them is unknown, any range may contain it. */
 class Numbers {
   readonly #isOpen: boolean
   readonly #sorted: readonly (number | bigint)[]

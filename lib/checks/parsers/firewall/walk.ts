@@ -1,21 +1,26 @@
+/**
+ * Simulates how netfilter passes one packet through its hooks and chains.
+ * It follows both outcomes of each rule that may match or not.
+ */
+
 import { limits } from '#core/limits.ts'
 import { ChainIndex, findChain, type IndexedRule } from './chain-index.ts'
 import { type Assume, matchAll, type Traced, trace } from './match.ts'
 import { meetsNat, type Packet } from './packet.ts'
 import type { Action, Chain, Condition, Hook, Rule, Ruleset } from './ruleset.ts'
 
-/** Where a packet ends. */
+/** The rule or policy at which a packet is dropped or translated. */
 export interface Stop {
   /** `dropped`; `redirected` to another address or port; `masked`: its source is replaced. */
   readonly how: 'dropped' | 'redirected' | 'masked'
   readonly chain: Chain
-  /** undefined: the policy of the chain. */
+  /** The rule; undefined for the policy of the chain. */
   readonly rule?: Rule
   /** The chain allows only what its rules name, and none of them names this packet. */
   readonly isMissing: boolean
   /** Where a redirected packet goes. */
   readonly to?: string
-  /** It is only certain for these clients. */
+  /** If set, the stop is only certain for these clients. */
   readonly clients?: readonly string[]
 }
 
@@ -24,12 +29,12 @@ export interface FilterPosition {
   readonly rule: Rule
 }
 
-/** One way that a packet may take. It forks at each rule that may match or not. */
+/** One path that a packet may take. It forks at each rule that may match or not. */
 export interface PacketPath {
   readonly packet: Traced
   /** The rule that has changed the mark last. */
   readonly marker?: FilterPosition
-  /** The last rule on this way that the check does not understand. */
+  /** The last rule on this path that the check does not understand. */
   readonly doubt?: FilterPosition
 }
 
@@ -39,7 +44,7 @@ export interface Assumptions {
   readonly isUnknown: (condition: Condition, packet: Traced) => boolean
 }
 
-/** The ways that leave a chain, and those that are still in it. */
+/** The paths that have left a chain early: by an accept, or by a return. */
 interface Course {
   readonly accepted: PacketPath[]
   readonly returned: PacketPath[]
@@ -47,23 +52,23 @@ interface Course {
 
 /** Connection tracking sees a packet at this priority. */
 const trackingPriority = -200
-/** With more, the walk gives up. nftables allows 16 jumps, and ways differ only in their marks and states. */
+/** The limits at which a walk gives up. nftables allows 16 jumps, and paths differ only in their marks and states. */
 export const walkLimits = { rules: limits.metRules, depth: 64, ways: 32 }
 
 /** Conditions that say nothing about the service or the state of the connection. */
 const general: readonly Condition['on'][] = ['family', 'protocol', 'in', 'out', 'source']
 
-/** Follows all ways of one packet through the hooks. */
+/** Follows all paths of one packet through the hooks. */
 export class Walk {
   readonly #ruleset: Ruleset
   readonly #assumptions: Assumptions | undefined
   #met = 0
   #isBeforeTracking = false
-  /** The ways that end, in the order of their rules. */
+  /** The paths that end at a stop, in the order of their rules. */
   readonly ends: { readonly way: PacketPath; stop: Stop }[] = []
   /** The chain in which the walk has given up. */
   lost?: { readonly chain: Chain; readonly exceeded: keyof typeof walkLimits }
-  /** The ways that pass all hooks. */
+  /** The paths that pass all hooks. */
   readonly passed: readonly PacketPath[]
 
   constructor(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet, assumptions?: Assumptions) {
@@ -92,7 +97,7 @@ export class Walk {
     return merge(accepted)
   }
 
-  /** Returns the ways that come back to the chain that led here. */
+  /** Runs the rules of a chain. Returns the paths that come back to the chain that led here. */
   #run(
     chain: Chain,
     entering: readonly PacketPath[],
@@ -117,7 +122,7 @@ export class Walk {
     return merge(course.returned.concat(paths))
   }
 
-  /** Returns the ways to the next rule; undefined if the rule has no effect. */
+  /** Applies one rule. Returns the paths to the next rule; undefined if the rule has no effect. */
   #meet(
     entry: IndexedRule,
     chain: Chain,
@@ -160,7 +165,7 @@ export class Walk {
     if (next !== undefined) {
       const known = this.ends.length
       const back = this.#run(next, [path], course.accepted, depth + 1)
-      // A chain that drops everything is a tool: the rule that leads to it decides.
+      // If a chain drops everything, the rule that leads to it is the one to report.
       for (const each of this.ends.slice(known))
         if (each.stop.rule?.conditions.length === 0 && !each.stop.isMissing)
           each.stop = makeStop(entry, chain, packet, each.stop.how, each.stop.to)
@@ -217,7 +222,7 @@ function makeStop(
   return { how, chain, rule, isMissing, ...(to !== undefined && { to }) }
 }
 
-/** Ways with equal packets become one. One without a doubt comes first. */
+/** Merges paths with equal packets. One without an undecided rule is preferred. */
 function merge(paths: readonly PacketPath[]): readonly PacketPath[] {
   if (paths.length < 2) return paths
   const merged = new Map<string, PacketPath>()
@@ -241,7 +246,7 @@ const indexes = new WeakMap<Chain, ChainIndex>()
 type Bases = Partial<Record<Hook, readonly Chain[]>>
 const bases = new WeakMap<Ruleset, { readonly 4: Bases; readonly 6: Bases }>()
 
-/** The chains with which the kernel starts, in their order, without those that do nothing. */
+/** Returns the base chains of a hook in their order, without those that do nothing. */
 function listBases(ruleset: Ruleset, hook: Hook, family: 4 | 6): readonly Chain[] {
   const known = bases.getOrInsertComputed(ruleset, () => ({ 4: {}, 6: {} }))[family]
   known[hook] ??= ruleset
@@ -253,7 +258,7 @@ function listBases(ruleset: Ruleset, hook: Hook, family: 4 | 6): readonly Chain[
   return known[hook]
 }
 
-/** Most hooks have no rules. */
+/** True if any of the hooks has a chain that could affect the packet. Most hooks have no rules. */
 export function meetsRules(ruleset: Ruleset, hooks: readonly Hook[], { family }: Packet): boolean {
   return hooks.some(hook => listBases(ruleset, hook, family).length > 0)
 }

@@ -1,13 +1,14 @@
 /**
- * All text of other programs passes here before it is printed, sent or stored. Any part of it may be a password, so only
- * the parts that known.ts lists come through. The caller names the command that shows the whole message on its host.
+ * Redacts the text of other programs before it is printed, sent or stored.
+ * Any part of it may be a password, so only the parts that known.ts lists pass.
+ * The caller names the command that shows the whole message on its host.
  */
 
 import { shorten } from '@lvs/plugin/text'
 import { removeLogin } from '#core/url-login.ts'
 import { httpReasons, phrases, plainWords, shapes, splitList } from './known.ts'
 
-/** Stands for the parts that stay on their host. */
+/** The placeholder for redacted parts. */
 export const withheld: string = '…'
 
 const maxLength = { read: 1_000, shown: 160 }
@@ -17,10 +18,10 @@ const pairs: readonly string[] = ['()', '[]', "''", '""']
 let vocabulary: ReadonlySet<string> | undefined
 
 /**
- * The known kinds of errors in a text, with its addresses and its places in configuration files:
+ * Redacts a text to the known kinds of errors, its addresses, and its positions in configuration files:
  * `cannot connect … 192.0.2.33:5432: Connection refused`. A second call changes nothing.
- * @param isOwnWord for a program that begins each message with its own words. They count up to the first unknown one.
- * @param declared the websites and folders that the configuration of the program names
+ * `isOwnWord` is for a program that begins each message with its own words: they pass up to the first unknown one.
+ * `declared` has the websites and directories that the configuration of the program names.
  */
 export function admit(
   text: string,
@@ -50,7 +51,10 @@ export function admit(
   return shorten(shown.replace(/^[ :;,.-]*(?:\u2026 | )|[ :;,.-]+$/g, ''), 2 * maxLength.shown) || withheld
 }
 
-/** The parts of a line that may be shown. They may overlap. A name alone explains no error. */
+/**
+ * Lists the parts of a line that may be shown. They may overlap.
+ * Declared names count only beside a known part, because a name alone explains no error.
+ */
 function listPieces(line: string, declared: ReadonlySet<string> | undefined): Piece[] {
   const pieces: Piece[] = findKnown(line)
   if (declared === undefined || pieces.length === 0) return pieces
@@ -61,7 +65,7 @@ function listPieces(line: string, declared: ReadonlySet<string> | undefined): Pi
   return pieces.sort((one, other) => one.index - other.index || other.piece.length - one.piece.length)
 }
 
-/** The word itself, or the deepest declared folder that contains it. */
+/** Returns the word if it is declared, or else the deepest declared directory that contains it. */
 export function findDeclared(word: string, declared: ReadonlySet<string> | undefined): string | undefined {
   for (let end = word.length; end > 0; end = word.lastIndexOf('/', end - 1))
     if (declared?.has(word.slice(0, end))) return word.slice(0, end)
@@ -80,19 +84,19 @@ export function isPlainWord(word: string): boolean {
   return vocabulary.has(word.toLowerCase())
 }
 
-/** A message of a tool that the check has run, such as ssh or nft, in quotes. */
+/** Redacts a message of a tool that the check has run, such as ssh or nft, and puts it in quotes. */
 export function admitMessage(text: string): string {
   return `'${admit(text, isPlainWord)}'`
 }
 
-/** The program of a command line. A first word with `=` sets a variable. */
+/** Redacts a command line to its program. A first word with `=` sets a variable, so it is redacted too. */
 export function admitCommand(command: string): string {
   const [program = '', ...rest] = command.trim().split(/\s+/)
   if (!/^[\p{L}\p{N}_./+-]+$/u.test(program)) return withheld
   return rest.length === 0 ? program : `${program} ${withheld}`
 }
 
-/** The host of a URL, and its path as far as that consists of short words. Never the login or the query. */
+/** Redacts a URL to its host, and its path as far as that consists of short words. The login and the query never pass. */
 export function admitUrl(url: string): string {
   const bare: string | undefined = removeLogin(url)
   if (bare === undefined) return withheld
@@ -102,14 +106,16 @@ export function admitUrl(url: string): string {
   return `${origin}${path}${path === rest ? '' : withheld}`
 }
 
-/** `503 Service Unavailable`. A server may write anything after the number. */
+/** Redacts an HTTP status such as `503 Service Unavailable`. A server may write anything after the number. */
 export function admitStatus(status: string): string {
   const [, code = '', reason = ''] = /^(\d*) ?(.*)/s.exec(status) ?? []
   return `OK${httpReasons}`.includes(reason) ? status : `${code} ${admit(reason)}`.replace(/ \u2026$/, '')
 }
 
-/** Finds the parts of a line that known.ts lists. One expression for them all would take as long to compile as Node.js to start. */
-
+/**
+ * A part of a line that may be shown, and its position.
+ * The parts are searched one by one: one expression for them all would take as long to compile as Node.js to start.
+ */
 interface Piece {
   readonly piece: string
   readonly index: number
@@ -117,10 +123,14 @@ interface Piece {
 
 let anyShape: RegExp | undefined
 let allPhrases: readonly string[] | undefined
-/** In lower case, and the longest first. */
+/** The known phrases by their first letter, in lower case, and the longest first. */
 const phrasesByLetter = new Map<string, readonly string[]>()
 
-/** From left to right, and without overlaps. A shape wins against a phrase at the same place. */
+/**
+ * Finds the parts of a line that known.ts lists, from left to right and without overlaps.
+ * A shape wins against a phrase at the same position.
+ * One expression for them all would take as long to compile as Node.js needs to start.
+ */
 function findKnown(line: string): Piece[] {
   const pieces: Piece[] = []
   let shape: Piece | undefined = findShape(line, 0)

@@ -1,11 +1,12 @@
-/** The errors of programs, in the few words that may leave their host. */
+/** Reduces the error messages of programs to the few words that may leave their host. */
 import { admit, findDeclared, withheld } from './admit.ts'
 
 export const unknownError: string = 'an unknown error'
 
 /**
- * What the check recognises in an error. In the log of nginx, a client chooses the words after its address, and the names of files.
- * @param declared the websites and folders that the configuration of the program names
+ * Returns the recognised parts of an error line.
+ * In the log of nginx, a client chooses the words after its address, and the names of files, so these are removed.
+ * `declared` has the websites and directories that the configuration of the program names.
  */
 export function nameError(line: string, declared?: ReadonlySet<string>): string {
   const isOfRequest: boolean = /\] \d+#\d+: \*\d/.test(line.slice(0, 80))
@@ -20,14 +21,17 @@ export function nameError(line: string, declared?: ReadonlySet<string>): string 
   return shown === withheld ? unknownError : shown.replace(/ \u2026$/, '')
 }
 
-/** Most programs write all lines to the journal with the same priority. */
+/** True if the words of a line suggest an error. Most programs write all lines to the journal with the same priority. */
 export function looksLikeError(line: string): boolean {
   return /\b(?:error|fatal|panic|emerg|alert|crit(?:ical)?|cannot|failed|refused|denied)\b|Error\b|Exception\b/i.test(
     line,
   )
 }
 
-/** The result of `haproxy -c` or `nginx -t` after a failure. undefined if it may only be due to the user who has run it. */
+/**
+ * Returns the redacted error from the output of a failed `haproxy -c` or `nginx -t`. undefined if it may only be due to the
+ * permissions of the user who has run it.
+ */
 export function findConfigError(
   output: string,
   isRoot: boolean,

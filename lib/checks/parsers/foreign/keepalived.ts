@@ -1,7 +1,7 @@
 import { looksLikeKeyword } from '../keepalived/file/known-words.ts'
 import { admit, admitCommand, isPlainWord, withheld } from './admit.ts'
 
-/** keepalived fills these sentences only with names, numbers and the path of a program. */
+/** Messages that may be shown in full: keepalived fills them only with names, numbers and the path of a program. */
 const sentences: RegExp = new RegExp(
   String.raw`^(?:\([\w.-]{1,60}\):? )?(?:${[
     String.raw`WARNING - interface [\w.@-]{1,20} for vrrp_instance [\w.-]{1,60} doesn't exist`,
@@ -17,7 +17,10 @@ const sentences: RegExp = new RegExp(
   ].join('|')})$`,
 )
 
-/** keepalived quotes whole lines of its configuration, and the commands of scripts with their arguments. */
+/**
+ * Redacts a message of keepalived, which quotes whole lines of its configuration, and the commands of scripts with their
+ * arguments.
+ */
 export function admitOfKeepalived(message: string): string {
   if (sentences.test(message)) return message
   const [, instance = '', rest = ''] = /^(\([\w.-]{1,60}\):? )?(.*)/s.exec(message) ?? []
@@ -29,7 +32,10 @@ export function admitOfKeepalived(message: string): string {
   )
 }
 
-/** A word in quotes comes from the file, so it must be a keyword, or a typo of one. */
+/**
+ * True if keepalived has written this word itself.
+ * A word in quotes comes from the file, so it must be a keyword, or a typo of one.
+ */
 function isOwnWord(word: string): boolean {
   const [, quoted] = /^'(.*?)[:=]?'$/.exec(word) ?? []
   if (quoted !== undefined) return looksLikeKeyword(quoted)

@@ -1,4 +1,7 @@
-/** What door.ts lets through. Add only text that a program writes itself, and that nobody would choose as a password. */
+/**
+ * The allowlist of phrases and patterns that `admit` lets through.
+ * Add only text that a program writes itself, and that nobody would choose as a password.
+ */
 
 export function splitList(list: string): string[] {
   return list.replaceAll(' | ', '\n').split('\n').filter(Boolean)
@@ -85,7 +88,7 @@ no matching key exchange method found | Bad configuration option | Bad owner or 
 is not in the sudoers file | must have a tty | unrecognized option | invalid option | Table does not exist | you must be root
 Another app is currently holding the xtables lock | Failed to connect to bus | Your account has expired`
 
-/** Their case does not matter. */
+/** All allowed phrases. Their case does not matter. */
 export const phrases: string = [ofSystem, ofTls, ofAnyProgram, ofHaproxy, ofNginx, ofServers, ofTools].join(
   '',
 )
@@ -98,12 +101,12 @@ Payload Too Large | Request Entity Too Large | Unsupported Media Type | Misdirec
 Too Many Requests | Internal Server Error | Not Implemented | Bad Gateway | Service Unavailable | Gateway Timeout
 Service Temporarily Unavailable | Gateway Time-out | HTTP Version Not Supported | Insufficient Storage`
 
-/** Text with a fixed form. Each number and each name has the words of its program around it. */
+/** Patterns for allowed text with a fixed form. Each number and each name has the words of its program around it. */
 export const shapes: readonly RegExp[] = [
   // A file with settings or a certificate, and its line. The path of a URL has a name or a slash before it.
   /(?<![^ "'([])\/(?:[\w.-]{1,60}\/){0,12}[\w.-]{1,60}\.(?:cfg|conf|cnf|ini|ya?ml|toml|pem|crt|key|sock|pid)(?::\d{1,5})?(?![\w./-]{2})/,
   /(?<![^ "'([])\/etc\/(?:nginx|haproxy)\/[\w./-]{1,100}:\d{1,5}/,
-  // The folder of a service.
+  // The directory of a service.
   /(?<![^ "'([])\/(?:var\/(?:lib|log|cache|spool)|run|etc)\/[a-z-]{1,20}(?=\/| \u2026|$)/,
   /(?:Host '(?:\d{1,3}\.){3}\d{1,3}'|Host '[\da-f]{1,4}:[\da-f]{0,4}:[\da-f:]{1,35}')/,
   /(?<![.-])(?:\d{1,3}\.){3}\d{1,3}(?::\d{1,5})?(?!\.\d)/,

@@ -1,9 +1,9 @@
-/** Recognises a server by its greeting, and knows the shortest way to leave it without an error. */
+/** Recognises a server by its greeting, and ends the connection in the shortest way that causes no error. */
 
 import { isMysql, replyToMysql } from './mysql.ts'
 import type { Turn } from './turn.ts'
 
-/** The protocols that greet with a line: how the greeting begins, its last line, and the last words of a client. */
+/** The protocols that greet with a line: how the greeting begins, its last line, and what a client sends to leave. */
 const protocols: readonly { readonly begins: RegExp; readonly ends: RegExp; readonly send: string }[] = [
   // OpenSSH lets a client with this name go before the key exchange. It logs no error, and fail2ban counts no failure.
   { begins: /^SSH-/, ends: /\n/, send: 'SSH-2.0-Probe-lvs-checks\r\n' },
@@ -15,10 +15,10 @@ const protocols: readonly { readonly begins: RegExp; readonly ends: RegExp; read
   { begins: /^\* OK/, ends: /\n/, send: 'a LOGOUT\r\n' },
 ]
 
-/** The first bytes that tell the protocols apart. */
+/** The number of bytes needed to distinguish the protocols. */
 const shortest = 5
 
-/** A server with an unknown greeting gets nothing. */
+/** Returns what to send after a greeting; undefined while it is incomplete. A server with an unknown greeting gets nothing. */
 export function replyToGreeting(heard: Buffer): Turn | undefined {
   if (heard.length < shortest) return heard.includes('\n') && !heard.includes(0) ? {} : undefined
   if (isMysql(heard)) return replyToMysql(heard)

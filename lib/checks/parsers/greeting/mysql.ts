@@ -1,4 +1,5 @@
 /**
+ * Ends a MySQL handshake without getting the address of the check blocked.
  * MariaDB and MySQL block an address after max_connect_errors broken handshakes, but a refused login does not count.
  * So this client logs in without a password. It has no name either: fail2ban bans an address that fails with a name.
  */
@@ -11,7 +12,7 @@ const answers = { ok: 0, switchPlugin: 0xfe }
 const quit = 1
 const utf8 = 33
 
-/** These plugins take an empty answer for a broken handshake. They get a wrong one of the right length. */
+/** The length of the dummy response for each authentication plugin that takes an empty one for a broken handshake. */
 export const answerBytes: ReadonlyMap<string, number> = new Map([
   ['client_ed25519', 64],
   ['mysql_old_password', 1],
@@ -20,7 +21,7 @@ export const answerBytes: ReadonlyMap<string, number> = new Map([
   ['dialog', 1],
 ])
 
-/** The first packet has the number 0, and less than 256 bytes. */
+/** True if the bytes begin like a MySQL greeting: the first packet has the number 0, and less than 256 bytes. */
 export function isMysql(heard: Buffer): boolean {
   return heard.readUIntLE(1, 3) === 0 && heard[4] === protocolVersion
 }
@@ -39,7 +40,7 @@ function replyToAnswer(heard: Buffer): Turn | undefined {
   return { send: writePacket(number + 1, Buffer.alloc(answerBytes.get(plugin) ?? 0)), next: replyToAnswer }
 }
 
-/** HandshakeResponse41: capabilities, largest packet, character set, 23 zeros, user, password, plugin. */
+/** Builds a HandshakeResponse41: capabilities, largest packet, character set, 23 zeros, user, password, plugin. */
 function writeLogin(): Buffer {
   const head: Buffer = Buffer.alloc(32)
   head.writeUInt32LE(Object.values(capabilities).reduce((all, each) => all | each))

@@ -4,5 +4,5 @@ export interface Turn {
   readonly next?: Reply
 }
 
-/** Gets all that the server has sent since the last turn. Returns undefined while that is incomplete. */
+/** Decides the next turn from all that the server has sent since the last one. Returns undefined while that is incomplete. */
 export type Reply = (heard: Buffer) => Turn | undefined

@@ -17,15 +17,16 @@ export function effective({ all, own }: InterfaceSetting): number {
 
 /** Where a local address is, seen from an interface that receives an ARP request for it. */
 export interface AddressLocation {
-  /** On this interface. */
+  /** The address is on the receiving interface itself. */
   readonly onInterface: boolean
   /** Scope of the address; undefined if no interface has it, and only a local route covers it. */
   readonly scope: string | undefined
 }
 
 /**
- * Does the kernel answer an ARP request for a local address? See arp_ignore() in its net/ipv4/arp.c: with 1 and 2 not for
- * addresses on other interfaces, with 3 not for addresses with the scope host, with 8 never. Other values have no effect.
+ * True if the kernel answers an ARP request for a local address. See arp_ignore() in its net/ipv4/arp.c: with 1 and 2 not
+ * for addresses on other interfaces, with 3 not for addresses with the scope host, with 8 never.
+ * Other values have no effect.
  */
 export function answersArp(ignore: number, { onInterface, scope }: AddressLocation): boolean {
   if (ignore === 1 || ignore === 2) return onInterface
@@ -34,8 +35,8 @@ export function answersArp(ignore: number, { onInterface, scope }: AddressLocati
 }
 
 /**
- * May an ARP request of this host contain the VIP as its sender? See arp_solicit() in net/ipv4/arp.c: with 1 only if the
- * VIP is in a network of the interface, with 2 never.
+ * True if an ARP request of this host may contain the VIP as its sender.
+ * See arp_solicit() in net/ipv4/arp.c: with 1 only if the VIP is in a network of the interface, with 2 never.
  */
 export function announcesArp(announce: number, isInNetwork: boolean): boolean {
   if (announce === 1) return isInNetwork

@@ -1,6 +1,6 @@
 /**
- * Who started a process, from /proc/PID/cgroup: `hand` for somebody who is logged in, otherwise the unit of systemd
- * (`keepalived.service`). undefined without systemd.
+ * Parses /proc/PID/cgroup for who started a process:
+ * `hand` for a user who is logged in, otherwise the systemd unit (`keepalived.service`). undefined without systemd.
  */
 export function parseStarter(text: string): string | undefined {
   // With version 1 of cgroups, only one of the hierarchies belongs to systemd.
@@ -11,14 +11,14 @@ export function parseStarter(text: string): string | undefined {
 
 /** What the control groups of a process show about its container. Plain JSON. */
 export interface ContainerName {
-  /** `cri`: the kubelet has started it. */
+  /** The container engine. `cri`: the kubelet has started the container. */
   readonly engine: 'docker' | 'podman' | 'cri'
   readonly id: string
   /** The UID of its pod. */
   readonly pod?: string
 }
 
-/** Reads /proc/PID/cgroup, with the names of both drivers: `docker-ID.scope` and `docker/ID`. */
+/** Parses /proc/PID/cgroup, with the names of both cgroup drivers: `docker-ID.scope` and `docker/ID`. */
 export function parseContainerName(text: string): ContainerName | undefined {
   for (const line of text.split('\n')) {
     const [, prefix = '', id] =

@@ -10,8 +10,9 @@ export interface Client {
 }
 
 /**
- * The output of `ss -Hton state syn-recv` (iproute2's misc/ss.c): `0 0 192.0.2.10:80 192.0.2.100:44794 timer:(on,1.3sec,4)`.
- * Connections count after the second answer without a reply.
+ * Parses the output of `ss -Hton state syn-recv` (iproute2's misc/ss.c):
+ * `0 0 192.0.2.10:80 192.0.2.100:44794 timer:(on,1.3sec,4)`.
+ * A connection counts after the second retransmission without a reply.
  */
 export function parseHalfOpen(text: string): readonly Client[] {
   return text.split('\n').flatMap(line => {
@@ -31,8 +32,9 @@ function readEndpoint(text: string): { readonly host: string; readonly port: num
 }
 
 /**
- * The output of `ip tcp_metrics show` (iproute2's ip/tcp_metrics.c): `192.0.2.100 age 0.488sec cwnd 12 rtt 28us source
- * 192.0.2.10`. The kernel remembers the hosts whose connections have ended. Those of the last day count.
+ * Parses the output of `ip tcp_metrics show` (iproute2's ip/tcp_metrics.c):
+ * `192.0.2.100 age 0.488sec cwnd 12 rtt 28us source 192.0.2.10`. The kernel records the hosts whose connections have ended.
+ * Those of the last day count.
  */
 export function parseTcpMetrics(text: string): readonly Client[] {
   return text.split('\n').flatMap(line => {

@@ -1,6 +1,6 @@
 /**
- * Counters of /proc/net/snmp and /proc/net/netstat (the kernel's net/ipv4/proc.c): pairs of lines, `TcpExt: ListenDrops …`
- * and `TcpExt: 12 …`.
+ * Parses the counters of /proc/net/snmp and /proc/net/netstat (the kernel's net/ipv4/proc.c): pairs of lines, `TcpExt:
+ * ListenDrops …` and `TcpExt: 12 …`.
  */
 export function parseCounters(text: string): ReadonlyMap<string, number> {
   const lines = text.split('\n')
@@ -13,15 +13,15 @@ export function parseCounters(text: string): ReadonlyMap<string, number> {
   return counters
 }
 
-/** /proc/net/snmp6: a name and a value in each line. */
+/** Parses /proc/net/snmp6: a name and a value in each line. */
 export function parseCounters6(text: string): ReadonlyMap<string, number> {
   const lines = text.matchAll(/^(\w+)\s+(\d+)$/gm)
   return new Map([...lines].map(([, name = '', value]) => [name, Number(value)]))
 }
 
 /**
- * The columns of a file in /proc/net/stat such as nf_conntrack: a line of titles, then one line of hexadecimal numbers for
- * each processor.
+ * Sums the columns of a file in /proc/net/stat such as nf_conntrack: a line of titles, then one line of hexadecimal numbers
+ * for each processor.
  */
 export function parseStatistics(text: string): ReadonlyMap<string, number> {
   const [titles = '', ...lines] = text.trim().split('\n')

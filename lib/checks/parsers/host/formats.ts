@@ -1,6 +1,11 @@
+/** Validates that a kernel file or the output of a program has the expected format, so that an unknown one is reported as a gap. */
+
 import { firewallGap } from '#core/firewall-gap.ts'
 
-/** How a whole text of the kernel or of a program looks. Parsers skip lines that they do not need, so they cannot tell. */
+/**
+ * The expected form of a whole text of the kernel or of a program.
+ * Parsers skip lines that they do not need, so they cannot detect another form.
+ */
 export interface Format {
   /** What is not checked without this source. */
   readonly subject: string
@@ -15,7 +20,7 @@ export interface Format {
   readonly isSample?: true
 }
 
-/** Why a text does not have this format, as a predicate: `is empty`. undefined if it has. */
+/** Returns why a text does not have this format, as the predicate of a sentence: `is empty`. undefined if the format fits. */
 export function findMismatch(text: string, { title, line, mayBeEmpty }: Format): string | undefined {
   if (text === '') return mayBeEmpty ? undefined : 'is empty'
   const head = title === undefined ? '' : title.exec(text)?.[0]
@@ -29,7 +34,10 @@ const counters = 'the counters of lost packets'
 const clients = 'the return path to clients'
 const traffic = firewallGap('traffic control')
 
-/** Each pattern covers the columns that the parser needs, and no more: later versions may add others. */
+/**
+ * The formats of all sources.
+ * Each pattern covers the columns that the parser needs, and no more: later versions may add others.
+ */
 export const formats = {
   routes4: {
     subject: 'the routes',

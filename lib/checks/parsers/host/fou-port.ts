@@ -1,16 +1,16 @@
 import { addressIn, numberIn, readEach } from './json.ts'
 
-/** A UDP port on which the kernel unpacks packets. */
+/** A UDP port on which the kernel decapsulates packets (FOU or GUE). */
 export interface FouPort {
   readonly port: number
   readonly family: 4 | 6
-  /** Otherwise it expects packets of one protocol, without the header of GUE. */
+  /** The port expects GUE. Otherwise it expects packets of one protocol, without the header of GUE. */
   readonly isGue: boolean
-  /** It only receives packets for this address. */
+  /** If set, the port only receives packets for this address. */
   readonly local?: string
 }
 
-/** The output of `ip -j fou show`; undefined for any other text. */
+/** Parses the output of `ip -j fou show`; undefined for any other text. */
 export function parseFouPorts(text: string): readonly FouPort[] | undefined {
   return readEach(text, (fields): FouPort | undefined => {
     const port = numberIn(fields.port)

@@ -16,9 +16,9 @@ export interface Interface {
   readonly kind: string | undefined
   /** The interface below a macvlan, such as eth0 below a vmac of keepalived. */
   readonly below?: string
-  /** An IPv6 tunnel unpacks only packets of this family. */
+  /** If set, this IPv6 tunnel decapsulates only packets of this family. */
   readonly carries?: 4 | 6
-  /** A tunnel unpacks only some packets. */
+  /** Which packets a tunnel accepts, if it does not accept all. */
   readonly limits?: TunnelLimits
   /** The VRF that the interface belongs to. */
   readonly vrf?: string
@@ -29,7 +29,7 @@ export interface Interface {
 export interface TunnelLimits {
   /** The destination of the outer header. */
   readonly local?: string
-  /** Its source. */
+  /** The source of the outer header. */
   readonly remote?: string
   /** GRE: each packet must have a checksum. Otherwise none may have one. */
   readonly needsChecksum?: true
@@ -37,7 +37,7 @@ export interface TunnelLimits {
   readonly needsKey?: true
 }
 
-/** An interface as its bond sees it. */
+/** The state of an interface as a member of a bond. */
 export interface BondedLink {
   readonly name: string
   readonly bond: string
@@ -58,7 +58,7 @@ export interface InterfaceAddress {
   /** IPv6: duplicate address detection has not finished (`tentative`), or found another host (`dadfailed`). */
   readonly tentative: boolean
   readonly dadFailed: boolean
-  /** From DHCP or a router. */
+  /** The address comes from DHCP or a router. */
   readonly dynamic?: true
 }
 
@@ -85,7 +85,7 @@ export function isLoopback({ flags }: Pick<Interface, 'flags'>): boolean {
   return flags.includes('LOOPBACK')
 }
 
-/** The VIPs outside all networks in which this host has an address of its own. */
+/** Returns the VIPs outside all networks in which this host has an address of its own. */
 export function selectRouted(vips: readonly string[], interfaces: readonly Interface[]): string[] {
   const moving = new Set(vips)
   const own = interfaces.flatMap(({ addresses }) => addresses.filter(({ address }) => !moving.has(address)))
@@ -98,13 +98,16 @@ export function selectRouted(vips: readonly string[], interfaces: readonly Inter
 
 const loopbackMac = '00:00:00:00:00:00'
 
-/** Without virtual MACs: those belong to the MASTER, although each director has an interface for them. */
+/**
+ * Returns the MACs of this host without virtual MACs.
+ * Those belong to the MASTER, although each director has an interface for them.
+ */
 export function ownMacsOf(interfaces: readonly Interface[]): string[] {
   const macs = interfaces.flatMap(({ mac }) => mac ?? [])
   return [...new Set(macs.filter(mac => mac !== loopbackMac && readVirtualMac(mac) === undefined))]
 }
 
-/** The links of all bonds that still work. Other rules report a bond without any link. */
+/** Returns the links of all bonds that still work. Other rules report a bond without any link. */
 export function listBonded(interfaces: readonly Interface[]): BondedLink[] {
   const working = new Set(interfaces.flatMap(each => (isRunning(each) ? each.name : [])))
   return interfaces.flatMap(({ bonded }) => (bonded !== undefined && working.has(bonded.bond) ? bonded : []))

@@ -4,20 +4,23 @@ import { listAssignments } from './service-unit.ts'
 export type JournaldKey = 'Storage' | 'MaxLevelStore' | 'MaxLevelSyslog'
 
 export interface JournaldSetting {
-  /** As it was written: `MaxLevelStore=notice`. */
+  /** The setting as it was written: `MaxLevelStore=notice`. */
   readonly text: string
   readonly path: string
 }
 
 const levels: readonly string[] = ['emerg', 'alert', 'crit', 'err', 'warning', 'notice', 'info', 'debug']
 
-/** 0 to 7, from a name or a number; undefined for any other word. */
+/** Parses a log level from a name or a number into 0 to 7; undefined for any other word. */
 function parseLevel(word: string): number | undefined {
   const level = /^[0-7]$/.test(word) ? Number(word) : levels.indexOf(word)
   return level < 0 ? undefined : level
 }
 
-/** keepalived logs its roles and the results of its scripts with the level info. Returns the name of a limit that drops them. */
+/**
+ * Returns the name of a maximum level if it drops messages with the level info.
+ * keepalived logs its roles and the results of its scripts with that level.
+ */
 export function nameStrictLevel(word: string): string | undefined {
   return levels.slice(0, levels.indexOf('info'))[parseLevel(word) ?? -1]
 }
@@ -30,8 +33,8 @@ const kernelOptions: Readonly<Record<string, JournaldKey>> = {
 }
 
 /**
- * The value of this key that applies, if it drops lines of keepalived. journald ignores invalid values.
- * @param files in the order in which journald reads them, and the kernel's command line last
+ * Returns the effective value of this key, if it drops lines of keepalived. journald ignores invalid values.
+ * `files` are in the order in which journald reads them, with the kernel's command line last.
  */
 export function findDroppingSetting(
   key: JournaldKey,
@@ -51,7 +54,7 @@ export function findDroppingSetting(
   return { text: last.text, path: last.path }
 }
 
-/** journald ignores the lines of a drop-in file that lacks this title. */
+/** Returns the [Journal] sections of a file. journald ignores the lines of a drop-in file that lacks this title. */
 function selectSection(text: string): string {
   const sections = text.split(/^[ \t]*\[/m).slice(1)
   return sections.filter(section => section.startsWith('Journal]')).join('\n')

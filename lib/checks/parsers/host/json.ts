@@ -36,7 +36,7 @@ export function textIn(value: unknown): string | undefined {
   return typeof value === 'string' ? value : undefined
 }
 
-/** Canonical text. */
+/** Returns the canonical text of an address; undefined for any other value. */
 export function addressIn(value: unknown): string | undefined {
   return parseAddress(textIn(value) ?? '')?.text
 }

@@ -11,15 +11,18 @@ export interface KeepalivedArguments {
   readonly namespace?: string
   /** -P or -C: only this subsystem runs, whatever the configuration contains. */
   readonly only?: 'vrrp' | 'checkers'
-  /** It writes a log file itself. */
+  /** keepalived writes a log file itself. */
   readonly ownLog?: true
-  /** -l: it also writes its messages to stderr. */
+  /** -l: keepalived also writes its messages to stderr. */
   readonly logsToConsole?: true
-  /** It only tests a configuration or prints something, then ends. */
+  /** This process only tests a configuration or prints something, then ends. */
   readonly isErrand: boolean
 }
 
-/** The file of a keepalived without -f: that of a package, and that of a keepalived built with the default prefix. */
+/**
+ * The configuration files of a keepalived without -f: that of a package, and that of a keepalived built with the default
+ * prefix.
+ */
 export const defaultConfigs = [
   '/etc/keepalived/keepalived.conf',
   '/usr/local/etc/keepalived/keepalived.conf',
@@ -43,7 +46,7 @@ const valued: Readonly<Record<string, keyof KeepalivedArguments | undefined>> = 
   namespace: 'namespace',
 }
 const otherValued: readonly string[] = ['S', 'log-facility', 'A', 'snmp-agent-socket', 'u', 'umask']
-/** These have a value only if it is attached to the letter. */
+/** Options that have a value only if it is attached to the letter. */
 const maybeValued: readonly string[] = ['g', 'M', 't']
 const errands = new Set(['t', 'config-test', 'v', 'version', 'h', 'help', 'signum', 'T', 'genhash'])
 
@@ -96,12 +99,12 @@ const longNames = [
   'log-console',
 ]
 
-/** `--use` means `--use-file`. keepalived does not start with an ambiguous abbreviation. */
+/** Expands an abbreviated long option: `--use` means `--use-file`. keepalived does not start with an ambiguous abbreviation. */
 function completeName(start: string): string {
   return longNames.includes(start) ? start : (longNames.find(name => name.startsWith(start)) ?? start)
 }
 
-/** `-nlf/etc/keepalived.conf`: the rest of the word is the value of -f. */
+/** Splits a word of short options. In `-nlf/etc/keepalived.conf`, the rest of the word is the value of -f. */
 function readLetters(word: string): Option[] {
   if (!word.startsWith('-')) return []
   const options: Option[] = []

@@ -6,7 +6,7 @@ export interface Load {
   readonly cores: number
 }
 
-/** `0.42 0.31 0.28 2/345 6789` of /proc/loadavg; undefined for any other text. */
+/** Parses /proc/loadavg: `0.42 0.31 0.28 2/345 6789`. undefined for any other text. */
 export function parseLoadAverages(text: string): Load['averages'] | undefined {
   const [, one, five, fifteen] = /^(\d{1,20}\.\d\d) (\d{1,20}\.\d\d) (\d{1,20}\.\d\d) /.exec(text) ?? []
   return fifteen === undefined ? undefined : [Number(one), Number(five), Number(fifteen)]

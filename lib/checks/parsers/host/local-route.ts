@@ -11,8 +11,8 @@ export interface LocalRoute {
 }
 
 /**
- * The output of `ip -j route show table local type local`; undefined for any other text.
- * @param family that of a default route, which is skipped without it
+ * Parses the output of `ip -j route show table local type local`; undefined for any other text.
+ * `family` is that of a default route, which is skipped without it.
  */
 export function parseLocalRoutes(text: string, family?: 4 | 6): readonly LocalRoute[] | undefined {
   return readEach(text, (fields): LocalRoute[] | undefined => {

@@ -1,12 +1,14 @@
-/** A folder of a device, and where it is mounted. */
+/** Parses /proc/PID/mountinfo, and translates a path between two mount namespaces, such as those of a container and its host. */
+
+/** A mount: a directory of a device (`folder`), and its mount point (`place`). */
 export interface Mount {
   readonly id: string
-  /** The id of the mount that contains its place. */
+  /** The id of the mount that contains the mount point. */
   readonly parent: string
   readonly device: string
   readonly folder: string
   readonly place: string
-  /** A mounted file that was removed or replaced since. The mount still shows the old one. */
+  /** The mounted file has been removed or replaced since. The mount still shows the old one. */
   readonly isDeleted?: true
 }
 
@@ -29,7 +31,7 @@ function decode(field: string): string {
   )
 }
 
-/** True for the folder itself, and for everything in it. */
+/** True if the path is the directory itself, or anything in it. */
 export function isWithin(path: string, folder: string): boolean {
   return folder === '/' || path === folder || path.startsWith(`${folder}/`)
 }
@@ -39,7 +41,10 @@ function move(path: string, from: string, to: string): string {
   return `${to === '/' ? '' : to}${rest === '/' ? '' : rest}` || '/'
 }
 
-/** The mount that shows a path without links. The order of the lines does not tell which mount covers another. */
+/**
+ * Finds the mount that serves a path, which must contain no symbolic links.
+ * The order of the lines does not show which mount covers another.
+ */
 export function findMount(path: string, mounts: readonly Mount[]): Mount | undefined {
   const above = mounts.filter(({ place }) => isWithin(path, place))
   const ids = new Set(above.map(({ id }) => id))
@@ -53,13 +58,16 @@ export function findMount(path: string, mounts: readonly Mount[]): Mount | undef
   return found
 }
 
-/** Container engines keep their own files here. The names change with each container, and only root may enter. */
+/**
+ * Matches the directories in which container engines keep their own files.
+ * The names change with each container, and only root may enter.
+ */
 const ofEngines =
   /\/(?:docker|containers|containerd|kubelet)\/(?:overlay|btrfs|storage|pods|io\.|containers|rootfs)/
 
 /**
- * The path under which one process sees the file of another; undefined if it has none.
- * @param path without links, as the process with the mounts `from` sees it
+ * Returns the path under which a process with the mounts `to` sees a file; undefined if it has none.
+ * `path` has no symbolic links, and is as the process with the mounts `from` sees it.
  */
 export function translatePath(
   path: string,
@@ -77,7 +85,7 @@ export function translatePath(
   return names.includes(path) ? path : names.at(-1)
 }
 
-/** The path on the host for a file of a container, if an administrator has mounted it from there. */
+/** Returns the path on the host for a file of a container, if an administrator has mounted it from there. */
 export function findHostSide(
   path: string,
   own: readonly Mount[],

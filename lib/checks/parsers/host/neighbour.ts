@@ -12,7 +12,7 @@ export interface Neighbour {
   readonly updated?: number
 }
 
-/** The output of `ip -j neigh show` (iproute2's ip/ipneigh.c); undefined for any other text. */
+/** Parses the output of `ip -j neigh show` (iproute2's ip/ipneigh.c); undefined for any other text. */
 export function parseNeighbours(text: string): readonly Neighbour[] | undefined {
   return readEach(text, fields => {
     const address = addressIn(fields.dst)
@@ -25,12 +25,12 @@ export function parseNeighbours(text: string): readonly Neighbour[] | undefined 
   })
 }
 
-/** The kernel has sent ARP requests or neighbour solicitations in vain. */
+/** True if the kernel has sent ARP requests or neighbour solicitations without a response. */
 export function isUnanswered(state = ''): boolean {
   return state.includes('FAILED') || state.includes('INCOMPLETE')
 }
 
-/** Somebody has entered the MAC address by hand, so the kernel never looks for it. */
+/** True for a static entry: somebody has entered the MAC address, so the kernel never resolves it. */
 export function isPermanent(state = ''): boolean {
   return state.includes('PERMANENT')
 }

@@ -1,6 +1,6 @@
 import { type Family, families, systems } from '#core/systems.ts'
 
-/** The family that /etc/os-release names. ID counts first, then the closest relative in ID_LIKE. */
+/** Parses /etc/os-release for the family of the distribution. ID counts first, then the closest relative in ID_LIKE. */
 export function parseFamily(text: string): Family | undefined {
   const ids: readonly string[] = ['ID', 'ID_LIKE'].flatMap(
     name =>

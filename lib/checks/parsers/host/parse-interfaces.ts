@@ -12,7 +12,7 @@ import {
   textsIn,
 } from './json.ts'
 
-/** The output of `ip -j -d address show` (iproute2's ip/ipaddress.c); undefined for any other text. */
+/** Parses the output of `ip -j -d address show` (iproute2's ip/ipaddress.c); undefined for any other text. */
 export function parseInterfaces(text: string): readonly Interface[] | undefined {
   const interfaces = readEach(text, readInterface)
   // Each network namespace has lo.
@@ -50,7 +50,7 @@ function readInterface(fields: Fields): Interface | undefined {
   }
 }
 
-/** ip shows an end without an address as `any`. */
+/** Reads which packets a tunnel accepts. ip shows an endpoint without an address as `any`. */
 function readLimits({ local, remote, icsum, ikey, iseq }: Fields): TunnelLimits | undefined {
   const limits: TunnelLimits = {
     local: addressIn(local),

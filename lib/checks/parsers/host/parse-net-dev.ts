@@ -1,6 +1,6 @@
 /**
- * The interfaces in /proc/net/dev, each with the number of packets that it has received (the kernel's net/core/net-procfs.c):
- * two lines of titles, then a line each.
+ * Parses /proc/net/dev (the kernel's net/core/net-procfs.c) into the number of packets that each interface has received.
+ * It has two lines of titles, then one line for each interface.
  */
 export function parseNetDev(text: string): ReadonlyMap<string, number> {
   const lines = text.matchAll(/^ *([^\s:]+):(?: *\d+ +(\d+))?/gm)

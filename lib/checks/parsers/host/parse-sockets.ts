@@ -2,12 +2,12 @@ import { familyOf, parseAddress } from '#core/address.ts'
 import type { Protocol } from '#core/service.ts'
 import type { Socket } from './socket.ts'
 
-/** The state of a listening socket. */
+/** The state code of a listening socket in /proc/net, for each protocol. */
 const listening = { TCP: '0A', UDP: '07' } as const
 
 /**
- * The listening sockets of /proc/net/tcp, tcp6, udp or udp6 (the kernel's net/ipv4/tcp_ipv4.c, net/ipv4/udp.c); undefined
- * for any other text.
+ * Parses the listening sockets of /proc/net/tcp, tcp6, udp or udp6 (the kernel's net/ipv4/tcp_ipv4.c, net/ipv4/udp.c);
+ * undefined for any other text.
  */
 export function parseProcSockets(text: string, protocol: 'TCP' | 'UDP'): readonly Socket[] | undefined {
   const [titles = '', ...lines] = text.split('\n')
@@ -23,7 +23,7 @@ export function parseProcSockets(text: string, protocol: 'TCP' | 'UDP'): readonl
   })
 }
 
-/** A TCP connection whose handshake has ended. */
+/** A TCP connection whose handshake is complete. */
 export interface AnsweredConnection {
   readonly address: string
   readonly port: number
@@ -31,10 +31,10 @@ export interface AnsweredConnection {
   readonly peerPort: number
 }
 
-/** ESTABLISHED, FIN_WAIT1, FIN_WAIT2, TIME_WAIT, CLOSE_WAIT and LAST_ACK. */
+/** Matches connections in the states ESTABLISHED, FIN_WAIT1, FIN_WAIT2, TIME_WAIT, CLOSE_WAIT and LAST_ACK. */
 const answered = /^ *\d+: ([\dA-F]{8,32}:[\dA-F]{4}) ([\dA-F]{8,32}:[\dA-F]{4}) 0[145689] /gm
 
-/** Those in /proc/net/tcp or tcp6. */
+/** Parses the connections with a complete handshake in /proc/net/tcp or tcp6. */
 export function parseAnswered(text: string): AnsweredConnection[] {
   return [...text.matchAll(answered)].flatMap(([, ...ends]) => {
     const [own, other] = ends.map(readHexEndpoint).map(end => end && toSocket('TCP', end.address, end.port))
@@ -44,7 +44,7 @@ export function parseAnswered(text: string): AnsweredConnection[] {
   })
 }
 
-/** `0100007F:0050`: the kernel writes each four bytes as a number, least byte first. */
+/** Parses an endpoint such as `0100007F:0050`. The kernel writes each four bytes as a number, least significant byte first. */
 export function readHexEndpoint(
   text: string,
 ): { readonly address: string; readonly port: number } | undefined {
@@ -58,7 +58,10 @@ export function readHexEndpoint(
   return address === undefined ? undefined : { address, port: Number.parseInt(port, 16) }
 }
 
-/** An IPv6 socket with an IPv4 address (`::ffff:192.0.2.10`) accepts IPv4. */
+/**
+ * Builds a socket from an address and a port; undefined if either is invalid.
+ * An IPv6 socket with an IPv4 address (`::ffff:192.0.2.10`) counts as IPv4.
+ */
 export function toSocket(protocol: Protocol, shown: string, port: number): Socket | undefined {
   const address = parseAddress(shown.replace(/%.*/, ''))?.text.replace(/^::ffff:(?=\d+\.)/, '')
   if (address === undefined || !Number.isInteger(port) || port < 1 || port > 65_535) return undefined
@@ -66,8 +69,8 @@ export function toSocket(protocol: Protocol, shown: string, port: number): Socke
 }
 
 /**
- * The listening sockets of /proc/net/sctp/eps (the kernel's net/sctp/proc.c): state 10, addresses from the ninth column.
- * undefined for any other text.
+ * Parses the listening sockets of /proc/net/sctp/eps (the kernel's net/sctp/proc.c): state 10, addresses from the ninth
+ * column. undefined for any other text.
  */
 export function parseSctpEndpoints(text: string): readonly Socket[] | undefined {
   const [titles = '', ...lines] = text.split('\n')
@@ -80,8 +83,8 @@ export function parseSctpEndpoints(text: string): readonly Socket[] | undefined 
 }
 
 /**
- * The sockets in the output of `ss -Hlntu`; undefined if one of them cannot be read. `*:80` accepts both families, and
- * `[::]:80` only IPv6 (iproute2's misc/ss.c).
+ * Parses the output of `ss -Hlntu`; undefined if one of the sockets cannot be read.
+ * `*:80` accepts both families, and `[::]:80` only IPv6 (iproute2's misc/ss.c).
  */
 export function parseOpenSockets(text: string): readonly Socket[] | undefined {
   const sockets: Socket[] = []
@@ -109,7 +112,7 @@ export function readEndpoint(kind: 'tcp' | 'udp', text: string): Socket | undefi
   return address === undefined ? undefined : toSocket(kind === 'tcp' ? 'TCP' : 'UDP', address, Number(port))
 }
 
-/** Who has a listening TCP socket. Only root sees the processes of other users, but every user sees the unit. */
+/** A listening TCP socket with its owners. Only root sees the processes of other users, but every user sees the unit. */
 export interface Listener {
   /** As ss prints it: `0.0.0.0`, `*`, `[::1]`. */
   readonly address: string
@@ -118,7 +121,7 @@ export interface Listener {
   readonly unit?: string
 }
 
-/** The lines of `ss -Hlntp`, with or without `--cgroup`. */
+/** Parses the lines of `ss -Hlntp`, with or without `--cgroup`. */
 export function parseListeners(text: string): Listener[] {
   return text.split('\n').flatMap(line => {
     const [, address = '', port] = /^(.*):(\d{1,5})$/.exec(line.trim().split(/\s+/, 4)[3] ?? '') ?? []
@@ -137,7 +140,7 @@ export function parseListeners(text: string): Listener[] {
 /** VRRP, and the authentication header that auth_type AH puts before it. */
 const vrrpProtocols: readonly number[] = [112, 51]
 
-/** The local addresses of the sockets for adverts in /proc/net/raw or raw6. There, the place of the port has the protocol. */
+/** Parses the local addresses of the sockets for adverts in /proc/net/raw or raw6. There, the port column has the protocol. */
 export function parseVrrpSockets(text: string): string[] {
   return text.split('\n').flatMap(line => {
     const local = readHexEndpoint(line.trim().split(/\s+/, 2)[1] ?? '')

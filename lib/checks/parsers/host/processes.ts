@@ -42,16 +42,16 @@ export function isAlive({ state }: Pick<Process, 'state'>): boolean {
   return !['Z', 'X', 'x'].includes(state)
 }
 
-/** SIGSTOP or a debugger has stopped it. */
+/** True if SIGSTOP or a debugger has stopped the process. */
 export function isStopped({ state }: Pick<Process, 'state'>): boolean {
   return state === 'T' || state === 't'
 }
 
 /** The additional data of /proc/PID/status. */
 export interface ProcessStatus {
-  /** Number of the real user. */
+  /** The real user id. */
   readonly user: number | undefined
-  /** The one whose permissions it has: NRPE keeps root as its real user. */
+  /** The effective user id, which decides the permissions. NRPE keeps root as its real user. */
   readonly effectiveUser: number | undefined
   /** Numbers of its supplementary groups. */
   readonly groups: readonly number[]
@@ -79,7 +79,7 @@ function readNumbers(text: string, field: string): number[] {
   return (numbers.match(/\d+/g) ?? []).map(Number)
 }
 
-/** The words of /proc/PID/cmdline: none for a process that has ended and for a kernel thread. */
+/** Splits /proc/PID/cmdline into words. There are none for a process that has ended and for a kernel thread. */
 export function parseCommandLine(text: string): readonly string[] {
   const words = text.split('\0')
   if (words.at(-1) === '') words.pop()

@@ -1,17 +1,20 @@
+/** Parses the routing tables in /proc/net, and looks up routes in them without starting a process. */
+
 import { isInSubnet, networkOf } from '#core/subnet.ts'
 
 /** A line of the routing table. Plain JSON. */
 export interface RouteEntry {
-  /** `192.0.2.0/24`, as networkOf() writes it. */
+  /** The destination, as `networkOf` writes it: `192.0.2.0/24`. */
   readonly network: string
   readonly prefix: number
-  /** undefined if the kernel drops the packets: blackhole, unreachable or prohibit. */
+  /** The outgoing interface; undefined if the kernel drops the packets: blackhole, unreachable or prohibit. */
   readonly device: string | undefined
   readonly hasGateway: boolean
 }
 
 /**
- * `/proc/net/route`, the main table for IPv4 (fib_route_seq_show in fib_trie.c). A route that drops packets has no device.
+ * Parses `/proc/net/route`, the main table for IPv4 (fib_route_seq_show in fib_trie.c).
+ * A route that drops packets has no device.
  * Addresses are in the byte order of the processor, which is little-endian wherever keepalived has packages.
  * A metric from 2^31 on is printed as a negative number.
  */
@@ -37,7 +40,7 @@ const reject = 0x200
 /** RTF_LOCAL and RTF_ANYCAST of linux/ipv6_route.h: addresses of this host. */
 const own = 0x8010_0000
 
-/** `/proc/net/ipv6_route` (rt6_info_route in ip6_fib.c). Without multicast, and without the addresses of this host. */
+/** Parses `/proc/net/ipv6_route` (rt6_info_route in ip6_fib.c), without multicast and without the addresses of this host. */
 export function parseRoutes6(text: string): RouteEntry[] {
   const lines = text.matchAll(
     /^([\da-f]{32}) ([\da-f]{2}) [\da-f]{32} [\da-f]{2} ([\da-f]{32}) [\da-f]{8} [\da-f]{8} [\da-f]{8} ([\da-f]{8}) +(\S+)\n/gm,
@@ -60,7 +63,7 @@ export function parseRoutes6(text: string): RouteEntry[] {
   return routes.toArray()
 }
 
-/** Finds the most specific route to an address. */
+/** Returns a function that finds the most specific route to an address. */
 export function makeRouter(routes: readonly RouteEntry[]): (address: string) => RouteEntry | undefined {
   const byNetwork = new Map<string, RouteEntry>()
   // The kernel prefers the first of several routes to the same network.
@@ -75,7 +78,7 @@ export function makeRouter(routes: readonly RouteEntry[]): (address: string) => 
   }
 }
 
-/** The route leads to a part of the network of the other one. */
+/** True if the route leads to a subnet of the network of the other one. */
 export function isPartOf(route: RouteEntry, other: RouteEntry): boolean {
   const [address = '', network = ''] = [route, other].map(each => each.network.split('/')[0])
   return other.prefix < route.prefix && isInSubnet(address, network, other.prefix)

@@ -10,7 +10,7 @@ export interface Route {
   readonly source: string | undefined
 }
 
-/** The output of `ip -j route get` (iproute2's ip/iproute.c); undefined for any other text. */
+/** Parses the output of `ip -j route get` (iproute2's ip/iproute.c); undefined for any other text. */
 export function parseRouteGet(text: string): Route | undefined {
   const [fields] = parseObjects(text) ?? []
   if (fields?.dst === undefined) return undefined
@@ -22,7 +22,10 @@ export function parseRouteGet(text: string): Route | undefined {
   }
 }
 
-/** The same output, with the MTU that the route has itself, or that the kernel has learnt for this address. */
+/**
+ * Parses the output of `ip -j route get` with the MTU that the route has itself, or that the kernel has learnt for this
+ * address.
+ */
 export function parseRouteMtu(text: string): (Route & { readonly mtu: number | undefined }) | undefined {
   const route = parseRouteGet(text)
   const [metrics] = objectsIn(parseObjects(text)?.[0]?.metrics)
@@ -35,7 +38,7 @@ export interface RouteEntry extends Route {
   readonly destination: string
 }
 
-/** The output of `ip -j route get fibmatch ADDRESS`: the entry itself, not its result. undefined for any other text. */
+/** Parses the output of `ip -j route get fibmatch ADDRESS`: the entry itself, not its result. undefined for any other text. */
 export function parseRouteMatch(text: string): RouteEntry | undefined {
   const route = parseRouteGet(text)
   const destination = textIn(parseObjects(text)?.[0]?.dst)
@@ -48,7 +51,7 @@ export interface DefaultRoute {
   readonly metric: number
 }
 
-/** The output of `ip -j route show default`, the preferred route first; undefined for any other text. */
+/** Parses the output of `ip -j route show default`, with the preferred route first; undefined for any other text. */
 export function parseDefaultRoutes(text: string): readonly DefaultRoute[] | undefined {
   const routes = readEach(text, fields => (fields.dst === undefined ? undefined : fields))?.filter(
     ({ dst }) => dst === 'default',
@@ -70,7 +73,7 @@ export interface TableRoute {
   readonly table: string
 }
 
-/** The output of `ip -j route show table all`; undefined for any other text. */
+/** Parses the output of `ip -j route show table all`; undefined for any other text. */
 export function parseTableRoutes(text: string): readonly TableRoute[] | undefined {
   return readEach(text, ({ dst, gateway, table }) => {
     const destination = textIn(dst)

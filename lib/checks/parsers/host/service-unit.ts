@@ -8,7 +8,7 @@ export interface ServiceUnit {
   readonly folder: string
 }
 
-/** @param text the unit file, followed by its drop-in files */
+/** Parses a systemd unit. `text` is the unit file, followed by its drop-in files. */
 export function parseServiceUnit(text: string): ServiceUnit {
   const settings = listAssignments(text)
   const valuesOf = (key: string): string[] => {
@@ -30,7 +30,7 @@ export function parseEnvironmentFile(text: string): ReadonlyMap<string, string> 
   return new Map(listAssignments(text).map(([name, value]) => [name, splitQuoted(value).join(' ')]))
 }
 
-/** The words of ExecStart. `$NAME` becomes any number of words, `${NAME}` stays in its word. */
+/** Splits ExecStart into words and expands its variables. `$NAME` becomes any number of words, `${NAME}` stays in its word. */
 export function expandCommand(command: string, environment: ReadonlyMap<string, string>): string[] {
   return splitQuoted(command).flatMap(word =>
     /^\$\w+$/.test(word)

@@ -6,7 +6,7 @@ export interface Socket {
   readonly protocol: Protocol
   /** Family of the socket: on all addresses, an IPv6 socket may accept IPv4 too. */
   readonly family: 4 | 6
-  /** Canonical text; `0.0.0.0` and `::` stand for all addresses. */
+  /** The address in canonical text; `0.0.0.0` and `::` mean all addresses. */
   readonly address: string
   readonly port: number
   /** For an IPv6 socket on all addresses: it does not accept IPv4. Only ss(8) shows this. */
@@ -19,7 +19,7 @@ export function isWildcard({ address }: Pick<Socket, 'address'>): boolean {
   return address === '0.0.0.0' || address === '::'
 }
 
-/** Does the socket accept packets for this address and port? `perhaps`: an IPv6 socket may accept IPv4. */
+/** Returns whether the socket accepts packets for this address and port. `perhaps`: an IPv6 socket may accept IPv4. */
 export function servesAddress(
   socket: Socket,
   expected: Pick<Socket, 'protocol' | 'address' | 'port'>,

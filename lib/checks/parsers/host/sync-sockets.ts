@@ -5,9 +5,9 @@ import { readHexEndpoint } from './parse-sockets.ts'
 export type SyncRole = 'master' | 'backup'
 
 /**
- * The sync daemons of IPVS that run, by the sockets that the kernel opens for them (its ip_vs_sync.c): the master connects
- * to the multicast group, the backup binds it. Every user may read them, but ipvsadm needs root.
- * @param text /proc/net/udp, or udp6 for an IPv6 group
+ * Finds the running sync daemons of IPVS by the sockets that the kernel opens for them (its ip_vs_sync.c): the master
+ * connects to the multicast group, the backup binds it. Every user may read the sockets, but ipvsadm needs root.
+ * `text` is /proc/net/udp, or udp6 for an IPv6 group.
  */
 export function findSyncDaemons(text: string, group: string, port: number): readonly SyncRole[] {
   const address = parseAddress(group)?.text

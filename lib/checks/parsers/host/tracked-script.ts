@@ -1,13 +1,18 @@
+/**
+ * Finds two pitfalls in the shell scripts that keepalived tracks: a command that stops keepalived, and a process search that
+ * finds the script itself.
+ */
+
 import { splitWords } from '@lvs/plugin/text'
 import { baseName } from './processes.ts'
 import { parseShell, type Statement } from './script/shell.ts'
 
-/** The commands of a shell script that do not work as its author expects, each by its line. */
+/** The commands of a shell script that do not work as its author expects, each by its line number. */
 export interface ScriptPitfalls {
   readonly stopsKeepalived: number | undefined
-  /** That command uses sudo. */
+  /** The command that stops keepalived uses sudo. */
   readonly usesSudo: boolean
-  /** After SIGKILL, the VIPs stay on their interface. After a new start, they may come back. */
+  /** The VIPs may remain after the stop: after SIGKILL they stay on their interface, and after a new start they may come back. */
   readonly mayKeepVips: boolean
   readonly findsItself: number | undefined
 }
@@ -21,10 +26,10 @@ export interface OwnProcess {
 }
 
 interface Pipeline {
-  /** Each command with single blanks, without quotes, and without the folder of its program. */
+  /** Each command with single blanks, without quotes, and without the directory of its program. */
   readonly commands: readonly string[]
   readonly line: number
-  /** It is in `$(…)`: the script uses its output. */
+  /** The pipeline is in `$(…)`: the script uses its output. */
   readonly isCaptured: boolean
 }
 
@@ -45,7 +50,7 @@ const stopping = new RegExp(
 )
 const starting: RegExp = /\b(?:re)?start keepalived(?![\w-])|\bkeepalived (?:re)?start\b|^keepalived(?: -|$)/
 
-/** A text that the parser does not understand has no traps. */
+/** Finds the pitfalls in a script. A text that the parser does not understand has none. */
 export function parseTrackedScript(text: string, own?: OwnProcess): ScriptPitfalls {
   const pipelines: Pipeline[] = [...listPipelines(parseShell(text, true))]
   const mayFilter: boolean = /\$\$|BASHPID/.test(text)
@@ -82,7 +87,10 @@ function expandVariables(pipelines: readonly Pipeline[], text: string): string[]
   return pipelines.map(({ commands }) => commands.map(each => expand(each).replaceAll('|', '')).join(' | '))
 }
 
-/** A script that compares with another number may allow for its own processes. */
+/**
+ * True if all comparisons of the script only distinguish zero from more.
+ * A script that compares with another number may allow for its own processes.
+ */
 function comparesWithZero(text: string): boolean {
   const tests: string[] = text.match(/ (?:-(?:eq|ne|[gl][te])|[=!]?=) (?:"?[\d$]+|"")|\[ -[zn] /g) ?? []
   return tests.length > 0 && tests.every(each => /[ "]0$|""$|-(?:lt|ge) "?1$|-[zn] $/.test(each))
@@ -103,7 +111,7 @@ function matchesOwn(search: string, { name, commandLine }: OwnProcess): boolean 
   return isFound || first.length === 1
 }
 
-/** @param outer the line of the command whose `$(…)` contains this statement */
+/** Lists the pipelines of a statement. `outer` is the line of the command whose `$(…)` contains this statement. */
 function* listPipelines(statement: Statement | undefined, outer?: number): Generator<Pipeline> {
   if (statement === undefined) return
   if (statement.is === 'command') {

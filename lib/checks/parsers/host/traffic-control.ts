@@ -32,7 +32,7 @@ export interface Shaping {
 
 const factors: Readonly<Record<string, number>> = { u: 1e-6, m: 1e-3, '': 1, K: 1e3, M: 1e6, G: 1e9 }
 
-/** `limit 1000 delay 200ms loss 5% rate 10Kbit` */
+/** Parses options such as `limit 1000 delay 200ms loss 5% rate 10Kbit`. */
 export function parseShaping(options: string): Shaping {
   const read = (pattern: RegExp, divisor = 1) => {
     const [, number, prefix = ''] = pattern.exec(options) ?? []

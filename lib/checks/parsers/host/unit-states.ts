@@ -1,12 +1,15 @@
 /** A service of systemd that does not run, although it is not a job that ends by itself. */
 export interface IdleUnit {
   readonly unit: string
-  /** `restarting`: it has failed, and systemd will try again. `disabled` and `not started`: it has not run since the boot. */
+  /**
+   * Why the unit does not run. `restarting`: it has failed, and systemd will try again.
+   * `disabled` and `not started`: it has not run since the boot.
+   */
   readonly state: 'failed' | 'restarting' | 'stopped' | 'masked' | 'disabled' | 'not started'
   /** Seconds from the boot to its end. */
   readonly ended?: number
   readonly command: string
-  /** No boot starts it. */
+  /** The unit is disabled, so it does not start at boot. */
   readonly isDisabled?: true
 }
 
@@ -15,7 +18,7 @@ export const unitProperties: readonly string[] = [
   ...['ExecStart', 'InactiveEnterTimestampMonotonic'],
 ]
 
-/** The idle services in the output of `systemctl show` with `unitProperties`. */
+/** Parses the idle services in the output of `systemctl show` with `unitProperties`. */
 export function parseIdleUnits(text: string): IdleUnit[] {
   const units = text.split('\n\n').flatMap((block): IdleUnit[] => {
     const pairs = block.split('\n').map(line => /^(\w+)=(.*)$/.exec(line)?.slice(1) ?? [])

@@ -1,4 +1,4 @@
-/** Each way to break the rules of HTTP/1 that curl or browsers forgive, and how it is reported. */
+/** The violations of HTTP/1 that curl or browsers tolerate, each with the text that reports it. */
 export const flaws = {
   'line-ends': 'lines do not end with CR LF',
   'before-status': 'blanks or empty lines come before the status line',

@@ -3,13 +3,14 @@ const types = { data: 0, headers: 1, reset: 3, settings: 4 } as const
 const endStream = 0x01
 
 /**
- * Follows the frames of an HTTP/2 server (RFC 9113, 4.1), but reads only their headers. The client of undici does not show
- * whether a server speaks HTTP/2 at all. It also takes a cancelled stream for a complete answer.
+ * Follows the frames of an HTTP/2 server (RFC 9113, 4.1), but reads only their headers.
+ * The client of undici does not show whether a server speaks HTTP/2 at all.
+ * It also takes a cancelled stream for a complete response.
  */
 export class FrameWatcher {
-  /** A server of HTTP/2 begins with its settings. undefined until the first frame has come. */
+  /** True if the first frame has the settings, with which a server of HTTP/2 begins. undefined until it has arrived. */
   isHttp2: boolean | undefined
-  /** The server has marked the end of its answer. */
+  /** The server has marked the end of its response. */
   hasEnded = false
   /** The server has reset the stream. */
   hasReset = false

@@ -1,4 +1,4 @@
-/** Reads the status line and the headers of HTTP/1. Texts have one character for each byte. */
+/** Parses the status line and the headers of HTTP/1. Texts have one character for each byte. */
 import type { Flaw } from './flaws.ts'
 
 export type Header = [name: string, value: string]
@@ -7,7 +7,7 @@ export interface Head {
   readonly status: number
   /** `HTTP/1.1 200 OK` */
   readonly statusLine: string
-  /** In the order they came, with names in lower case. */
+  /** The headers in the order they came, with names in lower case. */
   readonly headers: Header[]
 }
 
@@ -25,7 +25,7 @@ export function skipPreamble(text: string): string {
   return text.replace(/^(?:\xef\xbb?\xbf?)?[ \t\r]*/, '')
 }
 
-/** undefined if the line is not a status line. */
+/** Parses a status line, and adds its violations to `flaws`; undefined if the line is not a status line. */
 export function readStatusLine(line: string, flaws: Set<Flaw>): Head | undefined {
   const parts = /^HTTP\/(0\.9|1\.\d|[23](?:\.0)?)[ \t]+([1-9]\d\d)(?!\d)[ \t]*/i.exec(line)
   if (parts === null) return undefined
@@ -77,7 +77,7 @@ function isBlank(character: string | undefined): boolean {
   return character === ' ' || character === '\t'
 }
 
-/** trim() would also remove the byte 0xa0, which is part of UTF-8 characters. */
+/** Removes leading and trailing spaces and tabs. trim() would also remove the byte 0xa0, which is part of UTF-8 characters. */
 function trimBlanks(text: string): string {
   let [start, end] = [0, text.length]
   while (isBlank(text[start])) start++

@@ -1,22 +1,22 @@
-/** Parses an answer of HTTP/1 as it arrives. docs/dev/adr/0002-http-clients.md explains why no library does that. */
+/** Parses a response of HTTP/1 as it arrives. docs/dev/adr/0002-http-clients.md explains why no library does that. */
 import type { Flaw } from './flaws.ts'
 import { addHeaderLine, findFraming, type Head, readStatusLine, skipPreamble } from './head.ts'
 
-/** The number of headers, and the bytes of their lines. Trailers and early hints count too. */
+/** The maximum number of headers, and the maximum bytes of their lines. Trailers and early hints count too. */
 export interface HeadLimits {
   readonly lines: number
   readonly bytes: number
 }
 
-/** Gets what the parser finds. False stops the parser. */
+/** The callbacks that receive what the parser finds. Returning false stops the parser. */
 export interface Listener {
   onHead(head: Head): boolean
-  /** It must not keep the piece. */
+  /** Receives a piece of the body. The callback must not keep the buffer. */
   onBody(piece: Buffer): boolean
   onEnd(): void
-  /** @param isOtherProtocol the answer does not begin with `HTTP/` */
+  /** Receives a parse error. `isOtherProtocol` is true if the response does not begin with `HTTP/`. */
   onProblem(text: string, isOtherProtocol?: boolean): void
-  /** The answer may be valid, but it exceeds this limit. */
+  /** Called if the response may be valid, but exceeds this limit. */
   onLimit(limit: keyof HeadLimits): void
 }
 
@@ -36,10 +36,10 @@ export class ResponseParser {
   #left = 0
   #headerLines = 0
   #headerBytes = 0
-  /** Limits everything else: empty lines, status lines, and extensions of chunks. */
+  /** Bytes since the last piece of the body. This limits everything else: empty lines, status lines, and extensions of chunks. */
   #bytesSinceBody = 0
 
-  /** @param flaws gets the flaws of the answer */
+  /** The parser adds the violations of the response to `flaws`. */
   constructor(listener: Listener, limits: HeadLimits, flaws: Set<Flaw>) {
     this.#flaws = flaws
     this.#listener = listener
@@ -54,7 +54,7 @@ export class ResponseParser {
           : this.#readLine(bytes, at)
   }
 
-  /** The connection has ended. @param isReset it was not closed cleanly */
+  /** Handles the end of the connection. `isReset` is true if it was not closed cleanly. */
   finish(isReset: boolean): void {
     if (!isReset && (this.#stage === 'headers' || this.#stage === 'trailers')) {
       this.#flaws.add('no-empty-line')
@@ -134,7 +134,7 @@ export class ResponseParser {
   }
 
   #beginBody(): void {
-    // After 100 Continue or 103 Early Hints, the answer follows.
+    // After 100 Continue or 103 Early Hints, the final response follows.
     this.#stage = 'status'
     if (this.#head.status < 200) return
     const framing = findFraming(this.#head, this.#flaws)

@@ -1,3 +1,8 @@
+/**
+ * Parses the connection table of IPVS (/proc/net/ip_vs_conn_sync), and derives the age of a connection from its remaining
+ * timeout.
+ */
+
 import { formatEndpoint } from '#core/endpoint.ts'
 import { readHexEndpoint } from './field.ts'
 
@@ -10,7 +15,7 @@ export interface Connection {
   readonly server: string
   readonly serverPort: string
   readonly state: string
-  /** Seconds until the kernel forgets it. Each packet of the client starts this time again. */
+  /** Seconds until the entry expires. Each packet of the client restarts this timer. */
   readonly left: number
 }
 
@@ -30,7 +35,7 @@ export const usualTimes: Readonly<Record<string, number>> = {
 /** Seconds after which a lost connection proves nothing: somebody may have fixed the cause. */
 export const recently = 30
 
-/** Its client has sent a packet in the last half minute. */
+/** True if the client of the connection has sent a packet in the last half minute. */
 export function isRecent({ state, left }: Connection): boolean {
   return (usualTimes[state] ?? left) - left < recently
 }
@@ -43,12 +48,12 @@ const opened: ReadonlySet<string> = new Set([
   'LAST_ACK',
 ])
 
-/** Only the state shows a complete handshake: ActiveConn of the table includes half-open connections. */
+/** True if the TCP handshake is complete. Only the state shows that: ActiveConn of the table includes half-open connections. */
 export function hasHandshake({ state }: Connection): boolean {
   return opened.has(state)
 }
 
-/** If somebody has changed the times, the youngest connection in each state shows the real one. */
+/** Estimates the timeout of each state. If somebody has changed it, the youngest connection in that state shows the real one. */
 export function findTimes(connections: readonly Connection[]): ReadonlyMap<string, number> {
   const longest = new Map<string, number>()
   for (const { state, left } of connections) longest.set(state, Math.max(left, longest.get(state) ?? 0))
@@ -64,8 +69,8 @@ export function findTimes(connections: readonly Connection[]): ReadonlyMap<strin
 }
 
 /**
- * The states whose time findTimes() can only guess, with that guess. Somebody has changed the time, or all these connections
- * are idle: one look cannot tell.
+ * Returns the states whose timeout `findTimes` can only guess, with that guess.
+ * Somebody has changed the timeout, or all these connections are idle: one snapshot cannot distinguish that.
  */
 export function findGuessedTimes(connections: readonly Connection[]): ReadonlyMap<string, number> {
   return new Map([...findTimes(connections)].filter(([state, time]) => time !== (usualTimes[state] ?? time)))
@@ -75,7 +80,10 @@ export function keyOf({ client, port, virtual }: Connection): string {
   return `${client} ${port} ${virtual}`
 }
 
-/** The time that is left. Older kernels print an overdue timer as a negative difference without its sign: 18446744073709551. */
+/**
+ * Parses the remaining seconds.
+ * Older kernels print an overdue timer as a negative difference without its sign: 18446744073709551.
+ */
 function readSeconds(digits: string = ''): number {
   return digits.length > 10 ? 0 : Number(digits)
 }
@@ -87,7 +95,10 @@ const line = new RegExp(
   'gm',
 )
 
-/** The check only reads the start of a long list. Behind the last known connection, old ones may have moved into it. */
+/**
+ * Returns the connections that are new in the second snapshot. The check only reads the start of a long list.
+ * Behind the last known connection, old ones may have moved into it, so these are ignored.
+ */
 export function selectNew(first: readonly Connection[], second: readonly Connection[]): Connection[] {
   const known = new Set(first.map(keyOf))
   const end: number = second.findLastIndex(each => known.has(keyOf(each)))
@@ -95,9 +106,9 @@ export function selectNew(first: readonly Connection[], second: readonly Connect
 }
 
 /**
- * The TCP connections in `/proc/net/ip_vs_conn_sync` that this director forwards itself (ip_vs_conn_sync_seq_show in
- * ip_vs_conn.c). Ignores entries of persistence, which have no client port, and a line that is cut at the end.
- * @param origin `SYNC`: instead, the copies of those that the other director forwards
+ * Parses the TCP connections in `/proc/net/ip_vs_conn_sync` that this director forwards itself (ip_vs_conn_sync_seq_show in
+ * ip_vs_conn.c). Ignores persistence templates, which have no client port, and a line that is cut at the end.
+ * With `origin` SYNC, returns instead the copies of those that the other director forwards.
  */
 export function parseConnections(text: string, origin: 'LOCAL' | 'SYNC' = 'LOCAL'): Connection[] {
   const lines = text.matchAll(line)
@@ -124,7 +135,10 @@ const template = new RegExp(
   'gm',
 )
 
-/** The entries of persistence in the same file: one for each client. The kernel marks an invalid one with the ports 65535. */
+/**
+ * Parses the persistence templates in /proc/net/ip_vs_conn_sync: one for each client.
+ * The kernel marks an invalid one with the ports 65535.
+ */
 export function parseTemplates(text: string): Pick<Connection, 'server' | 'left'>[] {
   return [...text.matchAll(template)].flatMap(({ 1: virtualPort, 2: server = '', 3: port, 4: left }) =>
     virtualPort === 'FFFF' && port === 'FFFF' ? [] : { server, left: readSeconds(left) },
@@ -133,12 +147,12 @@ export function parseTemplates(text: string): Pick<Connection, 'server' | 'left'
 
 const flow = new RegExp(`^UDP +${address} (?!0000)${hex} ${address} ${hex} (${address}) `, 'gm')
 
-/** The real server of each entry for UDP in the same file. */
+/** Returns the real server of each UDP entry in /proc/net/ip_vs_conn_sync. */
 export function parseFlows(text: string): string[] {
   return [...text.matchAll(flow)].map(({ 1: server = '' }) => server)
 }
 
-/** `C000020A 0050` as `192.0.2.10:80`, and an address without a port as `192.0.2.10`. */
+/** Formats `C000020A 0050` as `192.0.2.10:80`, and an address without a port as `192.0.2.10`. */
 export function formatPlace(place: string): string {
   const [host = '', port] = place.split(' ')
   const read = readHexEndpoint(`${host.includes(':') ? `[${host}]` : host}:${port ?? '0000'}`)

@@ -17,7 +17,7 @@ const title =
   /^IP Virtual Server .*\nProt LocalAddress:Port +Conns +InPkts +OutPkts +InBytes +OutBytes\n {2}-> RemoteAddress:Port\n/
 const row = /^(TCP|UDP|SCTP|FWM| {2}->) {1,2}(\S{1,60})( IPv6)?((?: {1,40}\d{1,20}){5})$/
 
-/** Reads `ipvsadm -Ln --stats --exact`. The keys are those of formatService(). undefined for any other text. */
+/** Parses `ipvsadm -Ln --stats --exact`. The keys are those of `formatService`. undefined for any other text. */
 export function parseServiceCounters(text: string): ReadonlyMap<string, ServiceCounters> | undefined {
   const head = title.exec(text)?.[0]
   if (head === undefined || !text.endsWith('\n')) return undefined

@@ -1,3 +1,5 @@
+/** Assembles virtual servers while a parser reads the IPVS table line by line, and infers the address family of firewall marks. */
+
 import { formatEndpoint } from '#core/endpoint.ts'
 import { formatService } from '#core/service.ts'
 import type { Table, TableServer, TableService } from './table.ts'

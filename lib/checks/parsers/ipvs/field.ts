@@ -1,3 +1,5 @@
+/** Parses single fields of the IPVS table, as the kernel and ipvsadm print them: numbers, endpoints, masks and marks. */
+
 import { quote } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import { parseAddress } from '#core/address.ts'
@@ -22,7 +24,7 @@ export function parseDecimal(word: string | undefined, max: number): number | un
   return value <= max ? value : undefined
 }
 
-/** An unsigned number of 32 bits, which some programs print as a negative one. */
+/** Parses an unsigned number of 32 bits, which some programs print as a negative one. */
 export function parseUnsigned(word: string | undefined): number | undefined {
   const below = word?.startsWith('-') ? parseDecimal(word.slice(1), 2 ** 31) : undefined
   return below === undefined ? parseDecimal(word, 2 ** 32 - 1) : (2 ** 32 - below) % 2 ** 32
@@ -62,7 +64,10 @@ export function explainAddress(word: string): string {
   return `invalid address ${quote(word)}, expected 192.0.2.1:80 or [2001:db8::1]:80`
 }
 
-/** A saved table may be that of another host, where a name has another meaning. */
+/**
+ * Throws because the table has a name instead of a number.
+ * A saved table may be that of another host, where the name has another meaning.
+ */
 export function refuseName(name: string): never {
   throw new TableError(
     `the table contains names such as ${quote(name)}`,
@@ -77,7 +82,10 @@ export function countBits(mask: number): number {
   return bits
 }
 
-/** The mask of a persistent virtual server as ipvsadm writes it: dotted for IPv4, a number of bits for IPv6. */
+/**
+ * Parses the mask of a persistent virtual server into a number of bits. ipvsadm writes it dotted for IPv4, and as a number
+ * of bits for IPv6.
+ */
 export function readMask(word: string | undefined, family: 4 | 6): number {
   const address = family === 4 ? parseAddress(word ?? '') : undefined
   const bits =
@@ -89,13 +97,13 @@ export function readMask(word: string | undefined, family: 4 | 6): number {
   throw new TableError(`invalid mask ${quote(word ?? '')}, expected ${expected}`)
 }
 
-/** The same number of bits as ipvsadm writes it. */
+/** Formats a number of bits as ipvsadm writes a mask. */
 export function formatMask(bits: number, family: 4 | 6): string {
   if (family === 6) return `${bits}`
   return [0, 8, 16, 24].map(at => 256 - 2 ** (8 - Math.min(8, Math.max(0, bits - at)))).join('.')
 }
 
-/** A firewall mark. ipvsadm writes large ones as negative numbers. */
+/** Parses a firewall mark. ipvsadm writes large ones as negative numbers. */
 export function readMark(word: string | undefined): number {
   const mark = parseUnsigned(word)
   if (mark !== undefined && mark > 0) return mark

@@ -1,4 +1,4 @@
-/** In the order of `ipvsadm --set`. */
+/** The names of the timeouts, in the order of `ipvsadm --set`. */
 export const timeoutNames = ['tcp', 'tcpfin', 'udp'] as const
 
 /** Seconds without a packet after which IPVS forgets a connection. */
@@ -15,12 +15,12 @@ export interface Thresholds {
   readonly lower: number
 }
 
-/** A full real server gets clients again when it has fewer connections than this (ip_vs_unbind_dest in ip_vs_conn.c). */
+/** Returns the number of connections below which a full real server gets clients again (ip_vs_unbind_dest in ip_vs_conn.c). */
 export function findLowerThreshold({ upper, lower }: Thresholds): number {
   return lower || Math.ceil(0.75 * upper)
 }
 
-/** By virtual server and real server: `TCP 192.0.2.10:80`, `192.0.2.11:80`. */
+/** The connection thresholds, by virtual server and real server: `TCP 192.0.2.10:80`, `192.0.2.11:80`. */
 export type TableThresholds = ReadonlyMap<string, ReadonlyMap<string, Thresholds>>
 
 /** The output of `ipvsadm -Ln --thresholds`. */
@@ -49,7 +49,7 @@ export interface RunningDaemon {
   readonly ttl?: number
 }
 
-/** The output of `ipvsadm -L --daemon`: `backup sync daemon (mcast=eth0, syncid=51, maxlen=1472, …)`. */
+/** Parses the output of `ipvsadm -L --daemon`: `backup sync daemon (mcast=eth0, syncid=51, maxlen=1472, …)`. */
 export function parseDaemons(text: string): readonly RunningDaemon[] {
   const lines = text.matchAll(/^(master|backup) sync daemon \(mcast=([^,]+), syncid=(\d+)(.*)/gm)
   return Array.from(lines, ([, role = '', name = '', id, rest = '']) => {

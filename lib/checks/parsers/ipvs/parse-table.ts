@@ -24,7 +24,7 @@ import { TableError } from './table-error.ts'
 /** Why a text is not a whole table. */
 export interface TableProblem {
   readonly text: string
-  /** Counted from 1; undefined if it is about the whole text. */
+  /** The line number, counted from 1; undefined if the problem concerns the whole text. */
   readonly line?: number
   readonly hint?: Hint
 }
@@ -37,10 +37,9 @@ export type TableReading =
 const commands = { proc: '/proc/net/ip_vs', save: 'ipvsadm -Sn', list: 'ipvsadm -Ln' } as const
 
 /**
- * Reads the IPVS table from the text of `/proc/net/ip_vs`, `ipvsadm -Sn` or `ipvsadm -Ln`, and detects the format.
- * Takes linear time.
- * No format marks its end. So a text that was cut off exactly at the end of a line looks like a shorter table.
- * @param source the format, if it is known: only then can an empty text be an empty table
+ * Parses the IPVS table from the text of `/proc/net/ip_vs`, `ipvsadm -Sn` or `ipvsadm -Ln` in linear time, and detects the
+ * format. No format marks its end, so a text that was cut off exactly at the end of a line looks like a shorter table.
+ * `source` is the format, if it is known: only then can an empty text be an empty table.
  */
 export function parseTable(text: string, source?: Table['source']): TableReading {
   const position = { line: 0 }
@@ -82,7 +81,7 @@ function readTable(text: string, expected: Table['source'] | undefined, position
   return { source, services: finishDrafts(drafts) }
 }
 
-/** Longer than any line of a table. */
+/** Maximum length of a line. No line of a table is that long. */
 const lineLimit = 2_000
 
 /** The number of the line that is read. */
@@ -90,7 +89,7 @@ interface Position {
   line: number
 }
 
-/** The lines of a text that are not empty, one at a time, because the text may be large. */
+/** Yields the lines of a text that are not empty, one at a time, because the text may be large. */
 function* eachLine(text: string, position: Position): Generator<string> {
   for (let from = 0; from < text.length; ) {
     const newline = text.indexOf('\n', from)
@@ -108,7 +107,7 @@ function joinBlanks(text: string): string {
   return text.trim().replace(/\s+/g, ' ')
 }
 
-/** The first virtual server in /proc, with all its hexadecimal digits. */
+/** Matches the first virtual server in /proc, with all its hexadecimal digits. */
 const procRow = /InActConn (?:(?:TCP|UDP|SCTP) (?:[\dA-F]{8}|\[[\da-f:]{39}\]):[\dA-F]{4}|FWM [\dA-F]{8}) /
 
 function recogniseSource(text: string): Table['source'] {
@@ -116,7 +115,7 @@ function recogniseSource(text: string): Table['source'] {
   if (/^(?:IP Virtual Server|Prot LocalAddress:Port)/.test(start)) {
     const head = text.slice(0, 1_000)
     if (head.includes('  -> RemoteAddress:Port Forward Weight')) return 'proc'
-    // Only blanks distinguish the titles, and a mail or a web page may have changed them.
+    // Only blanks distinguish the titles, and an e-mail or a web page may have changed them.
     return !/RemoteAddress:Port {11}/.test(head) && procRow.test(start) ? 'proc' : 'list'
   }
   const [, word = ''] = /^(?:[ \t]*(?:#[^\n]*)?\r?\n)*[ \t]*([^\s]{0,40})/.exec(text.slice(0, 100_000)) ?? []
@@ -183,13 +182,16 @@ const shapes: readonly (readonly [RegExp, string, Action])[] = [
 /** Throws an error if the text is clearly not a table. */
 function refuseForeign(text: string): void {
   const start = text.slice(0, 2_000)
-  // Compiling the patterns takes a millisecond.
+  // A real table skips the patterns, because compiling them takes a millisecond.
   if (start.split('\n', 2)[1]?.startsWith('Prot LocalAddress:Port Scheduler Flags')) return
   const found = shapes.find(([shape]) => shape.test(start))
   if (found !== undefined) throw new TableError(found[1], found[2])
 }
 
-/** A saved table shows what the kernel has, even if ipvsadm could not load it again. */
+/**
+ * The context for the rules of a saved table.
+ * It tolerates mistakes: such a table shows what the kernel has, even if ipvsadm could not load it again.
+ */
 const ofSavedTable: RuleContext = { findHost: refuseName, findPort: refuseName, refuse: () => undefined }
 
 /** Reads `ipvsadm -Sn`. It does not show connections, and shows `Local` as DR. */
@@ -355,6 +357,7 @@ function readHexMark(word: string): number {
 }
 
 /**
+ * Infers the address family of a firewall mark from its persistence mask.
  * For IPv6 the mask is a number of bits, and the kernel swaps its bytes like those of an address: 64 is 40000000.
  * Only 80000000 could also be a netmask. It means 128 bits, because nobody uses `128.0.0.0`.
  */

@@ -14,7 +14,7 @@ const declarations: string = `A,add-service E,edit-service D,delete-service C,cl
   thresholds persistent-conn nosort sort X,exact 6,ipv6 o,ops pe= b,sched-flags= mcast-group= mcast-port= mcast-ttl=
   sync-maxlen= tun-info tun-type= tun-port= tun-nocsum tun-csum tun-remcsum`
 
-/** By each spelling: the shortest name, and whether it takes a value. */
+/** Maps each spelling of an option to its shortest name, and to whether it takes a value. */
 const known = new Map<string, readonly [name: string, hasValue: boolean]>()
 for (const [, letters = '', long, sign] of declarations.matchAll(/(?:(\w+),)?([\w-]+)(=)?/g)) {
   const spellings: string[] = [...[...letters].map(letter => `-${letter}`), `--${long}`]
@@ -24,9 +24,9 @@ for (const [, letters = '', long, sign] of declarations.matchAll(/(?:(\w+),)?([\
 export type RuleOption = readonly [name: string, value?: string]
 
 /**
- * Reads `-s rr`, `-srr`, `-s=rr`, `--scheduler rr`, `--scheduler=rr`, and bundles such as `-At`. It reads one option at a
- * time, because the first mistake of a line decides whether ipvsadm stops.
- * @param operands receives the words that are not options
+ * Parses `-s rr`, `-srr`, `-s=rr`, `--scheduler rr`, `--scheduler=rr`, and bundles such as `-At`.
+ * It yields one option at a time, because the first mistake of a line decides whether ipvsadm stops.
+ * The words that are not options are added to `operands`.
  */
 export function* readOptions(words: readonly string[], operands: string[]): Generator<RuleOption, undefined> {
   for (let at = 0; at < words.length; ) {

@@ -1,4 +1,4 @@
-/** Numbers and addresses as ipvsadm reads them. */
+/** Parses the numbers and addresses in a rule as ipvsadm does. */
 
 import { quote } from '@lvs/plugin/text'
 import { parseAddress } from '#core/address.ts'
@@ -8,7 +8,7 @@ import { TableError } from './table-error.ts'
 
 /** What a rule depends on besides its text. */
 export interface RuleContext {
-  /** The IPv4 address of a host name. Throws a TableError if it is unknown. */
+  /** Returns the IPv4 address of a host name. Throws a TableError if it is unknown. */
   findHost(name: string): string
   /** The number of a port name, as in /etc/services. */
   findPort(name: string, protocol: Protocol): number | undefined
@@ -19,7 +19,10 @@ export interface RuleContext {
 /** A number that is not negative, as strtol(3) reads it. */
 const decimal: RegExp = /^(?:\+?\d+|-0+)$/
 
-/** A whole number of 32 bits. ipvsadm only accepts one from `min` to `max`, but other programs may give the kernel others. */
+/**
+ * Parses a whole number of 32 bits. ipvsadm only accepts one from `min` to `max`, but other programs may give the kernel
+ * others.
+ */
 export function readNumber(
   word: string,
   name: string,
@@ -35,7 +38,7 @@ export function readNumber(
   return value
 }
 
-/** A host name, or an IPv4 address as inet_aton(3) reads it: `10.1` is 10.0.0.1, and `010` is 8. */
+/** Resolves a host name, or parses an IPv4 address as inet_aton(3) does: `10.1` is 10.0.0.1, and `010` is 8. */
 export function readHost(word: string, context: RuleContext): string | undefined {
   if (!/^(?:(?:0x[\da-f]+|0[0-7]*|[1-9]\d*)(?:\.(?!$)|$)){1,4}$/i.test(word))
     return /^(?=.*[a-z])\w[\w.-]{0,252}$/i.test(word) ? context.findHost(word) : undefined
@@ -46,8 +49,8 @@ export function readHost(word: string, context: RuleContext): string | undefined
 }
 
 /**
- * The address of a virtual or real server: `192.0.2.1:80`, `web1:http`, `[2001:db8::1]:80`, or one without a port.
- * @param protocol undefined before the option that names the virtual server. ipvsadm knows no port names then.
+ * Parses the address of a virtual or real server: `192.0.2.1:80`, `web1:http`, `[2001:db8::1]:80`, or one without a port.
+ * `protocol` is undefined before the option that names the virtual server. ipvsadm knows no port names then.
  */
 export function readRuleEndpoint(
   word: string,

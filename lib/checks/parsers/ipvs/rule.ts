@@ -10,11 +10,11 @@ import type { TableServer, TableService } from './table.ts'
 import { TableError } from './table-error.ts'
 
 export interface Rule {
-  /** Its shortest name: `-A`, `--set`. */
+  /** The shortest name of the command: `-A`, `--set`. */
   readonly command: string
-  /** The virtual server that it names. */
+  /** The virtual server that the rule names. */
   readonly entry?: Omit<TableService, 'servers'>
-  /** With the port as it is written. */
+  /** The real server that the rule names, with the port as it is written. */
   readonly server?: TableServer
   /** The value of `--pe`. The kernel also needs it without persistence. */
   readonly engine?: string
@@ -87,10 +87,7 @@ interface Values {
   granularity?: number
 }
 
-/**
- * Returns undefined for an empty line.
- * @throws a TableError if the meaning of the line is unclear
- */
+/** Parses one ipvsadm rule; undefined for an empty line. Throws a TableError if the meaning of the line is unclear. */
 export function readRule(line: string, context: RuleContext): Rule | undefined {
   // config_stream.c skips this word wherever it stands.
   const words: string[] = splitWords(line.replaceAll('\r', ' ')).filter(word => word !== 'ipvsadm')
@@ -139,7 +136,7 @@ function fail(text: string): never {
   throw new TableError(text)
 }
 
-/** ipvsadm stops if the first option is unknown. */
+/** Reads the first option as the command; undefined if it is unknown. ipvsadm stops then. */
 function readCommand(options: Iterator<RuleOption, undefined>): RuleOption | undefined {
   try {
     return options.next().value
@@ -214,7 +211,7 @@ function readEntry(
   }
 }
 
-/** The flags by the names that ipvsadm prints: with sh, `flag-1` is `sh-fallback`. */
+/** Parses scheduler flags into the names that ipvsadm prints: with sh, `flag-1` is `sh-fallback`. */
 function readFlags(list: string | undefined, scheduler: string, context: RuleContext): string[] {
   if (!list) return []
   const isHash: boolean = scheduler === 'sh' || scheduler === 'mh'

@@ -11,7 +11,7 @@ import { schedulers } from './schedulers.ts'
 import type { TableService } from './table.ts'
 import { TableError } from './table-error.ts'
 
-/** The check cannot look up a name of a rule. ipvsadm may be able to. */
+/** Thrown if the check cannot resolve a name in a rule. ipvsadm may be able to. */
 export class LookupError extends TableError {}
 
 export interface RulesProblem {
@@ -35,11 +35,11 @@ export interface Rules {
 }
 
 export interface RulesHost extends Omit<RuleContext, 'refuse'> {
-  /** The schedulers that the kernel uses now. A patched kernel has some of its own. */
+  /** The schedulers that the kernel is using. A patched kernel has some of its own. */
   readonly schedulers?: readonly string[]
 }
 
-/** A line that adds a virtual or real server, also after a prompt or in a script. */
+/** Matches a line that adds a virtual or real server, also after a prompt or in a script. */
 const addition: RegExp =
   /^(?![ \t]*[#!])(?:.{0,80}ipvsadm\S{0,2})?[ \t]{0,80}(?:-a(?:[tuf]|[ \t]+-)|--add-se)/im
 const keepalivedBlock: RegExp = /^[ \t]*(?:global_defs|vrrp_|virtual_server|real_server|include)/m
@@ -57,14 +57,17 @@ export function isScript(path: string, text: string): boolean {
   return (text.startsWith('#!') || path.endsWith('.sh')) && !/^[ \t]{0,80}-/m.test(text)
 }
 
-/** A line of a script that adds no rule, and can neither start another command nor continue in the next line. */
+/** Matches a line of a script that adds no rule, and can neither start another command nor continue in the next line. */
 const harmlessCommand: RegExp =
   /^(?:set(?: -[euvx]*o?| pipefail)+|(?:[a-z/]*\/)?(?:echo|modprobe|sysctl|sleep) (?:[\w =.,:/>-]|"[^"`$\\]*"|'[^']*')*)$/
 
 const maxMistakes: number = 10_000
 const maxLineLength: number = 4_000
 
-/** @param byShell a shell runs the file: it knows comments and paths, and continues after each mistake */
+/**
+ * Simulates how ipvsadm loads a rules file, and returns the table with the problems.
+ * `byShell` is true if a shell runs the file: it knows comments and paths, and continues after each mistake.
+ */
 export function parseRulesFile(text: string, host: RulesHost, byShell = false): Rules {
   const table = new Map<string, ServiceDraft>()
   // The table has these virtual servers, but the kernel has refused them.
@@ -123,7 +126,7 @@ export function parseRulesFile(text: string, host: RulesHost, byShell = false): 
   }
 }
 
-/** @param isStrict refuse all that ipvsadm refuses */
+/** Parses a rule, and returns its error instead of throwing it. With `isStrict`, it refuses all that ipvsadm refuses. */
 function tryRule(line: string, host: RulesHost, isStrict: boolean): Rule | TableError | undefined {
   const refuse = (text: string): void => {
     if (isStrict) throw new TableError(text)
@@ -154,17 +157,20 @@ function explain(line: string, { message }: TableError, byShell: boolean): strin
     : 'a rule must not begin with the path of ipvsadm'
 }
 
-/** Applies a rule to a table as the kernel does (ip_vs_ctl.c). */
-
-/** The kernel refuses multicast, broadcast, link-local, IPv4-mapped and unspecified addresses. */
+/**
+ * Matches the addresses that the kernel refuses for a real server: multicast, broadcast, link-local, IPv4-mapped and
+ * unspecified ones.
+ */
 const refusedAddress: RegExp =
   /^(?:2(?:2[4-9]|3\d)\.|ff..:|fe80:|::ffff:|(?:255\.255\.255\.255|0\.0\.0\.0|::)$)/
 
 /**
- * Returns why the kernel refuses the rule, if something is missing from the table then. So it returns nothing for a
- * second -A of the same virtual server. A rule with a refused value still changes the table, as its author has meant it.
- * @param table by `formatService`
- * @param otherSchedulers those that this kernel is known to have, besides the schedulers of Linux
+ * Applies a rule to a table as the kernel does (ip_vs_ctl.c).
+ * Returns why the kernel refuses the rule, if something is missing from the table then.
+ * So it returns nothing for a second -A of the same virtual server.
+ * A rule with a refused value still changes the table, as its author has meant it.
+ * The keys of `table` are those of `formatService`.
+ * `otherSchedulers` are those that this kernel is known to have, besides the schedulers of Linux.
  */
 function applyRule(
   { command, entry, server, engine }: Rule,

@@ -1,11 +1,13 @@
-/** The schedulers of IPVS, as in net/netfilter/ipvs of Linux. Without a trait, one skips real servers that are full or have weight 0. */
-
+/**
+ * The properties of an IPVS scheduler, as in net/netfilter/ipvs of Linux.
+ * A scheduler without any skips real servers that are full or have weight 0.
+ */
 export interface Scheduler {
   /** A hash of this address chooses the real server. If that one is full or has weight 0, the kernel refuses the client. */
   readonly hashes?: 'client' | 'VIP'
-  /** With this flag, it chooses another real server instead. */
+  /** The flag with which the scheduler chooses another real server instead of refusing the client. */
   readonly fallback?: string
-  /** Its hash skips a real server that has never had a weight above 0. */
+  /** The hash skips a real server that has never had a weight above 0. */
   readonly skipsUnused?: true
   /** A real server is full as soon as it has more established connections than its weight. */
   readonly isLimitedByWeight?: true

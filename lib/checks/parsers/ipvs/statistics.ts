@@ -7,7 +7,7 @@ export interface Forwarded {
   readonly bytesOut: number
 }
 
-/** The five counters in the order of their columns. */
+/** Builds the counters from five numbers in the order of their columns. */
 export function toForwarded([
   connections = 0,
   packetsIn = 0,

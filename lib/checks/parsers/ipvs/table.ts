@@ -17,7 +17,7 @@ export interface TableServer {
   /** Thresholds of connections, 0 for none; undefined if the source does not show them. */
   readonly upper?: number
   readonly lower?: number
-  /** Connections; undefined if the source does not show them. */
+  /** The number of connections; undefined if the source does not show them. */
   readonly active?: number
   readonly inactive?: number
 }
@@ -31,8 +31,8 @@ export interface TableService {
   /** One-packet scheduling; undefined for an IPv6 address in `/proc/net/ip_vs`, which does not show it. */
   readonly onePacket: boolean | undefined
   /**
-   * The family of a firewall mark is a guess: `/proc/net/ip_vs` does not show it, and neither a mask nor a real server
-   * reveals it.
+   * Set if the family of a firewall mark is a guess:
+   * `/proc/net/ip_vs` does not show it, and neither a mask nor a real server reveals it.
    */
   readonly familyAssumed?: true
   readonly persistence?: {
@@ -50,6 +50,6 @@ export interface TableService {
 export interface Table {
   /** `/proc/net/ip_vs`, `ipvsadm -Sn` or `ipvsadm -Ln`: each shows other details. */
   readonly source: 'proc' | 'save' | 'list'
-  /** By `formatService`, in the order of the source. */
+  /** The virtual servers by the keys of `formatService`, in the order of the source. */
   readonly services: ReadonlyMap<string, TableService>
 }

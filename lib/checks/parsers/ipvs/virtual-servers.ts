@@ -1,11 +1,14 @@
-/** The checks judge virtual servers in the form of keepalived.conf. This file gives that form to those of other sources. */
+/**
+ * Converts the virtual servers of the IPVS table or of a rules file into the model of keepalived.conf, which is what the
+ * checks evaluate.
+ */
 
 import { isOfLoopback } from '#core/address.ts'
 import type { Mark } from '#core/mark.ts'
 import type { Model, Origin, RealServer, Target, VirtualServer } from '../keepalived/model.ts'
 import type { TableServer, TableService } from './table.ts'
 
-/** @param file the rules file, or the file of the kernel */
+/** Converts one virtual server. `file` is the path of the rules file, or of the kernel's table. */
 export function toVirtualServer(entry: TableService, origin: Origin, file: string): VirtualServer {
   const { service, scheduler, flags = [], onePacket = false, persistence } = entry
   const mark: Mark = { file, line: 0, column: 0, length: 0 }
@@ -42,7 +45,10 @@ export function toVirtualServer(entry: TableService, origin: Origin, file: strin
   }
 }
 
-/** ldirectord and scripts add a server on the loopback of the director when all others have failed. */
+/**
+ * Finds a real server that acts as a sorry server. ldirectord and scripts add one on the loopback of the director when all
+ * others have failed.
+ */
 function findFallback(servers: readonly TableServer[]): TableServer | undefined {
   const { local = [], others = [] } = Object.groupBy(servers, ({ address }) =>
     isOfLoopback(address) ? 'local' : 'others',
@@ -73,7 +79,7 @@ function toRealServer(server: TableServer, origin: Origin, mark: Mark): RealServ
   }
 }
 
-/** The configuration of a director without keepalived. */
+/** Builds the configuration model of a director without keepalived. */
 export function toModel(virtualServers: readonly VirtualServer[]): Model {
   return {
     global: {

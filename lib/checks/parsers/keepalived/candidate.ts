@@ -1,26 +1,28 @@
+/** The settings of a VRRP instance that decide its elections: priority, preemption, trackers and timing. */
+
 import type { Mark } from '#core/mark.ts'
 
 export const maxTrackers = 30
-/** Only such a word is shown as the program of a script. Arguments and variables may contain secrets. */
+/** Matches a word that may be shown as the program of a script. Arguments and variables may contain secrets. */
 export const plainProgram = /^[\w./+-]{1,200}$/
 
-/** All that decides whether an instance wins the election against that of another director, with the share of its sync group. */
+/** All that decides whether an instance wins the election against that of another director, including what its sync group adds. */
 export interface Candidate {
   readonly priority: number
   readonly nopreempt?: true
-  /** Seconds for which it accepts a MASTER with a lower priority. */
+  /** Seconds for which the instance accepts a MASTER with a lower priority. */
   readonly preemptDelay?: number
   /** The name of its sync group. */
   readonly group?: string
   readonly trackers: readonly Tracker[]
-  /** keepalived runs it when the instance becomes MASTER. */
+  /** The script that keepalived runs when the instance becomes MASTER. */
   readonly notify?: {
     readonly keyword: string
     readonly program: string
     /** The service, if the command does nothing but start it. */
     readonly starts?: string
   }
-  /** Only the simulation needs it, so the answer of an agent lacks it. */
+  /** The timing details. Only the simulation needs them, so the response of an agent lacks them. */
   readonly conduct?: Conduct
 }
 
@@ -30,13 +32,16 @@ export interface Tracker {
   readonly name: string
   /** A positive weight counts while all is well, a negative one after a failure. With 0, a failure causes the FAULT state. */
   readonly weight: number
-  /** Its success is the failure. `weight` already allows for that. */
+  /** The tracker has `reverse`: its success counts as a failure. `weight` already allows for that. */
   readonly isReversed?: true
-  /** Why it has no effect. */
+  /** Why keepalived ignores the tracker. */
   readonly ignoredFor?: 'sync group' | 'priority 255'
-  /** Of a file. */
+  /** The path of a tracked file. */
   readonly path?: string
-  /** Of a script: its program without arguments, the seconds between two runs, and the failed runs that make a failure. */
+  /**
+   * For a script: its program without arguments, the seconds between two runs (`interval`), and the failed runs that make a
+   * failure (`fall`).
+   */
   readonly program?: string
   readonly interval?: number
   readonly fall?: number
@@ -51,7 +56,7 @@ export interface Conduct {
   readonly switches: readonly Switch[]
   /** The line of preempt_delay. */
   readonly delayMark?: Mark
-  /** Keywords that change its elections in a way that the simulation does not know. */
+  /** Keywords that change the elections of the instance in a way that the simulation does not know. */
   readonly unmodelled: readonly string[]
 }
 
@@ -68,22 +73,23 @@ export const switches = [
 ] as const
 export type Switch = (typeof switches)[number]
 
+/** A tracker with the details that the simulation needs. */
 export interface Watch extends Tracker {
-  /** Its weight, or else the line that tracks it. */
+  /** The position of its weight in the file, or else of the line that tracks it. */
   readonly mark: Mark
-  /** Of a script: the successful runs that end a failure. init_fail has no effect: track_script resets it. */
+  /** For a script: the successful runs that end a failure. init_fail has no effect: track_script resets it. */
   readonly rise?: number
 
-  /** The process or the unit whose end is all that it notices. With `*` before it, a part of the name is enough. */
+  /** The process or unit, if the tracker only tests whether that runs. With `*` before it, a part of the name is enough. */
   readonly looksFor?: string
-  /** Of a process or an interface: seconds until keepalived reacts to its end, and to its return. */
+  /** For a process or an interface: seconds until keepalived reacts to its end, and to its return. */
   readonly downDelay?: number
   readonly upDelay?: number
-  /** The sync group tracks it. */
+  /** The tracker belongs to the sync group. */
   readonly isOfGroup?: true
 }
 
-/** The short form of the watches. */
+/** Reduces detailed trackers to their short form. Interfaces without an effective weight are left out. */
 export function listTrackers(watches: readonly Watch[]): Tracker[] {
   return watches
     .filter(({ kind, weight, ignoredFor }) => kind !== 'interface' || (weight !== 0 && !ignoredFor))

@@ -5,11 +5,11 @@ import type { Refusal } from '../log/tracking.ts'
 /** A problem in keepalived.conf that a check can report. */
 export interface ConfigRule extends Links, Pick<Rule, 'basis' | 'formerId' | 'clients' | 'traits'> {
   readonly state: Level
-  /** When it is reported, as a clause. */
+  /** When the problem is reported, as a clause. */
   readonly when: string
   /** Why it matters that `keepalived -t` does not report it, as a sentence; undefined if it does. */
   readonly silence?: string
-  /** Its effect does not end with the block that it is in: it may concern every instance and service. */
+  /** The effect of the problem does not end with its block: it may concern every instance and service. */
   readonly leavesBlock?: true
   /** The VRRP process or the parent ends when it reads the file. */
   readonly isFatal?: true
@@ -20,7 +20,7 @@ export interface ConfigRule extends Links, Pick<Rule, 'basis' | 'formerId' | 'cl
 /** A table of rules as it is written. The default of `basis` is `lint`. */
 export type ConfigRules = Readonly<Record<string, Omit<ConfigRule, 'basis'> & Partial<Pick<Rule, 'basis'>>>>
 
-/** The links of a mistake because of which keepalived may lose whole blocks. */
+/** The causal links of a mistake that may make keepalived lose whole blocks. */
 export const losesBlocks = {
   breaks: ['adverts', 'other'],
   explains: ['virtual-server-stray', 'real-server-stray'],

@@ -1,6 +1,7 @@
 /**
- * The part of the model that may leave a director. model.ts explains the keys. Import only the types where zod is not needed:
- * it is slow to load. A key that is added here must be optional, because older agents do not send it.
+ * The zod schemas for the part of the keepalived.conf model that may leave a director. model.ts explains the keys.
+ * Import only the types where zod is not needed: it is slow to load.
+ * A key that is added here must be optional, because older agents do not send it.
  */
 import * as z from 'zod'
 import { parseAddress } from '#core/address.ts'
@@ -8,7 +9,7 @@ import { list, type TypeOf } from '../schema.ts'
 import { plainProgram, switches } from './candidate.ts'
 import { toBits } from './values/address.ts'
 
-/** What every reader may rely on: a description, a saved snapshot and the parser's Model all have it. */
+/** The configuration that all code may rely on: a description, a saved snapshot and the parser's Model all have these keys. */
 export type DescribedModel = TypeOf<typeof configurationSchema>
 export type DescribedInstance = TypeOf<typeof instance>
 export type DescribedHmac = TypeOf<typeof hmac>
@@ -17,7 +18,7 @@ export type DescribedVirtualServer = TypeOf<typeof virtualServer>
 export type OtherServer = TypeOf<typeof otherServer>
 export type DescribedRealServer = TypeOf<typeof realServer>
 export type DescribedChecker = TypeOf<typeof checker>
-/** The question of DNS_CHECK or UDP_CHECK, as far as it contains no secret. */
+/** The request of DNS_CHECK or UDP_CHECK, as far as it contains no secret. */
 export type PublicQuestion = TypeOf<typeof publicQuestion>
 
 export const address = z
@@ -26,7 +27,7 @@ export const address = z
   .refine(text => parseAddress(text)?.text === text)
 export const port = z.int().min(0).max(65_535)
 export const path = z.string().max(4_096)
-/** keepalived reads lines of 1,024 bytes. */
+/** A word of keepalived.conf. keepalived reads lines of 1,024 bytes. */
 export const word = z.string().max(1_024)
 
 const amount = z
@@ -47,6 +48,7 @@ const program = z.string().regex(plainProgram)
 const family = z.literal([4, 6])
 const method = z.enum(['DR', 'NAT', 'TUN'])
 const place = z.int().min(0).max(1e9)
+/** A position in a configuration file. */
 const mark = z.object({ file: path, line: place, column: place, length: place })
 const sourced = <Value extends z.ZodType>(value: Value) => z.object({ value, mark: mark.optional() })
 
@@ -87,6 +89,7 @@ const tracker = z.object({
 
 const watch = tracker.extend({
   rise: runs.optional(),
+  /** The process or unit, if the tracker only tests whether that runs. */
   looksFor: word.optional(),
   downDelay: seconds.optional(),
   upDelay: seconds.optional(),
@@ -94,6 +97,7 @@ const watch = tracker.extend({
   mark,
 })
 
+/** The settings that decide the elections of an instance. */
 export const candidate = z.object({
   priority: amount,
   nopreempt: flag,
@@ -101,19 +105,25 @@ export const candidate = z.object({
   group: word.optional(),
   trackers: list(tracker, 5_000),
   notify: z.object({ keyword: word, program, starts: word.optional() }).optional(),
+  /** The timing details that the simulation needs. */
   conduct: z
     .object({
+      /** All trackers, also the interfaces that keepalived tracks by itself. */
       watches: list(watch, 5_000),
       downAdverts: z.number().min(1).max(100),
       // A later release may know more of them.
       switches: list(word, 50).transform(names => switches.filter(each => names.includes(each))),
       delayMark: mark.optional(),
+      /** Keywords whose effect on elections the simulation does not know. */
       unmodelled: list(word, 50),
     })
     .optional(),
 })
 
-/** Only the simulation needs these keys. They are absent before 0.10.0, and if the description would be too long. */
+/**
+ * The keys that only the simulation of elections needs.
+ * They are absent before 0.10.0, and if the description would be too long.
+ */
 export const elections = {
   global: z.object({
     delays: z.object({ startup: seconds.optional(), afterBoot: seconds.optional() }).optional(),
@@ -121,7 +131,7 @@ export const elections = {
   instance: z.object({
     strict: z.boolean().optional(),
     candidate: candidate.optional(),
-    /** Absent before 0.10.0, too. */
+    /** Why the instance drops packets to its VIPs. Absent before 0.10.0, too. */
     drops: sourced(z.enum(['no_accept', 'strict mode'])).optional(),
   }),
 }
@@ -140,7 +150,10 @@ export const balancing = {
       retry: count,
       delayBeforeRetry: count,
       warmup: count,
-      /** A checksum of its source and of the secret part of its question. It shows an edit of the check. */
+      /**
+       * A checksum of the source of the health check and of the secret part of its request.
+       * It shows that the health check was edited.
+       */
       edition: z.string().max(3),
     })
     .partial(),
@@ -188,7 +201,7 @@ const publicQuestion = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('udp'),
     payload: word.regex(/^(?:[\da-f]{2})+$/),
-    /** Without bytes, any content counts. `max: 0` is no limit. */
+    /** The expected reply. Without bytes, any content counts. `max: 0` is no limit. */
     reply: z.object({ bytes: word.regex(/^(?:[\da-fx]{2})*$/), min: amount, max: amount }).optional(),
   }),
   z.object({ kind: z.literal('secret') }),
@@ -201,19 +214,19 @@ const checker = z.object({
   timeout: amount.optional(),
   subject: word.optional(),
   virtualHost: word.optional(),
-  /** Of HTTP_GET and SSL_GET: the number of pages, and whether one has a digest or a regular expression. */
+  /** For HTTP_GET and SSL_GET: the number of pages, and whether one has a digest or a regular expression. */
   pageCount: amount.optional(),
   comparesPage: z.boolean().optional(),
   /** The statuses from 400 on that the first page may have. Absent before 0.12.0. */
   acceptedErrors: z.array(amount).max(200).optional(),
-  /** Absent before 0.10.0. A later agent may know other kinds. */
+  /** The request of DNS_CHECK or UDP_CHECK. Absent before 0.10.0. A later agent may know other kinds. */
   publicQuestion: publicQuestion.optional().catch(undefined),
   ...balancing.checker.shape,
 })
 const realServer = server.extend({
   weight: amount,
   checkers: list(checker, 1_000),
-  /** Absent before 0.11.0. */
+  /** The real server has notify_down. Absent before 0.11.0. */
   notifiesDown: flag,
   ...balancing.realServer.shape,
 })
@@ -236,12 +249,12 @@ const virtualServer = z.object({
   ...balancing.virtualServer.shape,
 })
 
-/** The entry has left the IPVS table. `recently`: a run has seen it within the last hour. */
+/** Set if the entry has left the IPVS table. `recently`: a run has seen it within the last hour. */
 const gone = z.enum(['recently', 'long ago']).optional()
 
 const otherServer = virtualServer.extend({
   origin: z.enum(['rules file', 'table']),
-  /** No run has seen a client of it. */
+  /** No run has seen a client of this virtual server. */
   isUnused: flag,
   gone,
   realServers: list(realServer.extend({ gone }), 20_000),
@@ -276,11 +289,14 @@ export const configurationSchema = z.object({
   virtualServers: list(virtualServer, 20_000).refine(isWithinLimits, tooManyServices),
   /** The virtual servers that a rules file or another program provides, not keepalived. Absent before 0.13.0. */
   otherServers: list(otherServer, 20_000).refine(isWithinLimits, tooManyServices).optional(),
-  /** It comes from an agent before 0.10.0, or from a description that was too long. */
+  /** Optional keys are missing: the configuration comes from an agent before 0.10.0, or from a description that was too long. */
   isAbridged: flag,
 })
 
-/** One range of addresses can stand for millions, and the plan handles each real server of each. */
+/**
+ * True if the virtual servers stay within `max` after their ranges are expanded.
+ * One range of addresses can stand for millions, and the plan handles each real server of each.
+ */
 function isWithinLimits(blocks: readonly DescribedVirtualServer[]): boolean {
   let [services, members] = [0, 0]
   for (const { targets, realServers } of blocks) {

@@ -15,13 +15,13 @@ export interface Diagnostic<Rule extends string = ParserRule, Text extends Phras
   readonly hint?: readonly Action[]
   /** The fix keeps the value that keepalived uses, although other fixes of this rule do not. */
   readonly keepsValue?: true
-  /** Other places that belong to the problem, each with its part in it. */
+  /** Other positions that belong to the problem, each with its part in it. */
   readonly related?: readonly { readonly mark: Mark; readonly text: string }[]
-  /** Where its effect begins: diagnostics of later lines may be mere consequences. */
+  /** Where the effect of the problem begins: diagnostics of later lines may be mere consequences. */
   readonly from?: Mark
-  /** It is about the blocks that contain these places. Default: its mark and the related ones. */
+  /** Positions in the blocks that the problem concerns. Default: its mark and the related ones. */
   readonly affected?: readonly Mark[]
-  /** These lists replace those of its blocks. */
+  /** What the problem concerns, in place of the lists that its blocks would give. */
   readonly about?: About
   readonly values?: Values
   /** keepalived exits because of it, although it survives other problems of the same rule. */

@@ -1,4 +1,7 @@
-/** Why the model may lack a VIP, a virtual server or a real server that the author of the file has meant. */
+/**
+ * Finds out whether the parsed keepalived.conf may lack a VIP or a server, because of a mistake in the file or a difference
+ * between versions.
+ */
 
 import { type ConfigRule, losesBlocks } from './config-rule.ts'
 import { findPasted } from './file/pasted.ts'
@@ -8,6 +11,10 @@ import { type ParserRule, parserRules } from './rules.ts'
 import type { ConfigFiles } from './sources.ts'
 import { oldestVersion } from './version.ts'
 
+/**
+ * The mistakes that may remove a VIP, a virtual server or a real server from the model, although the author of the file has
+ * meant it.
+ */
 const dropping: readonly ParserRule[] = [
   'vip-refused',
   'vrrp-block-refused',
@@ -25,7 +32,10 @@ function mayDrop(rule: ParserRule): boolean {
   return dropping.includes(rule) || explains === losesBlocks.explains
 }
 
-/** Names the first such mistake by its place. It does not quote the line, which may contain a secret. */
+/**
+ * Returns a warning about the first mistake that may drop a VIP or a server, with its position.
+ * It does not quote the line, which may contain a secret.
+ */
 export function describeDropped(files: ConfigFiles): string | undefined {
   const marks = readConfigOf(files).diagnostics.flatMap(({ rule, mark }) => (mayDrop(rule) && mark) || [])
   const { main, includes } = files.sources
@@ -42,7 +52,7 @@ export function describeDropped(files: ConfigFiles): string | undefined {
   )
 }
 
-/** A longer file is not read a second time. */
+/** Maximum number of lines of a file that is parsed a second time. */
 const maxLines = 2_000
 
 /** False if the oldest version finds the same VIPs and servers as the one that has read the files. */

@@ -1,3 +1,5 @@
+/** Classifies the lines of keepalived.conf as mistakes or advice, to rate the complaints that keepalived logs about them. */
+
 import { baseName } from '../host/processes.ts'
 import type { ConfigRule } from './config-rule.ts'
 import type { Diagnostic } from './diagnostic.ts'
@@ -8,12 +10,12 @@ import { parserRules } from './rules.ts'
 type Verdict = 'mistake' | 'advice'
 
 /**
- * Why keepalived complains about a line; undefined if no rule knows a reason.
- * @param file as keepalived names it; undefined for the main file
+ * A function that returns why keepalived complains about a line; undefined if no rule knows a reason.
+ * `file` is as keepalived names it, and undefined for the main file.
  */
 export type JudgedLines = (file: string | undefined, line: number) => Verdict | undefined
 
-/** The states of the rules decide, as they do in check_keepalived_config. */
+/** Builds the lookup of verdicts by line. The states of the rules decide, as they do in check_keepalived_config. */
 export function judgeLines(files: KnownFiles): JudgedLines {
   const main: string = files.sources.main[0]?.path ?? ''
   let verdicts: ReadonlyMap<string, Verdict> | undefined
@@ -29,7 +31,7 @@ function indexVerdicts(diagnostics: readonly Diagnostic[]): ReadonlyMap<string, 
   for (const { rule, mark, related = [] } of diagnostics) {
     const { state, silence }: ConfigRule = parserRules[rule]
     const isMistake: boolean = state !== 'advice' && state !== 'OK'
-    // If keepalived is silent about our advice, its complaint has another reason.
+    // If keepalived is silent about this advice, its complaint has another reason.
     if (!isMistake && silence !== undefined) continue
     for (const { file, line } of [mark ?? [], related.map(each => each.mark)].flat()) {
       const key: string = keyOf(file, line)
@@ -39,7 +41,10 @@ function indexVerdicts(diagnostics: readonly Diagnostic[]): ReadonlyMap<string, 
   return verdicts
 }
 
-/** keepalived names an included file as the include does, which may be relative. */
+/**
+ * Builds a key from the base name of a file and a line.
+ * keepalived names an included file as the include does, which may be relative.
+ */
 function keyOf(file: string, line: number): string {
   return `${baseName(file)}:${line}`
 }

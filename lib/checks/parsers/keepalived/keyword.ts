@@ -1,3 +1,5 @@
+/** The types of the keyword tables, which describe how keepalived parses each keyword of keepalived.conf. */
+
 import type { Mark } from '#core/mark.ts'
 import type { Diagnostic } from './diagnostic.ts'
 import type { Report } from './report.ts'
@@ -17,7 +19,7 @@ export interface Keyword<Draft = never> extends ValueRules {
   readonly shape?: 'block' | 'values'
   /** Keywords of the block. */
   readonly children?: Keywords
-  /** The version that introduced it, if the oldest one does not know it. */
+  /** The version that introduced the keyword, if the oldest one does not know it. */
   readonly since?: string
   /** If keepalived reports it as deprecated: what to write instead. */
   readonly deprecated?: string
@@ -55,13 +57,13 @@ export interface Keyword<Draft = never> extends ValueRules {
  * line.
  */
 export interface ValueRules {
-  /** It does not use a part of a word: it refuses `100x` instead of reading 100. */
+  /** keepalived does not use a part of a word: it refuses `100x` instead of reading 100. */
   readonly strict?: true
-  /** It uses this number instead of an invalid one. */
+  /** The number that keepalived uses instead of an invalid one. */
   readonly instead?: number
-  /** It uses 1 instead of 0. */
+  /** keepalived uses 1 instead of 0. */
   readonly zeroIsOne?: true
-  /** It refuses 0, but works without the line as 0 would mean. */
+  /** keepalived refuses 0, but without the line it works as 0 would mean. */
   readonly zeroIsUsual?: true
 }
 
@@ -96,18 +98,18 @@ export interface BlockDraft {
   dropped?: boolean
 }
 
-/** A value, and the place where it is written. */
+/** A value, and the position where it is written. */
 export interface Written<T> {
   readonly value: T
   readonly mark: Mark
 }
 
-/** The row of a keyword that needs a value: keepalived exits if it is missing. */
+/** Builds the row of a keyword that needs a value: keepalived exits if it is missing. */
 export function exitsWithout<Draft>(value: Value<Draft>, columns?: OtherColumns): WithValue<Draft> {
   return { missing: 'exits', value, ...columns }
 }
 
-/** The row of a keyword that needs a value: keepalived reports and ignores the line if it is missing. */
+/** Builds the row of a keyword that needs a value: keepalived reports and ignores the line if it is missing. */
 export function ignoredWithout<Draft>(value: Value<Draft>, columns?: OtherColumns): WithValue<Draft> {
   return { missing: 'ignored', value, ...columns }
 }

@@ -19,9 +19,9 @@ function findFamily({ vips, unicastSource, unicastPeers }: DescribedInstance): 4
 }
 
 /**
- * What two instances that belong together have in common, the surest first. Each step only pairs instances that are
- * unique: a renamed instance is found by its VRID, one with a mistyped VRID by its name or its VIPs. Names of interfaces
- * come last, because they may differ between two hosts.
+ * The keys by which two instances are paired, the most reliable first. Each step only pairs instances that are unique: a
+ * renamed instance is found by its VRID, one with a mistyped VRID by its name or its VIPs.
+ * Names of interfaces come last, because they may differ between two hosts.
  */
 const likenesses: readonly ((instance: DescribedInstance) => string | undefined)[] = [
   each => `${findFamily(each)} ${each.routerId?.value} ${each.name} ${each.interface?.value}`,

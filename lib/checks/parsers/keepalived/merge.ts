@@ -1,9 +1,6 @@
 import type { Diagnostic } from './diagnostic.ts'
 
-/**
- * Keeps the first item with each key.
- * @param onRepeat gets each later one, together with the first
- */
+/** Keeps the first item with each key. `onRepeat` is called with each later one, together with the first. */
 export function keepFirst<T extends object>(
   items: Iterable<T>,
   keyOf: (item: T) => unknown,
@@ -19,7 +16,7 @@ export function keepFirst<T extends object>(
   return [...known.values()]
 }
 
-/** Removes copies: several processes of keepalived may find the same problem. */
+/** Removes duplicate diagnostics: several processes of keepalived may find the same problem. */
 export function mergeDiagnostics(diagnostics: readonly Diagnostic[]): Diagnostic[] {
   return keepFirst(diagnostics, identifyDiagnostic)
 }

@@ -14,7 +14,7 @@ export interface Model {
   /** keepalived finds no instance, but a mistake may hide them: a lost brace, or an include that it cannot read. */
   readonly mayHideInstances?: true
   readonly syncGroups: readonly SyncGroup[]
-  /** Only those that keepalived creates. Diagnostics report refused, empty and duplicate ones. */
+  /** The virtual servers that keepalived creates. Diagnostics report refused, empty and duplicate ones. */
   readonly virtualServers: readonly VirtualServer[]
   /** The programs that keepalived runs. */
   readonly scripts: readonly Script[]
@@ -24,7 +24,7 @@ export interface Model {
   readonly interfaces: readonly NamedInterface[]
 }
 
-/** A value, and the place where it is written. Without a mark it is keepalived's default. */
+/** A value, and the position where it is written. Without a mark, it is keepalived's default. */
 export interface Sourced<T> {
   readonly value: T
   readonly mark?: Mark
@@ -65,10 +65,10 @@ export interface SyncDaemon {
   /** The instance whose role decides whether the master or the backup daemon runs. */
   readonly instance: string | undefined
   readonly id: number | undefined
-  /** The multicast group and port that it sends connections to. Absent: 224.0.0.81 and 8848. */
+  /** The multicast group and port to which the daemon sends connections. Absent: 224.0.0.81 and 8848. */
   readonly group?: string
   readonly port?: number
-  /** Of its packets. Absent: the kernel chooses. */
+  /** The maximum length and the TTL of its packets. Absent: the kernel chooses. */
   readonly maxlen?: number
   readonly ttl?: number
 }
@@ -81,7 +81,7 @@ export interface Vip {
   /** The interface that gets the address. */
   readonly device: string | undefined
   readonly label: string | undefined
-  /** It is in virtual_ipaddress_excluded: keepalived binds it, but adverts do not contain it. */
+  /** The VIP is in virtual_ipaddress_excluded: keepalived binds it, but adverts do not contain it. */
   readonly excluded: boolean
   readonly mark: Mark
 }
@@ -112,7 +112,7 @@ export interface VrrpInstance {
   readonly unicastPeers: readonly Sourced<string>[]
   readonly multicastGroup: string | undefined
   readonly useVmac: boolean
-  /** Its multicast adverts have the virtual MAC address of VRRP: use_vmac without vmac_xmit_base. */
+  /** The multicast adverts of the instance have the virtual MAC address of VRRP: use_vmac without vmac_xmit_base. */
   readonly sendsFromVmac?: true
   /** The interface that keepalived creates for the instance; undefined if it creates none. */
   readonly ownInterface?: string
@@ -135,22 +135,22 @@ export interface Hmac {
   readonly activeKey: number
   /** `enforce` signs, and only accepts signed adverts. `permissive` signs, `receive-only` does not: both also accept unsigned adverts. */
   readonly mode: 'enforce' | 'permissive' | 'receive-only'
-  /** `time` needs clocks that agree. */
+  /** The protection against replayed adverts. `time` needs clocks that agree. */
   readonly antiReplay: 'time' | 'monotonic'
 }
 
 export interface HmacKey {
   readonly id: number
   readonly mark: Mark
-  /** To compare it with that of another director. undefined: it is in a file of its own. */
+  /** The key, to compare it with that of another director. undefined if it is in a file of its own. */
   readonly bytes: string | undefined
-  /** The path of this file. */
+  /** The path of the file with the key. */
   readonly file?: string
 }
 
 /** The name of a vrrp_script. */
 export interface TrackedScript extends Sourced<string> {
-  /** With `reverse`, its failure is good for the instance. */
+  /** With `reverse`, a failure of the script counts as a success. */
   readonly isReversed: boolean
 }
 
@@ -158,7 +158,7 @@ export interface SyncGroup {
   readonly name: string
   readonly mark: Mark
   readonly members: readonly Sourced<string>[]
-  /** Their failure concerns all members. */
+  /** The scripts that the group tracks. Their failure concerns all members. */
   readonly trackScripts: readonly TrackedScript[]
   readonly trackInterfaces: readonly TrackedInterface[]
 }
@@ -171,9 +171,9 @@ export interface Script {
   readonly name?: string
   /** The program and its arguments, as keepalived splits them. */
   readonly words: readonly string[]
-  /** Of a vrrp_script: the seconds after which keepalived ends it. */
+  /** For a vrrp_script: the seconds after which keepalived ends it. */
   readonly timeout?: number
-  /** The account that runs it; undefined means script_user. */
+  /** The account that runs the program; undefined means script_user. */
   readonly account?: Account
   readonly mark: Mark
 }
@@ -262,10 +262,10 @@ export interface RealServer {
    * changes it.
    */
   readonly dynamicWeight: boolean
-  /** The highest weight that its scripts with misc_dynamic can set. Absent if a FILE_CHECK can set any weight. */
+  /** The highest weight that the scripts with misc_dynamic can set. Absent if a FILE_CHECK can set any weight. */
   readonly weightLimit?: number
   readonly inhibitOnFailure: boolean
-  /** It has a script in notify_down. */
+  /** The real server has a script in notify_down. */
   readonly notifiesDown?: true
   readonly upper: number
   readonly lower: number
@@ -288,13 +288,13 @@ export interface Checker {
   readonly delayBeforeRetry: number | undefined
   readonly warmup: number | undefined
   readonly alpha: boolean
-  /** What it checks with or for: a program, HTTP path or DNS name, or a tracked file or BFD instance. */
+  /** What the checker uses or requests: a program, HTTP path or DNS name, or a tracked file or BFD instance. */
   readonly subject: string | undefined
   /** The host name in the request of HTTP_GET and SSL_GET. */
   readonly virtualHost?: string
-  /** What it sends and expects. Absent if it only connects, or sends nothing. It may contain secrets. */
+  /** What the checker sends and expects. Absent if it only connects, or sends nothing. It may contain secrets. */
   readonly question?: Question
-  /** Where its connections come from. Absent: the kernel chooses. */
+  /** Where the connections of the checker come from. Absent: the kernel chooses. */
   readonly source?: CheckerSource
 }
 
@@ -305,7 +305,7 @@ export interface CheckerSource {
   readonly fwmark?: number
 }
 
-/** What a health check sends, and which answer it expects. */
+/** What a health check sends, and which response it expects. */
 export type Question =
   | {
       readonly kind: 'http'
@@ -340,6 +340,6 @@ export interface Page {
   readonly status: readonly (readonly [first: number, last: number])[]
   /** The MD5 of the body, in lower case. */
   readonly digest?: string
-  /** It also has a regular expression for the answer. */
+  /** The page also has a regular expression for the response. */
   readonly hasRegex?: true
 }

@@ -1,3 +1,8 @@
+/**
+ * Recognises virtual servers for which each director lists itself as a server, so that the files of the directors differ on
+ * purpose.
+ */
+
 import { groupAlike } from '#core/group-alike.ts'
 import type { DescribedModel, DescribedVirtualServer } from './configuration.ts'
 
@@ -5,13 +10,13 @@ import type { DescribedModel, DescribedVirtualServer } from './configuration.ts'
 export interface Placement {
   readonly block: DescribedVirtualServer
   readonly model: DescribedModel
-  /** Those of the director, as far as they are known. */
+  /** The addresses of the director, as far as they are known. */
   readonly addresses?: readonly string[]
 }
 
 /**
- * Each director may have itself as a server that no other director uses: as its only real server in a pair of databases, or as
- * its sorry server. Returns the address of that server for each director, or undefined unless all have one.
+ * Returns for each director the address of its own server, or undefined unless all have one. A director may have itself as a
+ * server that no other director uses: as its only real server in a pair of databases, or as its sorry server.
  */
 export function listOwnServers(placements: readonly Placement[]): string[] | undefined {
   if (!placements.every(hasOwnServer)) return undefined
@@ -32,14 +37,17 @@ function listAddresses({ realServers, sorryServer }: DescribedVirtualServer): st
   return (sorryServer ? [...realServers, sorryServer] : realServers).map(({ address }) => address)
 }
 
-/** Files seldom show the address of their host. But notify_down shows that the only real server is meant to move the VIP. */
+/**
+ * True if a server with this address is the director itself. Files seldom show the address of their host.
+ * But notify_down shows that the only real server is meant to move the VIP.
+ */
 export function isOwnServer(address: string, { block, model, addresses = [] }: Placement): boolean {
   const [only, other] = block.realServers
   if (other === undefined && only?.address === address && only.notifiesDown) return true
   return addresses.includes(address) || model.instances.some(each => each.unicastSource?.value === address)
 }
 
-/** Each virtual server of each director that follows this pattern, with the address of its own server. */
+/** Returns each virtual server for which every director has its own server, with the director and the address of that server. */
 export function findOwnServers<Director extends Omit<Placement, 'block'>>(
   directors: readonly Director[],
 ): { readonly director: Director; readonly block: DescribedVirtualServer; readonly address: string }[] {

@@ -24,7 +24,7 @@ export interface ParseOptions {
 /** The result of parsing, also for broken files: the trees as far as they can be read, and all problems. */
 export interface Parsed {
   readonly trees: Readonly<Record<Process, Tree>>
-  /** In the order of the lines. A problem that several processes find is listed once. */
+  /** The problems, in the order of the lines. A problem that several processes find is listed once. */
   readonly diagnostics: readonly Diagnostic[]
   /** Includes that the sources do not contain yet: read them and parse again. */
   readonly wanted: readonly IncludeRequest[]
@@ -32,7 +32,7 @@ export interface Parsed {
   readonly conditions: ReadonlyMap<string, boolean>
   /** The number of statements and braces, including those from includes and sequences. */
   readonly lines: number
-  /** A line belongs to an instance, whether keepalived reads it or not. */
+  /** Some line belongs to a VRRP instance, whether keepalived reads it or not. */
   readonly mentionsVrrp: boolean
 }
 

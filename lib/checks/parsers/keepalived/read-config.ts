@@ -39,7 +39,10 @@ export function readFiles(files: ConfigFiles | KnownFiles): Config {
   return { files, read, diagnostics, readable }
 }
 
-/** Finds diagnostics that only follow from unreadable bytes. Those bytes are reported once, not again for each line. */
+/**
+ * Returns a test for diagnostics that only follow from unreadable bytes.
+ * Those bytes are reported once, not again for each line.
+ */
 function findConsequences(
   ofFiles: readonly Diagnostic[],
   unreadable: ReadonlySet<string>,

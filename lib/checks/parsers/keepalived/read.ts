@@ -28,7 +28,7 @@ export interface KnownFiles extends ConfigFiles {
   readonly read: ReadConfig
 }
 
-/** A check and the notes about its file need the same reading. */
+/** Caches the parsed files, because a check and the notes about its file need the same result. */
 const readings = new WeakMap<ConfigFiles, ReadConfig>()
 
 export function readConfigOf(files: ConfigFiles | KnownFiles): ReadConfig {
@@ -84,7 +84,7 @@ function readWithConsequences(sources: Sources, options: ParseOptions): ReadConf
   }
 }
 
-/** What is wrong with the bfd_instance blocks, from the tree of the BFD process. */
+/** Finds the problems of the bfd_instance blocks, in the tree of the BFD process. */
 function lintBfd(tree: Tree, version: string): Diagnostic[] {
   const rule = 'bfd-value'
   const { diagnostics, report } = collect(

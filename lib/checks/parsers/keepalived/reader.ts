@@ -1,3 +1,5 @@
+/** Applies the keyword tables to the parsed lines of keepalived.conf, and reports deprecated, repeated and ignored settings. */
+
 import { quote } from '@lvs/plugin/text'
 import { getOwn } from '#core/own-value.ts'
 import type { BlockDraft, Keyword, Keywords, Value } from './keyword.ts'
@@ -28,8 +30,8 @@ type Close<Inner, Outer> =
   | ((inner: Inner, outer: Outer, statement: Statement) => boolean)
 
 /**
- * Returns the columns of a row for a block of keywords.
- * @param open creates the draft of the block from the draft of the enclosing block; returns undefined to skip the block
+ * Returns the columns of a keyword row for a block of keywords.
+ * `open` creates the draft of the block from the draft of the enclosing block, or returns undefined to skip the block.
  */
 export function block<Outer extends BlockDraft, Inner extends BlockDraft>(
   children: Keywords<Inner>,
@@ -94,7 +96,7 @@ function valuesOf({ words }: Statement): string {
 
 /**
  * Reports extra words after the value: keepalived ignores them without a message.
- * @param rule for words that were meant to change something
+ * `rule` is used for words that were meant to change something.
  */
 function reportExtra(
   { keyword, words }: Statement,

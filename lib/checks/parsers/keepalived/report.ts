@@ -6,7 +6,7 @@ import type { ParserRule } from './rules.ts'
 import type { Statement, Word } from './tree.ts'
 import { type Changes, changesOf } from './version.ts'
 
-/** Another place that belongs to a diagnostic, with a text that explains it. */
+/** Another position that belongs to a diagnostic, with a text that explains it. */
 export type Note = NonNullable<Diagnostic['related']>[number]
 
 /** The rules for problems that any keyword can have. Each part of keepalived has its own ones. */
@@ -32,10 +32,11 @@ export interface Report {
     ...related: readonly Note[]
   ): void
   readonly rules: CommonRules
-  /** What the keepalived that reads the file does differently than the oldest one. */
+  /** How the version of keepalived that reads the file differs from the oldest one. */
   readonly changes: Changes
 }
 
+/** Creates an empty list of diagnostics, and the function that adds to it. */
 export function collect(
   rules: CommonRules,
   version: string,
@@ -53,7 +54,7 @@ export function collect(
   return { diagnostics, report: Object.assign(add, { rules, changes: changesOf(version) }) }
 }
 
-/** Marks the end of a block: keepalived reports problems with the whole block there. */
+/** Returns a note for the end of a block, where keepalived reports problems with the whole block. */
 export function endOf({ block }: Statement): readonly Note[] {
   return block?.close === undefined ? [] : [{ mark: block.close, text: 'the block ends here' }]
 }
@@ -72,7 +73,7 @@ export function valueMark({ words: [keyword, value] }: Statement): Mark {
   return (value ?? keyword).mark
 }
 
-/** Marks the first of two lines or blocks that are the same setting. */
+/** Returns a note for the first of two lines or blocks that are the same setting. */
 export function noteFirst(mark: Mark): Note {
   return { mark, text: 'the first one' }
 }

@@ -26,12 +26,12 @@ export function* servicesOf({ targets, protocol }: Fronts): Generator<Service> {
   }
 }
 
-/** The checks look at so many services. A range may contain millions. */
+/** Maximum number of services that the checks examine. A range may contain millions. */
 const maxServices = 20_000
 
 /**
- * The VIPs of a director without VRRP: the addresses of its virtual servers. Those of firewall marks are unknown.
- * undefined if the configuration is meant to use VRRP, or balances nothing.
+ * Returns the VIPs of a director without VRRP: the addresses of its virtual servers.
+ * Those of firewall marks are unknown. undefined if the configuration is meant to use VRRP, or balances nothing.
  */
 export function listVipsWithoutVrrp({
   instances,
@@ -45,7 +45,10 @@ export function listVipsWithoutVrrp({
   return [...new Set(services.flatMap(each => (each.kind === 'address' ? [each.address] : [])))]
 }
 
-/** Those of them that the director needs all the time. With ha_suspend or ldirectord, another program may move a VIP, such as Pacemaker. */
+/**
+ * Returns the VIPs that a director without VRRP needs all the time.
+ * With ha_suspend or ldirectord, another program such as Pacemaker may move a VIP.
+ */
 export function listNeededVips(model: Model): string[] {
   const virtualServers = model.virtualServers.filter(
     ({ haSuspend, origin }) => !haSuspend && origin !== 'table',
@@ -53,7 +56,10 @@ export function listNeededVips(model: Model): string[] {
   return listVipsWithoutVrrp({ ...model, virtualServers }) ?? []
 }
 
-/** Whether a virtual server has this service. Its ranges may be too large to go through. */
+/**
+ * True if a virtual server has this service.
+ * It compares with the ends of each range, because ranges may be too large to enumerate.
+ */
 export function serves(
   { targets, protocol }: Fronts,
   {
@@ -88,7 +94,10 @@ export function granularityOf(
   return mixed ? whole : (persistence?.granularity ?? whole)
 }
 
-/** Without an id, keepalived uses the virtual_router_id of the instance that the daemon follows, or else 0. */
+/**
+ * Returns the sync daemon with its effective id.
+ * Without an id, keepalived uses the virtual_router_id of the instance that the daemon follows, or else 0.
+ */
 export function syncDaemonOf({ global, instances }: Model): SyncDaemon | undefined {
   const daemon = global.syncDaemon?.value
   if (daemon === undefined) return undefined

@@ -1,10 +1,9 @@
-/** Scripts that only ask whether one program runs. */
-
+/** The process or unit that a script tests, if the script only tests whether that runs. */
 export interface SoughtProgram {
   readonly kind: 'process' | 'unit'
-  /** A unit lacks its `.service`. */
+  /** The name. That of a unit lacks its `.service`. */
   readonly name: string
-  /** Each process counts whose name contains it. */
+  /** The script matches each process whose name contains `name`. */
   readonly isPart: boolean
 }
 
@@ -15,7 +14,7 @@ const forProcess =
 const forUnit =
   /^systemctl(?: -q| --quiet)? (?:is-active|status)(?: -q| --quiet)? (\w[\w.@-]{0,59}?)(?:\.service)?(?: -q| --quiet)?$/
 
-/** @param words the program of a script, and its arguments */
+/** Recognises a script such as `killall -0 haproxy` or `systemctl is-active nginx`. `words` are its program and its arguments. */
 export function findSoughtProgram(words: readonly string[]): SoughtProgram | undefined {
   const [program = '', ...rest] = /(?:^|\/)env$/.test(words[0] ?? '') ? words.slice(1) : words
   const command: string = [program.split('/').at(-1), ...rest].join(' ')

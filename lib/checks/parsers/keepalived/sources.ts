@@ -3,19 +3,22 @@ import type { Diagnostic } from './diagnostic.ts'
 export interface SourceFile {
   /** The path for messages: the main file as it was given, an included file with its absolute path. */
   readonly path: string
-  /** keepalived skips folders, files that are not regular, and executable files. */
+  /** What is at the path. keepalived skips directories, files that are not regular, and executable files. */
   readonly status: 'read' | 'directory' | 'irregular' | 'executable' | 'unreadable'
   /**
    * Each character is one byte (latin1), because keepalived does not know encodings. Empty unless the status is `read`.
    */
   readonly text: string
-  /** The absolute folder for relative includes in this file, and the value of `${_PWD}`. */
+  /** The absolute directory for relative includes in this file, and the value of `${_PWD}`. */
   readonly folder: string
   /** The absolute path. It identifies the file, so that include cycles can be found. */
   readonly identity: string
 }
 
-/** A link to /dev/null is an empty file on purpose. The path of a file in a container begins with its root. */
+/**
+ * True for a link to /dev/null, which is an empty file on purpose.
+ * Only the end of the path counts, because that of a file in a container begins with its root.
+ */
 export function isEmptied({ status, identity }: SourceFile): boolean {
   return status === 'irregular' && identity.endsWith('/dev/null')
 }
@@ -31,7 +34,7 @@ export interface Sources {
   readonly includes: ReadonlyMap<string, readonly SourceFile[]>
 }
 
-/** An include to search for: a glob pattern, relative to the folder unless it is absolute. */
+/** An include to search for: a glob pattern, relative to the directory unless it is absolute. */
 export interface IncludeRequest {
   readonly folder: string
   readonly pattern: string
@@ -50,7 +53,7 @@ export interface ConfigFiles {
   readonly version: string
   /** keepalived runs or is installed, but its program does not show its version. */
   readonly isVersionUnreadable?: true
-  /** `too-much` if not everything was read. */
+  /** The diagnostic `too-much`, if not everything was read. */
   readonly diagnostics: readonly Diagnostic[]
 }
 

@@ -1,6 +1,6 @@
 import type { DescribedModel } from './configuration.ts'
 
-/** The same virtual server in the files of two directors. */
+/** The different firewall marks of the same virtual server in the files of two directors. */
 export interface TwinMarks {
   readonly family: 4 | 6
   readonly own: number
@@ -11,15 +11,16 @@ interface Marked {
   readonly family: 4 | 6
   readonly mark: number
   readonly addresses: string
-  /** With the ports. */
+  /** The real servers with their ports. */
   readonly servers: string
   /** As with DR and TUN, the real servers get the port that the client has chosen. */
   readonly keepsPort: boolean
 }
 
 /**
- * A firewall mark never leaves its host, so two directors may give the same clients different marks. Directors that are real
- * servers too often do. Two marks are twins if each file has only one of them, and both lead to the same real servers.
+ * Finds firewall marks that mean the same service on two directors: each file has only one of them, and both lead to the
+ * same real servers. A mark never leaves its host, so two directors may give the same clients different marks.
+ * Directors that are also real servers often do.
  */
 export function findTwinMarks(own: DescribedModel, peer: DescribedModel): TwinMarks[] {
   const [here, there] = [listMarks(own), listMarks(peer)]
@@ -31,7 +32,7 @@ export function findTwinMarks(own: DescribedModel, peer: DescribedModel): TwinMa
   )
 }
 
-/** All of these marks lead to the same addresses. */
+/** Pairs the marks of two directors. All of them lead to the same addresses. */
 function pairUp(here: readonly Marked[], there: readonly Marked[]): TwinMarks[] {
   // If only one file has NAT, only that one has ports.
   const ignoresPorts: boolean =

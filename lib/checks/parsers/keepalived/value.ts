@@ -1,3 +1,8 @@
+/**
+ * The value types of the keyword tables: numbers, times, switches and words.
+ * Each reads a value as keepalived does, and reports its problems.
+ */
+
 import { countBytes, cutBytes } from '#core/bytes.ts'
 import type { Mark } from '#core/mark.ts'
 import type { BlockDraft, Value, ValueRules, Written } from './keyword.ts'
@@ -88,7 +93,7 @@ export function takeNumber(
   return value
 }
 
-/** The number in `100,` or `100%`, which nobody reads differently; undefined if letters or digits follow it. */
+/** Parses the number in `100,` or `100%`, whose meaning is obvious; undefined if letters or digits follow it. */
 function readObvious(written: string): number | undefined {
   const [, digits] = /^([+-]?\d+)[^\w+-]+$/.exec(written) ?? []
   return digits === undefined ? undefined : Number(digits)

@@ -1,14 +1,14 @@
 import type { ConfigFiles } from './sources.ts'
 
-/** The oldest and the newest release that our tables know. They stand in for all older and newer ones. */
+/** The oldest and the newest release that the keyword tables know. They represent all older and newer ones. */
 export const oldestVersion = '2.0.19'
 export const newestVersion = '2.4.3'
-/** The version is unknown, as with a copied file. It counts as the newest, but without `breaks`. */
+/** The version if it is unknown, as with a copied file. It counts as the newest, but without the changes that have `breaks`. */
 export const unknownVersion = 'unknown'
 
 interface Change {
   readonly since: string
-  /** A configuration that worked before stops working. Only true statements count, so the version must be known. */
+  /** With this change, a configuration that worked before stops working. So it applies only if the version is known. */
   readonly breaks?: true
   /** A sentence about keepalived from this version on, for docs/reference/keepalived.md. */
   readonly what: string
@@ -135,11 +135,12 @@ export function noteSince(change: ChangeName): string {
   return `before version ${changes[change].since}`
 }
 
-/** False for a release that our tables do not know. */
+/** False for a release that the keyword tables do not know. */
 export function isKnown(version: string): boolean {
   return !isNewer(oldestVersion, version) && !isNewer(version, newestVersion)
 }
 
+/** Returns the changes that a version of keepalived has, compared with the oldest one. */
 export function changesOf(version: string): Changes {
   const names = Object.keys(changes) as ChangeName[]
   const isCertain = ({ breaks }: Change) => breaks !== true || version !== unknownVersion
@@ -151,7 +152,7 @@ export function isNewer(since: string | undefined, version: string): boolean {
   return since !== undefined && rankOf(since) > rankOf(version === unknownVersion ? newestVersion : version)
 }
 
-/** Each line of a configuration compares versions. */
+/** Caches the numeric ranks of versions, because each line of a configuration compares versions. */
 const ranks = new Map<string, number>()
 
 function rankOf(version: string): number {
@@ -164,10 +165,13 @@ function rankOf(version: string): number {
   return rank
 }
 
-/** For the output of each check and command that has read a file without knowing its version. */
+/** The note in the output of each check and command that has read a file without knowing the version of keepalived. */
 export const assumedVersionNote = `the version of keepalived is unknown, so ${newestVersion} is assumed: for another one, use --keepalived-version VERSION`
 
-/** True for a copy, and on a host without keepalived. A rules file of ipvsadm has neither blocks nor includes. */
+/**
+ * True if the version of keepalived had to be assumed: for a copied file, and on a host without keepalived.
+ * A rules file of ipvsadm, which has neither blocks nor includes, needs no version.
+ */
 export function assumesVersion({ version, isVersionUnreadable, sources }: ConfigFiles): boolean {
   const isOfKeepalived = sources.includes.size > 0 || sources.main.some(({ text }) => text.includes('{'))
   return version === unknownVersion && !isVersionUnreadable && isOfKeepalived

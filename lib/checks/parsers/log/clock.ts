@@ -1,3 +1,5 @@
+/** Converts log timestamps that lack a year or a time zone to absolute times. */
+
 /** The data that completes a time without a year or time zone. */
 export interface LogClock {
   /** When the log was read, in milliseconds since the epoch. */
@@ -20,12 +22,13 @@ export interface WrittenTime {
 
 const minute = 60_000
 const day = 86_400_000
-/** Clocks differ, and lines may be written while the log is read. */
+/** How far a log time may be in the future. Clocks differ, and lines may be written while the log is read. */
 const slack = 5 * minute
 
 /**
- * Milliseconds since the epoch; undefined for a date that does not exist. Without a year or time zone, this is the latest
- * possible time in the past. A line can only be from the future, by less than a day, if the clock was set back.
+ * Returns the time in milliseconds since the epoch, or undefined for a date that does not exist.
+ * Without a year or time zone, this is the latest possible time in the past.
+ * A line can only be from the future, by less than a day, if the clock was set back.
  */
 export function resolveTime(written: WrittenTime, clock: LogClock): number | undefined {
   const candidates = yearsOf(written, clock)
@@ -39,7 +42,7 @@ export function resolveTime(written: WrittenTime, clock: LogClock): number | und
   return latest ?? candidates[0]
 }
 
-/** Whether a time can only be right if the clock has been set back since. */
+/** True if the time is in the future, so that it can only be right if the clock has been set back since. */
 export function isFuture(time: number | undefined, { now }: LogClock): boolean {
   return time !== undefined && time > now + slack
 }

@@ -12,7 +12,7 @@ const findSlowness = inspect('Find out why it is slow, or increase timeout and i
 /** Seconds within which keepalived runs almost any script again. */
 const longInterval = 60
 
-/** Problems with the configuration, its scripts and the virtual servers that keepalived adds to IPVS. */
+/** Log messages about the configuration, its scripts, and the virtual servers that keepalived adds to IPVS. */
 export const configErrors: readonly LogErrorKind[] = [
   {
     id: 'config-missing',

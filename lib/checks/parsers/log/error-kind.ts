@@ -3,55 +3,57 @@ import type { Action } from '#core/action.ts'
 import type { About } from '#core/finding.ts'
 import type { LogChild, LogError, LogLine } from './event.ts'
 
-/** Makes a value from the groups of a pattern. They are safe and short enough for the output. */
+/** Computes a value from the groups of a matched pattern. The groups are already safe and short enough for the output. */
 type Describe<T = string> = (...groups: (string | undefined)[]) => T
 
-/** What keepalived.conf adds to a line of the log, as words for the shell. */
+/** Values from keepalived.conf that the hints of a log error need, as words for the shell. */
 export interface Configured {
-  /** The interface of its instance, or `any`. */
+  /** The interface of the instance in the log line, or `any`. */
   readonly device: string
   readonly vip: string | undefined
-  /** The modules of all schedulers. */
+  /** The kernel modules of all configured schedulers. */
   readonly modules: readonly string[]
 }
 
 export type LogAction = Action | ((configured: Configured) => Action)
 
-/** How to recognize a log error in the log, and how to report it. */
+/** One kind of error in the log: how to recognize its lines, how long it lasts, and how to report it. */
 export interface LogErrorKind {
   readonly id: string
   readonly state: LogError['state']
-  /** Its lines may name a line of keepalived.conf. Then the rules for that file decide whether it is a log error. */
+  /** Set if the log lines may name a line of keepalived.conf. The rules for that file then decide whether it is an error. */
   readonly isComplaint?: true
-  /** Default: keepalived. */
+  /** The program that logs it. Default: keepalived. */
   readonly source?: LogLine['source']
   /** Only lines of this process of keepalived. A line without a known process counts as VRRP. */
   readonly child?: LogChild
   /**
-   * A line must match one of them. Anchored or limited in length, so that each runs in linear time. A group that may quote
-   * keepalived.conf needs the name `said`, or `command` for a script. Only its known parts are then shown.
+   * The patterns of which a line must match one. Each is anchored or limited in length, so that it runs in linear time.
+   * A group that may quote keepalived.conf needs the name `said`, or `command` for a script.
+   * Only the known parts of such a group are printed.
    */
   readonly patterns: readonly RegExp[]
   readonly text: Describe<Phrase>
   readonly hint?: readonly LogAction[] | Describe<readonly LogAction[]>
   /** The instance, interface or script concerned: each subject is its own log error. Default: the first group. */
   readonly subject?: Describe
-  /** What its subject names. Without this, the log error concerns the whole director. */
+  /** Maps the subject to the part of the cluster that it names. Without this, the log error concerns the whole director. */
   readonly about?: (subject: string) => About
   /** Lines with the same identity count once and complete each other, for example two lines about the end of a process. */
   readonly identity?: Describe
-  /** Fewer lines than this are not reported. */
+  /** Minimum number of lines for a report. */
   readonly atLeast?: number
   /**
-   * The line only counts if such a line of the same source follows within two seconds. If a second VRRP process logs
-   * something at that time, it is the cause.
+   * A line only counts if a line of the same source with this pattern follows within two seconds.
+   * It does not count if a second VRRP process logs something at that time, because that process is then the cause.
    */
   readonly confirmedBy?: RegExp
   /** From this number of lines on, the log error is critical. */
   readonly criticalFrom?: number
   /**
-   * After such a line of the same source or of keepalived, the log error is over. If the pattern has a group, only for that
-   * subject. If it has a group `sender`, only for adverts of that sender.
+   * Matches a line, of the same source or of keepalived, that ends the log error.
+   * If the pattern has a group, it ends it only for that subject.
+   * If it has a group `sender`, only for adverts of that sender.
    */
   readonly endedBy?: RegExp
   /**
@@ -63,7 +65,7 @@ export interface LogErrorKind {
    * `rejected`: the same until 2.3.2. Since 2.3.3 keepalived logs it only once in each role.
    */
   readonly lasts?: 'until ended' | 'adverts' | 'rejected' | number
-  /** The first line contains the cause, so the sentence uses it instead of the last line. */
+  /** True if the first line contains the cause, so that the message uses it instead of the last line. */
   readonly keepsFirst?: boolean
   /**
    * Ids of log errors that cause this one, which is then not reported. `same`: if they have the same subject. `*`: always.

@@ -1,3 +1,8 @@
+/**
+ * Matches log lines against the tables of known errors, groups them by kind and subject, and returns those that are still
+ * relevant.
+ */
+
 import { clean, quoteWord, shorten } from '@lvs/plugin/text'
 import { inspect } from '#core/action.ts'
 import type { About } from '#core/finding.ts'
@@ -28,7 +33,7 @@ import { aboutInstance } from './subjects.ts'
 import { followTransitions } from './transitions.ts'
 import { vrrpErrors } from './vrrp-errors.ts'
 
-/** An error, according to its priority in the journal, that is in none of the tables. */
+/** The fallback for a line that has an error priority in the journal, but is in none of the tables. */
 const other: LogErrorKind = {
   id: 'other-error',
   state: 'warning',
@@ -49,7 +54,7 @@ export const logErrorKinds: readonly LogErrorKind[] = [
   ...kernelErrors,
 ]
 
-/** What the log names of a log error. */
+/** Returns the instance, interface, tracker or service that a log error concerns. */
 export function aboutLogError({ id, subject }: Pick<LogError, 'id' | 'subject'>): About {
   return subject === undefined ? {} : (logErrorKinds.find(kind => kind.id === id)?.about?.(subject) ?? {})
 }
@@ -61,10 +66,10 @@ const kindsOf: Readonly<Record<LogLine['source'], readonly LogErrorKind[]>> = {
   logger: [],
 }
 
-/** Many kinds have the same ending, so each is tried once. */
+/** The distinct `endedBy` patterns. Many kinds share one, so each is tried only once. */
 const endings = [...new Set(logErrorKinds.flatMap(({ endedBy }) => endedBy ?? []))]
 
-/** Frequent lines that are never a log error. This saves time. */
+/** Matches frequent lines that are never a log error. Skipping them saves time. */
 const harmless =
   /^(?:Starting (?:Keepalived v|\w{1,20} child process)|Running on Linux |Command line: |Configuration file \S{1,4096}$|NOTICE: setting config option max_auto|Startup complete|VRRP_Script\([^()\s]{1,200}\) succeeded|Sending |TCP connection to|MD5 digest success|HTTP status code success|Remote Web server|Activating |Assigned address|Registering |Misc check for|(?:VRRP_Instance)?\([^()\s]{1,200}\) (?:Entering|Sending|setting|removing|sent|Receive advertisement|received lower priority))/
 
@@ -75,8 +80,8 @@ const maxTexts = 1_000
 const lookAhead = 20
 
 /**
- * The log errors in a log, critical ones first. A start, stop, reload or failover is not a log error.
- * @param recent events only count if their lines are among these
+ * Returns the errors in a log, critical ones first. A start, stop, reload or failover is not an error.
+ * An event, unlike a lasting state, only counts if its line is in `recent`.
  */
 export function findLogErrors(
   lines: readonly LogLine[],
@@ -110,7 +115,10 @@ export function findLogErrors(
   return reported.toSorted((one, another) => rank(one) - rank(another))
 }
 
-/** Some lines do not name their instance. Then the interface is known if all instances use the same. */
+/**
+ * Returns the configured values for the hints of a log error.
+ * If the line does not name its instance, the interface is only known if all instances use the same one.
+ */
 function findConfigured({ subject }: Bundle, { interfaces, vips, schedulers = [] }: Present): Configured {
   const [instance = ''] = subject.split(' ')
   const [first, ...others] = new Set(interfaces?.values())
@@ -124,7 +132,7 @@ function findConfigured({ subject }: Bundle, { interfaces, vips, schedulers = []
 /** A log error that is logged again within so many milliseconds has not ended. */
 const sameOutbreak = 60_000
 
-/** When each log error began, even if it is over now. */
+/** Returns an entry for each time that a log error began, even if it is over. */
 export function listOutbreaks(lines: readonly LogLine[]): readonly LogError[] {
   const open = new Map<string, Bundle>()
   const found: LogError[] = []
@@ -147,7 +155,10 @@ export function listOutbreaks(lines: readonly LogLine[]): readonly LogError[] {
   return found
 }
 
-/** Some lines are repeated thousands of times. */
+/**
+ * Returns a cached `findKind`, because some lines are repeated thousands of times.
+ * It ignores harmless complaints about the configuration.
+ */
 function cacheMatches(config: JudgedConfig | undefined): (line: LogLine) => LogErrorMatch | undefined {
   const found = new Map<string, LogErrorMatch | undefined>()
   return line => {
@@ -163,7 +174,10 @@ export function isKnownLine(line: LogLine): boolean {
   return harmless.test(line.text) || findKind(line) !== undefined
 }
 
-/** A line of keepalived as it may be stored. It shows the same role, tracker or log error again. */
+/**
+ * Returns a line of keepalived without quoted text that may be secret, so that it can be saved.
+ * The result still parses to the same role, tracker or log error.
+ */
 export function admitLine(line: LogLine): string {
   const match: LogErrorMatch | undefined = findKind(line)
   if (match !== undefined) return match.admitted ?? line.text

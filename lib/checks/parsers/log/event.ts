@@ -1,11 +1,13 @@
+/** Types for what is read from the log of keepalived, the kernel and systemd: lines, role changes, reloads and errors. */
+
 import type { Phrase } from '@lvs/plugin/text'
 import type { Action, Hint } from '#core/action.ts'
 
-/** What the log shows before a change. Plain JSON: an agent sends it to the monitoring host. */
+/** The cause of a change, as the log shows it before that change. Plain JSON: an agent sends it to the monitoring host. */
 export interface Cause {
-  /** `script`, `link`. A later agent may send kinds that this version does not have. */
+  /** The kind of cause, such as `script` or `link`. A later agent may send kinds that this version does not have. */
   readonly kind: string
-  /** `the tracked script chk failed`. A number of times and a host may follow. */
+  /** The cause in words, such as `the tracked script chk failed`. A number of times and a host may follow. */
   readonly text: string
   /** The tracker, interface or address that the text names. */
   readonly name?: string
@@ -21,7 +23,7 @@ export interface LogLine {
   readonly time: number | undefined
   /** `systemd`: a line about keepalived.service. `logger`: journald or rsyslog has dropped messages. */
   readonly source: 'keepalived' | 'kernel' | 'systemd' | 'logger'
-  /** As a file names it. */
+  /** The host name, as written in the log file. */
   readonly host?: string
   readonly pid: number | undefined
   /** The process of keepalived, if its name in the log shows it. */
@@ -36,7 +38,7 @@ export interface LogLine {
 
 /** A part of the log that could not be read. */
 export interface Unread {
-  /** `the kernel's log`. */
+  /** The name of the part, such as `the kernel's log`. */
   readonly what: string
   /** The reason, as in a Failure. */
   readonly kind?: string
@@ -48,41 +50,42 @@ export interface Unread {
 export interface Gap {
   readonly text: string
   readonly hint?: Hint
-  /** They are not newer than this, in milliseconds since the epoch. */
+  /** The latest possible time of these lines, in milliseconds since the epoch. */
   readonly until: number
-  /** The check has understood no line after them. */
+  /** Set if the check has understood no line after these lines. */
   readonly isLast?: true
 }
 
-/** Why new messages of keepalived do not reach the log: then it only shows the past. */
+/** The reason why new messages of keepalived do not reach the log, which then only shows the past. */
 export interface Silence {
   readonly cause: 'read-only' | 'full' | 'no syslog' | 'no messages' | 'filtered'
   readonly text: string
   readonly hint: readonly Action[]
 }
 
+/** The lines that were read from a log, and how complete they are. */
 export interface LogReading {
-  /** `the journal`, `/var/log/syslog`, `/var/log/syslog and /var/log/syslog.1`. */
+  /** The source in words: `the journal`, `/var/log/syslog`, `/var/log/syslog and /var/log/syslog.1`. */
   readonly from: string
   /** Oldest first. */
   readonly lines: readonly LogLine[]
   /**
-   * The reading is complete since then, in milliseconds since the epoch. This is later than requested if the log begins
-   * later, was too long or was rotated. undefined if unknown.
+   * The time since which `lines` is complete, in milliseconds since the epoch.
+   * This is later than requested if the log begins later, was too long or was rotated. Undefined if unknown.
    */
   readonly completeSince: number | undefined
   /** The log has older lines than these times, but too many to read. */
   readonly cutAt?: { readonly keepalived?: number; readonly kernel?: number }
-  /** The newest one. */
+  /** The newest gap in the log. */
   readonly gap?: Gap
   /** False if the log contains no line of keepalived at all: keepalived may write to another log. */
   readonly knowsKeepalived: boolean
   readonly unread: readonly Unread[]
   /** The namespace of the journal. */
   readonly namespace?: string
-  /** A setting of systemd keeps the messages of keepalived from this log. */
+  /** A setting of systemd that keeps the messages of keepalived from this log. */
   readonly filter?: Silence
-  /** It is the output of a container, not a file of syslog. */
+  /** Set if the log is the output of a container, not a file of syslog. */
   readonly isOfContainer?: true
   /** Process ids of keepalived in the log, also in lines that are older than requested. */
   readonly pids?: readonly number[]
@@ -99,7 +102,7 @@ export interface Transition {
   readonly time: number | undefined
   readonly instance: string
   readonly to: VrrpState
-  /** The first role after a start or reload of keepalived. */
+  /** True for the first role after a start or reload of keepalived. */
   readonly initial: boolean
 }
 
@@ -121,7 +124,7 @@ export interface ServerChange {
 
 /** One or more log lines about the same problem. Plain JSON, so that it can be part of the facts. */
 export interface LogError {
-  /** `vrid-taken`, `passwords-differ`, `child-died`. */
+  /** The id of its kind, such as `vrid-taken`, `passwords-differ` or `child-died`. */
   readonly id: string
   /** The instance, interface or script concerned: see aboutLogError(). */
   readonly subject?: string
@@ -130,13 +133,13 @@ export interface LogError {
   readonly sender?: string
   /** A sentence with its subject. */
   readonly text: Phrase
-  /** What else its line contains, apart from the subject and the sender. */
+  /** The other values in the log line, apart from the subject and the sender. */
   readonly logged?: readonly string[]
   readonly hint?: readonly Action[]
   readonly count: number
-  /** It is a state that has not ended, not an event. */
+  /** Set if the error is a state that has not ended, not an event. */
   readonly lasts?: true
-  /** keepalived would not log its end, so it may be over. */
+  /** Set if keepalived would not log the end of the error, so that it may be over. */
   readonly unsure?: true
   /** Times of the first and of the last line. */
   readonly since: number | undefined

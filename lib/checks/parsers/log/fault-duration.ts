@@ -1,3 +1,8 @@
+/**
+ * Decides whether an error from the log still lasts.
+ * keepalived does not log the end of many errors, so this depends on how often it would repeat the message.
+ */
+
 import { isNewer } from '../keepalived/version.ts'
 import type { JudgedConfig } from './complaints.ts'
 import type { LogLine, VrrpState } from './event.ts'
@@ -6,7 +11,7 @@ import { ofInstance } from './instance-line.ts'
 import { findReloads } from './reloads.ts'
 import { findTransitions } from './transitions.ts'
 
-/** What the log does not contain. */
+/** What the analysis needs besides the log: the current time, and facts from keepalived.conf. */
 export interface Present {
   /** Milliseconds since the epoch. */
   readonly now: number
@@ -21,24 +26,25 @@ export interface Present {
   /** The first VIP of each instance. */
   readonly vips?: ReadonlyMap<string, string | undefined>
   readonly schedulers?: readonly string[]
-  /** Without it, each complaint about a line counts. */
+  /** The parser's verdicts on keepalived.conf. Without them, each complaint about a line counts. */
   readonly config?: JudgedConfig
 }
 
-/** `unsure`: keepalived has logged its beginning, and would not log its end. */
+/** Whether a log error still lasts. `unsure`: keepalived has logged its beginning, and would not log its end. */
 type Course = 'lasts' | 'unsure' | 'over'
 
 /**
- * Two directors that are MASTER keep each other from sending: each advert that arrives restarts the timer for the next own
- * one, even if keepalived rejects it. So one of them may be silent for several intervals.
+ * Number of advert intervals without a new line after which an error is over. Two directors that are MASTER keep each other
+ * from sending: each advert that arrives restarts the timer for the next own one, even if keepalived rejects it.
+ * So one of them may be silent for several intervals.
  */
 const adverts = 10
-/** After it has accepted one, the other MASTER should be BACKUP. */
+/** The shorter limit that applies after the instance has accepted an advert: the other MASTER should then be BACKUP. */
 const easedAdverts = 3
 /** Milliseconds that a line may be late. */
 const slack = 2_000
 
-/** Judges for each log error that is a state whether it still lasts. */
+/** Returns a function that decides whether a log error still lasts. */
 export function followCourse(lines: readonly LogLine[], present: Present): (bundle: Bundle) => Course {
   let roles: ReadonlyMap<string, VrrpState> | undefined
   const version = findVersion(lines)
@@ -64,7 +70,10 @@ export function followCourse(lines: readonly LogLine[], present: Present): (bund
   }
 }
 
-/** At each reload keepalived 2.0 fails to start the sync daemon a second time. The daemon keeps running. */
+/**
+ * True for an error that keepalived 2.0 logs at each reload: it fails to start the sync daemon a second time, but the daemon
+ * keeps running.
+ */
 function isFalseAlarm(
   { kind, groups, since = 0 }: Bundle,
   version: string,
@@ -75,7 +84,10 @@ function isFalseAlarm(
   return findReloads(lines).findLast(({ time = 0 }) => time <= since)?.kind === 'reload'
 }
 
-/** keepalived would have logged it again by now if it lasted. A log error that comes and goes has longer pauses. */
+/**
+ * True if keepalived would have logged the error again by now if it lasted.
+ * An error that comes and goes may have longer pauses.
+ */
 function isSilent(
   { time, pause, eased }: Bundle,
   lasts: 'adverts' | 'rejected' | number,
@@ -91,7 +103,7 @@ function isSilent(
 
 const timeout = ofInstance('Receive advertisement timeout')
 
-/** When an instance last missed the adverts of its MASTER. */
+/** Returns when an instance last missed the adverts of its MASTER. */
 function findTimeout(lines: readonly LogLine[], instance: string): number | undefined {
   return lines.findLast(({ text }) => timeout.exec(text)?.[1] === instance)?.time
 }

@@ -8,12 +8,12 @@ import { ofInstance } from './instance-line.ts'
 import { newProcess, untilReload } from './reloads.ts'
 import { aboutInterface, aboutTracker } from './subjects.ts'
 
-/** An instance leaves the FAULT state, or keepalived starts again. */
+/** Matches a line that ends a FAULT: the instance leaves that state, or keepalived starts again. */
 const ending = new RegExp(`${ofInstance('Entering (?:MASTER|BACKUP) STATE').source}|${newProcess.source}`)
 
 /**
- * Why an instance is in FAULT state, if that is neither a tracked script nor visible on this host. keepalived logs it when
- * the state begins, and only some causes in the line of the instance.
+ * Log messages that say why an instance is in FAULT state, if the cause is neither a tracked script nor visible on this
+ * host. keepalived logs the cause when the state begins, and only some causes in the line of the instance.
  */
 export const faultErrors: readonly LogErrorKind[] = [
   {
@@ -91,7 +91,7 @@ const hints: Readonly<Record<string, (name: string) => Action[]>> = {
   peers: () => [fix('Add the other directors to unicast_peer')],
 }
 
-/** What the line of such a log error names as the cause. */
+/** Returns the tracker or interface that an error of `faultErrors` names as the cause. */
 export function aboutFaultCause({ id, subject, logged: [kind = '', name] = [] }: LogError): About {
   if (id === 'tracking-lost') return aboutTracker(subject ?? '')
   if (name === undefined) return {}

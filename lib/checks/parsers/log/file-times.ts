@@ -1,7 +1,9 @@
+/** Corrects the time zone and the year of the lines in a log file, by comparing them with the timestamps of the file. */
+
 import type { LogClock } from './clock.ts'
 import type { ParsedText } from './parse-text.ts'
 
-/** Milliseconds since the epoch. */
+/** The times of a log file, in milliseconds since the epoch. */
 export interface FileTimes {
   /** undefined if the file system does not record it. */
   readonly created?: number
@@ -19,8 +21,9 @@ const maxDifference = 26 * hour
 const writeTime = 2_000
 
 /**
- * The clock of a program that writes local times in another time zone: a container, or an rsyslog that was started before the
- * zone was set. Its last line then differs from the last change of the file by exactly some quarters of an hour.
+ * Returns the clock of the logging program if it writes local times in another time zone: a container, or an rsyslog that
+ * was started before the zone was set.
+ * The last line then differs from the last change of the file by an exact multiple of 15 minutes.
  */
 export function findOtherZone(file: FileTimes, clock: LogClock): LogClock | undefined {
   const { created, modified, begins, ends } = file
@@ -43,8 +46,8 @@ export function hasOtherMonth({ modified, ends = modified }: Pick<FileTimes, 'mo
 }
 
 /**
- * A file that nobody rotates may contain several years, but its lines may have no year. Then a line is from an earlier year if it
- * seems to be later than the next line of keepalived, or than the last change of the file.
+ * Moves lines to an earlier year if they seem to be later than the next line of keepalived, or than the last change of the
+ * file. A file that nobody rotates may contain several years, but its lines may have no year.
  */
 export function correctYears(
   parsed: ParsedText,

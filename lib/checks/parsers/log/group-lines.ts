@@ -1,3 +1,5 @@
+/** Groups the log lines of one kind of error and one subject, and turns each group into a `LogError`. */
+
 import type { Configured, LogErrorKind } from './error-kind.ts'
 import type { LogError, LogLine } from './event.ts'
 import { ofInstance, sender } from './instance-line.ts'
@@ -9,7 +11,7 @@ export interface LogErrorMatch {
   readonly kind: LogErrorKind
   readonly groups: Groups
   readonly sender: string | undefined
-  /** The line without what it quotes, if it quotes something. */
+  /** The line with possible secrets removed, if it quotes the configuration or a command. */
   readonly admitted?: string
 }
 
@@ -23,21 +25,21 @@ export interface Bundle extends LogErrorMatch {
   readonly time: number | undefined
   /** The longest time between two lines. */
   readonly pause: number
-  /** Since the last line, the instance has accepted an advert. Its sender may be another host. */
+  /** Set if the instance has accepted an advert since the last line. The sender of that advert may be another host. */
   readonly eased?: true
 }
 
-/** A log error that is logged while it lasts is a new one if it comes back after a longer time. */
+/** The longest pause within one error that keepalived logs repeatedly. After a longer pause it counts as a new error. */
 export const maxPauseMs = 900_000
 
-/** After so many different lines, a repeated one may be counted twice. */
+/** Maximum number of identities to keep. Beyond it, a repeated line may be counted twice. */
 const maxSeen = 500
 
 export function subjectOf({ kind, groups }: LogErrorMatch): string {
   return kind.subject === undefined ? (groups[0] ?? '') : kind.subject(...groups)
 }
 
-/** @param known the lines of the same kind and subject until now */
+/** Adds a line to `known`, the group of the earlier lines with the same kind and subject, or starts a new group. */
 export function addLine(known: Bundle | undefined, match: LogErrorMatch, { time }: LogLine): Bundle {
   const { kind, groups, sender } = match
   const passed = time === undefined || known?.time === undefined ? 0 : time - known.time
@@ -76,7 +78,7 @@ export function isExplained(bundle: Bundle, all: readonly Bundle[]): boolean {
 
 const atOnce = 10_000
 
-/** All its lines are within seconds of the other log error. */
+/** True if all lines of the error are within `atOnce` milliseconds of the other error. */
 function isAtOnce(bundle: Bundle, other: Bundle): boolean {
   const times = [bundle.since, bundle.time, other.since, other.time]
   if (times.includes(undefined)) return false
@@ -107,12 +109,15 @@ export function describe(
   }
 }
 
-/** With --log-detail a BACKUP logs who sends adverts, even if it rejects them. */
+/** Matches a line that names the sender of an advert. With --log-detail, a BACKUP logs it even if it rejects the advert. */
 const received = ofInstance(
   String.raw`(?:Master received advert from|master set to|master changed from \S{1,60} to) ${sender}`,
 )
 
-/** A log error with the adverts of a host lasts as long as they arrive. */
+/**
+ * Updates the time of errors about rejected adverts if the line shows another advert of the same sender.
+ * Such an error lasts as long as the adverts arrive.
+ */
 export function refresh(bundles: Map<string, Bundle>, { source, text, time }: LogLine): void {
   const found = bundles.size === 0 || source !== 'keepalived' ? null : received.exec(text)
   if (found === null || time === undefined) return
@@ -122,12 +127,12 @@ export function refresh(bundles: Map<string, Bundle>, { source, text, time }: Lo
   }
 }
 
-/** Lines about the same advert have nearly the same time. */
+/** Maximum milliseconds between two lines about the same advert. */
 const sameAdvert = 3_000
 
 /**
- * The last host that sent adverts to an instance. undefined if the log does not name it: an older line may be about another
- * MASTER.
+ * Returns the last host that sent adverts to an instance.
+ * Undefined if no line since the start of the error names it: an older line may be about another MASTER.
  */
 export function findMaster(
   lines: readonly LogLine[],

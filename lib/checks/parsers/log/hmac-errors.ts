@@ -18,7 +18,7 @@ function isSigned([length, expected]: readonly (string | undefined)[]): boolean 
   return Number(length) - Number(expected) === 28
 }
 
-/** Problems with auth_hmac. keepalived 2.4.0 writes MAC instead of HMAC. */
+/** Log messages about auth_hmac. keepalived 2.4.0 writes MAC instead of HMAC. */
 export const hmacErrors: readonly LogErrorKind[] = [
   {
     id: 'signing-off',
@@ -116,7 +116,7 @@ export const hmacErrors: readonly LogErrorKind[] = [
     patterns: [ofInstance(`replayed authentication trailer from ${sender}`)],
     text: (name, address) =>
       say`${rejectsAdverts(name, address)}: its clock was set back, or somebody repeats old adverts`,
-    // This director forgets the newest advert that it has seen.
+    // A reload makes this director forget the newest advert that it has seen.
     hint: [
       fix('Reload keepalived on this director', daemon.reload),
       elsewhere(fix('Use the same anti_replay on both directors')),

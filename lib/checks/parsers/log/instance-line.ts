@@ -1,17 +1,22 @@
+/** Parts of regular expressions for keepalived's log lines about a VRRP instance. */
+
 import { placeholder } from '#core/phrase.ts'
 
-/** `(VI_1) …`, `(VI_1): …`, before keepalived 2 `VRRP_Instance(VI_1) …`. */
+/** Matches the name of the instance: `(VI_1) …`, `(VI_1): …`, before keepalived 2 `VRRP_Instance(VI_1) …`. */
 export const instanceName = String.raw`(?:VRRP_Instance)?\(([^()\s]{1,200})\):?`
 
-/** A line about an instance: its name, then `rest`. */
+/** Returns the pattern for a line about an instance: its name, then `rest`. */
 export function ofInstance(rest: string): RegExp {
   return new RegExp(`^${instanceName} ${rest}`)
 }
 
-/** In a sentence, `lvs-checks status` replaces it by the name of the host. */
+/** The words `this director` in a message. `lvs-checks status` replaces them with the name of the host. */
 export const thisDirector = placeholder('host', 'this director')
 
-/** The address of another host. Nothing else may match: it comes from outside, and hints contain it in commands. */
+/**
+ * Matches the IP address of another host.
+ * Nothing else may match: the text comes from outside, and hints contain it in commands.
+ */
 export const sender = String.raw`(?<sender>[\da-fA-F.:]{1,44}[\da-fA-F])`
-/** Since 2.3.3, keepalived names the sender of an advert that it rejects. */
+/** Matches the optional ` from ADDRESS`. Since 2.3.3, keepalived names the sender of an advert that it rejects. */
 export const from = `(?: from ${sender})?`

@@ -1,4 +1,4 @@
-/** The folders that `olddir` names in a file of logrotate. A relative one is in the folder of the log. */
+/** Returns the directories that `olddir` names in a file of logrotate. A relative one is in the directory of the log. */
 export function parseOldFolders(text: string): readonly string[] {
   const found = text.matchAll(
     /^[ \t]{0,100}olddir[ \t=]{1,100}(?:"([^"\n]{1,1000})"|'([^'\n]{1,1000})'|(\S{1,1000}))/gm,

@@ -1,3 +1,5 @@
+/** Detects that the rate limit of journald or rsyslog has dropped messages of keepalived. */
+
 import { fix } from '#core/action.ts'
 import type { Gap, LogLine } from './event.ts'
 
@@ -11,8 +13,8 @@ export function isLossNotice(tag: string, text: string): boolean {
 }
 
 /**
- * The last time that messages of keepalived were dropped, or may have been.
- * @param pids its process ids: older versions of rsyslog do not name the program
+ * Returns the last time that messages of keepalived were dropped, or may have been.
+ * `pids` are the process ids of keepalived: older versions of rsyslog do not name the program.
  */
 export function findLoss(lines: readonly LogLine[], pids: readonly number[]): Gap | undefined {
   // imjournal has one limit for all programs. selectOwnLines has removed the notices of journald about other units.

@@ -1,3 +1,5 @@
+/** Selects the lines of this host from a log file that contains lines of several hosts. */
+
 import type { LogLine } from './event.ts'
 
 /** What identifies this host in a log. */
@@ -29,19 +31,25 @@ export function selectOwnHost(lines: readonly LogLine[], signs: HostSigns): read
   return lines.filter((_, at) => kept.has(names[at]))
 }
 
-/** After a change of its name, a host does not use the old one again. */
+/**
+ * True if a name comes back after another one, which means that several hosts log.
+ * A renamed host does not use its old name again.
+ */
 function isInterleaved(names: readonly (string | undefined)[]): boolean {
   const runs = names.filter(name => name !== undefined).filter((name, at, all) => name !== all[at - 1])
   return new Set(runs).size < runs.length
 }
 
-/** A booting host may not know its name yet. */
+/** Returns the short host name of a line. Undefined for `localhost`: a booting host may not know its name yet. */
 function nameOf({ host }: Pick<LogLine, 'host'>): string | undefined {
   const name = host === undefined ? undefined : shorten(host)
   return name === 'localhost' || name === '-' ? undefined : name
 }
 
-/** syslog-ng writes `source@host` and `host/relay`. The template of a file may have a priority in the place of the host. */
+/**
+ * Reduces the host field of a line to a short name. syslog-ng writes `source@host` and `host/relay`.
+ * The template of a file may have a priority in the place of the host, which gives `-`.
+ */
 function shorten(host: string): string {
   if (/^[<[]|^\w+\.(?:emerg|alert|crit|err|warn|notice|info|debug)\w{0,3}$/.test(host)) return '-'
   const name = host.toLowerCase().replace(/^[^@]*@|\/.*/g, '')

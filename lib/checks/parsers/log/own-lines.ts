@@ -1,3 +1,5 @@
+/** Selects the log lines of one keepalived on a host that runs several. */
+
 import type { LogLine } from './event.ts'
 
 /** The processes of a running keepalived, the parent first. */
@@ -40,10 +42,10 @@ export function selectOwnLines(
   return lines.toReversed().filter(isOwn).reverse()
 }
 
-/** The time of a start is exact to a tick, that in a log to a second. */
+/** Tolerance in milliseconds. The start time of a process is exact to a tick, the time in a log to a second. */
 const slack = 2_000
 
-/** Processes that have logged since the start of this keepalived, but that it has not started. */
+/** Returns the processes that have logged since the start of this keepalived, but that it has not started. */
 function findStrangers(
   lines: readonly LogLine[],
   { pids, started }: LogFamily,

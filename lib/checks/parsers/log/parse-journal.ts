@@ -34,13 +34,13 @@ export function isJournalOutput(stdout: string): boolean {
   return stdout.split('\n').every(row => row === '' || /^-- .* --$/.test(row) || isEntry(row))
 }
 
-/** An entry of the journal. Its time is in milliseconds since the epoch. */
+/** The position of an entry in the journal. Its time is in milliseconds since the epoch. */
 export interface JournalPlace {
   readonly cursor: string
   readonly time: number
 }
 
-/** The last complete entry of the same output. */
+/** Returns the position of the last complete entry in the output of `journalctl -r -o json`, which is the oldest one. */
 export function findOldest(stdout: string): JournalPlace | undefined {
   const fields = stdout
     .split('\n')

@@ -1,3 +1,8 @@
+/**
+ * Extracts the lines of keepalived, the kernel and systemd from the text of a log file, and counts the lines that it cannot
+ * understand.
+ */
+
 import { isFuture, type LogClock } from './clock.ts'
 import type { LogLine } from './event.ts'
 import { type LogEntry, type Row, readTag } from './formats/entry.ts'
@@ -24,7 +29,7 @@ export interface ParsedText {
   readonly ends: number | undefined
   /** Lines that may be from keepalived, but were not understood. */
   readonly unclear?: Unclear
-  /** The text begins with its newest line, as that of `journalctl --reverse`. */
+  /** Set if the text begins with its newest line, like the output of `journalctl --reverse`. */
   readonly isReversed?: true
 }
 
@@ -39,13 +44,16 @@ export const maxTextLength = 2000
 
 const uptime = /^\[ {0,10}\d{1,10}\.\d{1,9}\] /
 const maxRepeats = 10_000
-/** No log of 16 MiB has more entries. A row without a time costs as much as several entries. */
+/**
+ * Limits the work for one file, counted in entries. No log of 16 MiB has more.
+ * A row without a time costs as much as several entries.
+ */
 const maxEffort = 500_000
 const undatedEffort = 5
 
 /**
- * Reads a log file in any format of formats/. Each row is then a line of keepalived, a line of another program, or unclear.
- * @param text begins with a complete line
+ * Parses a log file in any format of formats/. Each row is a line of keepalived, a line of another program, or unclear.
+ * `text` must begin with a complete line.
  */
 export function parseText(text: string, clock: LogClock): ParsedText {
   const strict = collect(readRows(text, clock, true), clock, isNamed)
@@ -69,7 +77,7 @@ export function parseDmesg(text: string, clock: LogClock): readonly LogLine[] {
 }
 
 interface Collected extends ParsedText {
-  /** The tags of other programs whose messages are those of keepalived. */
+  /** Tags that are not keepalived's, but whose messages look like those of keepalived. */
   readonly strangers: ReadonlySet<string | undefined>
 }
 
@@ -125,12 +133,12 @@ function collect(
   return { lines: dated, begins, unclear, strangers, ends: last?.time() }
 }
 
-/** rsyslog on Ubuntu joins equal messages. */
+/** Matches the line into which rsyslog on Ubuntu joins equal messages. */
 const repeated = /^message repeated (\d{1,9}) times: \[ ?(.*)\]$/
-/** Other syslog daemons write this after the first of the equal messages. */
+/** Matches the line that other syslog daemons write after the first of several equal messages. */
 const repeatedLast = /^(?:\S{1,255} )?(?:--- )?last message repeated (\d{1,9}) times?\b/
 
-/** The line that an entry stands for, and how often. */
+/** Returns the line that an entry stands for, and how often it was logged. */
 function readRepeats(
   entry: LogEntry | undefined,
   line: LogLine | undefined,
@@ -161,7 +169,10 @@ function findSource({ tag, text = '' }: LogEntry): LogLine['source'] | undefined
   return (tag === 'systemd' || tag === 'init.scope') && text.includes('keepalived') ? 'systemd' : undefined
 }
 
-/** Other programs write rows without a time too, such as stack traces. They only matter if they may be from keepalived. */
+/**
+ * True if a row may be from keepalived, but was not understood.
+ * Other programs write rows without a time too, such as stack traces, and those do not count.
+ */
 function isUnclear(raw: string, entry: LogEntry | undefined, line: LogLine | undefined): boolean {
   if (entry === undefined) return hasTraces(raw) || isBinary(raw)
   const { tag, text } = entry
@@ -193,7 +204,10 @@ function makeLine(
   }
 }
 
-/** A clock that is set back makes one step into the past. A reversed log makes only such steps. */
+/**
+ * Reverses the lines if the log has its newest line first.
+ * A clock that is set back makes one step into the past, but a reversed log makes only such steps.
+ */
 function putInOrder({ lines, begins, ends, unclear }: Collected): ParsedText {
   if (begins === undefined || ends === undefined || ends >= begins) return { lines, begins, ends, unclear }
   const times = [begins, ...lines.flatMap(({ time }) => time ?? []), ends]
@@ -210,8 +224,9 @@ function putInOrder({ lines, begins, ends, unclear }: Collected): ParsedText {
 }
 
 /**
+ * Removes console lines that repeat a syslog line.
  * With --log-console, keepalived also prints what it sends to syslog, and systemd logs both.
- * @param printed the lines from its console
+ * `printed` are the lines from its console.
  */
 export function withoutEchoes(lines: readonly LogLine[], printed: ReadonlySet<LogLine>): readonly LogLine[] {
   if (printed.size === 0 || printed.size === lines.length) return lines

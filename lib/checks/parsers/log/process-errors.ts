@@ -4,7 +4,7 @@ import type { LogErrorKind } from './error-kind.ts'
 import { newProcess } from './reloads.ts'
 import { aboutInterface } from './subjects.ts'
 
-/** From the names in keepalived's log to ours. */
+/** Maps the process names in keepalived's log to those in the output. */
 const childNames: Readonly<Record<string, string>> = { Healthcheck: 'checkers', VRRP: 'VRRP', BFD: 'BFD' }
 
 export const readLog = daemon.log('-n 100 --no-pager')
@@ -25,7 +25,7 @@ export const updateKeepalived = [
   inspect('Show the crash', 'coredumpctl info keepalived'),
 ]
 
-/** Both keepalived and the kernel log it. */
+/** The common part of the error `link-down`, which both keepalived and the kernel log. */
 export const linkDown = {
   id: 'link-down',
   state: 'warning',
@@ -38,7 +38,7 @@ export const linkDown = {
   ],
 } as const
 
-/** Problems with the processes of keepalived on this host. */
+/** Log messages about the processes of keepalived on this host. */
 export const processErrors: readonly LogErrorKind[] = [
   {
     id: 'out-of-memory',

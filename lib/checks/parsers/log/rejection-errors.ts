@@ -14,7 +14,10 @@ export function compareFiles(text: string): Action {
   return { ...inspect(text, 'check_keepalived_config --peer FILE'), isComparison: true }
 }
 
-/** keepalived reports only the first difference. Adverts of another cluster can differ before their VIPs are compared. */
+/**
+ * Returns the hint to search for another cluster with the same VRID.
+ * keepalived reports only the first difference, and adverts of another cluster can differ before their VIPs are compared.
+ */
 export function orOtherCluster(address: string | undefined): LogAction {
   return address === undefined
     ? listen('If both directors agree, find the other cluster with this virtual_router_id')
@@ -29,19 +32,20 @@ export function findSender(address: string | undefined): LogAction[] {
   return [listen(address === undefined ? 'Find the sender' : `Look at the packets of ${address}`)]
 }
 
-/** ` from 192.0.2.3`, if the line contains the sender. */
+/** Returns ` from 192.0.2.3` if the line contains the sender. */
 export function fromSender(address: string | undefined): Phrase {
   return address === undefined ? '' : say` from ${hostAt(address)}`
 }
 
-/** `VI_1 rejects adverts from 192.0.2.3`. Some lines contain neither the name of the instance nor the sender. */
+/** Returns the phrase `VI_1 rejects adverts from 192.0.2.3`. Some lines contain neither the name of the instance nor the sender. */
 export function rejectsAdverts(name: string | undefined, address: string | undefined): Phrase {
   return say`${name || 'a VRRP instance'} rejects adverts${fromSender(address)}`
 }
 
 /**
- * keepalived loads its configuration, or accepts an advert of the same sender. A change of role ends nothing: an instance that
- * rejects the adverts of the other director becomes MASTER, and one that rejects those of another cluster changes it often.
+ * Matches a line that ends a rejection: keepalived loads its configuration, or accepts an advert of the same sender. A
+ * change of role ends nothing: an instance that rejects the adverts of the other director becomes MASTER, and one that
+ * rejects those of another cluster changes its role often.
  */
 const accepted = new RegExp(
   `${newConfiguration.source}|^${instanceName} (?:Master r|R)eceived advert from ${sender} with `,
@@ -60,7 +64,10 @@ const preciseCauses = [
   'advert-ttl',
 ]
 
-/** A director rejects the adverts of another one, so both become MASTER. keepalived reports only the first difference. */
+/**
+ * Log messages that a director rejects the adverts of another one, so that both become MASTER.
+ * keepalived reports only the first difference.
+ */
 export const rejectionErrors: readonly LogErrorKind[] = [
   {
     id: 'vrid-taken',

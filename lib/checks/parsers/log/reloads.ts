@@ -1,3 +1,5 @@
+/** Finds the starts, reloads and stops of keepalived in its log. */
+
 import type { LogLine, Reload } from './event.ts'
 
 /** Lines of the parent process; its children only log `Reloading`. */
@@ -7,11 +9,11 @@ const kinds: readonly (readonly [RegExp, Reload['kind']])[] = [
   [/^Stopp(?:ed|ing) Keepalived v/, 'stop'],
 ]
 
-/** keepalived loads its configuration again. */
+/** Matches a line with which keepalived loads its configuration: a reload or a start. */
 export const newConfiguration = /^(?:Reloading \.\.\.$|Starting Keepalived v)/
-/** A log error that lasts as long as this configuration is loaded. */
+/** Settings for a log error that lasts as long as this configuration is loaded. */
 export const untilReload = { lasts: 'until ended', endedBy: newConfiguration } as const
-/** keepalived starts again. */
+/** Matches the line with which keepalived starts. */
 export const newProcess = /^Starting Keepalived v/
 
 export function findReloads(lines: readonly LogLine[]): readonly Reload[] {
@@ -26,7 +28,7 @@ export function reloadOf({ source, text }: LogLine): Reload['kind'] | undefined 
   return kinds.find(([pattern]) => pattern.test(text))?.[1]
 }
 
-/** A second keepalived logs its start, finds the first one, and ends. That start ends no fault. */
+/** Removes the start lines of a second keepalived that finds the first one running and exits. Such a start ends no error. */
 export function withoutVainStarts(lines: readonly LogLine[]): readonly LogLine[] {
   const vain = new Set<LogLine>()
   let start: LogLine | undefined

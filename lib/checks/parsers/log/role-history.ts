@@ -1,24 +1,26 @@
+/** Reconstructs from keepalived's log when each VRRP instance changed its role, and which logged event caused each change. */
+
 import type { Cause, LogLine, Transition, VrrpState } from './event.ts'
 import { failures, readSign, type Sign, type SignKind } from './signs.ts'
 import { followTransitions } from './transitions.ts'
 
-/** One step in the life of an instance. Times in milliseconds since the epoch. */
+/** One change in the role history of an instance. Times are in milliseconds since the epoch. */
 export interface Step {
   readonly time: number
   /** `stopped`: keepalived has ended. undefined: the role stays, but the other directors may have taken over. */
   readonly to?: VrrpState | 'stopped'
-  /** What came before it in the log. */
+  /** The logged event that preceded the change. */
   readonly cause: Cause
-  /** It begins a disturbance. Other steps lead back from one. */
+  /** True if the change begins a disruption. The other changes are recoveries from one. */
   readonly isUpset: boolean
-  /** The first role after a start or reload. */
+  /** True for the first role after a start or reload. */
   readonly isInitial?: boolean
 }
 
 export interface RoleHistory {
   /** Oldest first. */
   readonly steps: Step[]
-  /** Its last change of priority since the start or reload of keepalived. */
+  /** The last change of priority since the start or reload of keepalived. */
   priority?: PriorityChange
 }
 
@@ -29,7 +31,7 @@ export interface PriorityChange {
   readonly cause: Cause
 }
 
-/** These causes lie on another host, or between the hosts. */
+/** Kinds of causes that lie on another host, or between the hosts. */
 export const foreignKinds: readonly string[] = ['no adverts', 'lower advert']
 
 interface Seen extends Sign {
@@ -42,22 +44,25 @@ interface Followed extends RoleHistory {
   role?: Step
   /** The number of the line of `role`. */
   at: number
-  /** The last sign of each kind that names this instance. */
+  /** The last event of each kind that names this instance. */
   readonly signs: Map<SignKind, Seen>
 }
 
-/** Milliseconds. keepalived logs a failed tracker and its effect at once, but a log may be exact only to a second. */
+/**
+ * Maximum milliseconds between a cause and its effect.
+ * keepalived logs a failed tracker and its effect at once, but a log may be exact only to a second.
+ */
 const atOnce = 1_500
 /** Milliseconds that the other director may wait before it uses a changed priority. */
 const preemptDelay = 60_000
-/** Only a forged log has more. */
+/** Maximum number of instances. Only a forged log has more. */
 const maxInstances = 2_000
-/** Each start, stop or stall concerns all instances. Only so many of the newest ones count. */
+/** Maximum number of starts, stops and stalls to use, the newest ones. Each of them concerns all instances. */
 const maxPerProcess = 200
 
 /**
- * The changes of role of each instance, and what came before each of them.
- * @param intervals seconds between the adverts of each instance
+ * Returns the role changes of each instance, each with its cause.
+ * `intervals` are the seconds between the adverts of each instance.
  */
 export function followRoles(
   lines: readonly LogLine[],
@@ -106,7 +111,7 @@ function addStep(instance: Followed, step: Step, at: number): void {
   if (step.to !== undefined) Object.assign(instance, { role: step, at })
 }
 
-/** Finds the newest sign of these kinds within so many milliseconds, and after the last change of role. */
+/** Finds the newest event of these kinds within so many milliseconds, and after the last change of role. */
 type Find = (kinds: readonly SignKind[], within: number) => Seen | undefined
 
 function lookBack({ signs, at }: Followed, common: ReadonlyMap<SignKind, Seen>, now: number): Find {
@@ -127,7 +132,10 @@ function explainPriority({ time, cause, numbers: [from = 0, to = 0] }: Seen, fin
 const ofProcess: readonly SignKind[] = ['start', 'stop', 'crash', 'reload', 'stall']
 const unclean: Cause = { kind: 'crash', text: 'keepalived started again without a clean stop' }
 
-/** These end the adverts of a MASTER, but keepalived logs no change of role. */
+/**
+ * Records a start, stop, crash, reload or stall of keepalived for an instance.
+ * These may end the adverts of a MASTER, but keepalived logs no change of role.
+ */
 function noteProcess(instance: Followed, { cause, time, at, numbers }: Seen, interval: number): void {
   const role = instance.role?.to
   const isUpset = role === 'MASTER' || role === undefined
@@ -146,10 +154,16 @@ type Explanation = Pick<Step, 'cause' | 'isUpset'>
 const upset = (cause: Cause): Explanation => ({ cause, isUpset: true })
 const wayBack = (cause: Cause): Explanation => ({ cause, isUpset: false })
 
-/** Without --log-detail, keepalived logs neither a tracked file nor a lost address. */
+/**
+ * Returns the cause for a change that the log does not explain.
+ * Without --log-detail, keepalived logs neither a tracked file nor a lost address.
+ */
 const unlogged = (what: string): Cause => ({ kind: 'unlogged', text: `${what} without a logged cause` })
 
-/** @param leader the step of its sync group that it follows */
+/**
+ * Returns the cause of a role change, and whether it begins a disruption.
+ * `leader` is the change in its sync group that the instance follows.
+ */
 function explain(
   { to, initial }: Transition,
   time: number,

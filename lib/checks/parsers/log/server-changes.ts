@@ -1,13 +1,21 @@
+/** Finds in keepalived's log when real servers were added or removed, and which health check caused each removal. */
+
 import { clean, shorten } from '@lvs/plugin/text'
 import { getOwn } from '#core/own-value.ts'
 import type { Cause, LogLine, ServerChange } from './event.ts'
 
-/** With inhibit_on_failure, keepalived disables a real server instead of removing it. */
+/**
+ * Matches the line that adds or removes a real server.
+ * With inhibit_on_failure, keepalived disables a real server instead of removing it.
+ */
 const change = /^(Adding|Enabling|Removing|Disabling) service (\S+) (?:to|of|from) VS (.+)$/
 
 const server = String.raw`(?<server>\[[^\]\s]{1,60}\][\w:]{0,20})`
 
-/** The last line of a health check that has failed. The command of a MISC_CHECK may contain a password. */
+/**
+ * Patterns for the last line of a health check that has failed.
+ * They do not capture the command of a MISC_CHECK, which may contain a password.
+ */
 const failedChecks: readonly RegExp[] = [
   String.raw`^(?<check>[A-Z]{3,4}[_ ]CHECK) on service ${server}(?: of \S{1,80})? failed`,
   String.raw`^(?<check>Misc) check for \[${server} VS .{1,1500}\] (?:failed|(?<why>timed out))[^()\]]{0,40}(?:\((?<how>[^()]{1,60})\))?\.$`,
@@ -18,7 +26,7 @@ const failedChecks: readonly RegExp[] = [
   String.raw`^(?<check>Misc) check to ${server} for \[.{1,1500}\] (?:failed|(?<why>timed out))`,
 ].map(each => new RegExp(each))
 
-/** With checker_log_all_failures, keepalived logs why a request has failed. */
+/** Patterns for the reason of a failed request, which keepalived logs with checker_log_all_failures. */
 const reasons: readonly RegExp[] = [
   String.raw`^(?<why>(?:Timeout|Error|Connection|Read|Cannot|SSL|HTTP status|HTTP/SSL|MD5|Regex)[\w ,/-]{1,60}?)(?: to| with| from)? {1,2}server ${server}`,
   `^(?:TCP|UDP|ICMP) connection to (?:address )?${server} (?<why>timeout|timedout|failed)`,
@@ -33,7 +41,7 @@ const plainReasons: Readonly<Record<string, string>> = {
   'Timeout WEB read': 'timeout of the answer',
 }
 
-/** Milliseconds. keepalived removes a real server as soon as its health check has failed. */
+/** Maximum milliseconds between a failed health check and the removal. keepalived removes the real server at once. */
 const atOnce = 1_500
 const maxServers = 10_000
 
@@ -67,7 +75,7 @@ function readFailure(text: string): Readonly<Record<string, string | undefined>>
     .find(groups => groups !== undefined)
 }
 
-/** keepalived logs both HTTP_GET and SSL_GET as HTTP_CHECK. */
+/** Describes a failed health check as a cause. keepalived logs both HTTP_GET and SSL_GET as HTTP_CHECK. */
 function describe(check: string, why: string | undefined): Cause {
   const name =
     { Check: 'health check', Misc: 'MISC_CHECK', HTTP_CHECK: 'HTTP check', 'ICMP CHECK': 'PING_CHECK' }[

@@ -1,8 +1,13 @@
+/**
+ * Recognizes the log lines that can explain a change of a VRRP role: failed trackers, priority changes, adverts, starts and
+ * stops.
+ */
+
 import { clean, shorten } from '@lvs/plugin/text'
 import type { Cause, LogLine } from './event.ts'
 import { instanceName, ofInstance, sender } from './instance-line.ts'
 
-/** Something that an instance tracks has failed. */
+/** The kinds of events in which something that an instance tracks has failed. */
 export const failures = ['script', 'slow script', 'link', 'process', 'file', 'BFD', 'address'] as const
 
 export type SignKind =
@@ -18,7 +23,7 @@ export type SignKind =
   | 'higher advert'
   | 'lower advert'
 
-/** A line that may come before a change of role. */
+/** A logged event that may precede a change of role. */
 export interface Sign {
   readonly cause: Cause & { readonly kind: SignKind }
   /** undefined if the line does not name an instance. */
@@ -33,7 +38,7 @@ type SignRow = readonly [SignKind, RegExp, (groups: Groups) => readonly [text: s
 const name = String.raw`(?<name>[^()\s]{1,200})`
 const line = (pattern: string): RegExp => new RegExp(`^${pattern}`)
 const script = String.raw`VRRP_Script\(${name}\)`
-/** The second form is that of keepalived 1.x. */
+/** Matches the start of a line about a link. The second form is that of keepalived 1.x. */
 const ofLink = '(?:Netlink reports|Kernel is reporting: interface)'
 const inFault = String.raw`entering FAULT state \(`
 

@@ -1,6 +1,6 @@
 /**
- * The lines that begin or end a role or a lasting fault. Only these are read from the old part of a long log, so each
- * beginning needs all its endings here. journalctl gets the same pattern.
+ * Matches the lines that begin or end a role or a lasting fault. Only these are read from the old part of a long log, so
+ * each beginning needs all its endings here. journalctl gets the same pattern.
  */
 export const stateLine = new RegExp(
   [

@@ -1,8 +1,10 @@
+/** Converts the subject of a log error to the instance, interface, tracker, VIP or service that it names. */
+
 import { parseAddress } from '#core/address.ts'
 import type { About } from '#core/finding.ts'
 import { formatService, type Protocol } from '#core/service.ts'
 
-/** After the instance, a subject may contain the sender. */
+/** Returns the instance that a subject names. The sender may follow it in the subject. */
 export function aboutInstance(subject: string): About {
   return { instances: subject.split(' ').slice(0, 1) }
 }
@@ -20,7 +22,10 @@ export function aboutVip(subject: string): About {
   return address === undefined ? {} : { vips: [address.text] }
 }
 
-/** `192.0.2.10:tcp:80` and `[192.0.2.10]:tcp:80` come from keepalived, `TCP 192.0.2.10:80` from the kernel. */
+/**
+ * Patterns for a virtual server in the log.
+ * `192.0.2.10:tcp:80` and `[192.0.2.10]:tcp:80` come from keepalived, `TCP 192.0.2.10:80` from the kernel.
+ */
 const spellings = [
   /^\[?(?<address>[\da-f.:]+)\]?:(?<protocol>tcp|udp|sctp):(?<port>\d+)$/i,
   /^(?<protocol>TCP|UDP|SCTP) \[?(?<address>[\da-f.:]+)\]?:(?<port>\d+)$/,

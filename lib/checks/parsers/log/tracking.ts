@@ -1,3 +1,5 @@
+/** Reads the current state of tracked scripts, tracked processes and effective priorities from keepalived's log. */
+
 import { admitCommand } from '../foreign/admit.ts'
 import type { LogLine } from './event.ts'
 import { ofInstance } from './instance-line.ts'
@@ -7,7 +9,7 @@ import { reloadOf } from './reloads.ts'
 export const refusals = ['missing', 'not executable', 'unsafe', 'no user', 'cannot start'] as const
 export type Refusal = (typeof refusals)[number]
 
-/** The last word of the log about trackers, scripts and priorities, since keepalived was started. */
+/** The last logged state of trackers, scripts and priorities since keepalived was started. */
 export interface TrackingLog {
   readonly scripts: readonly {
     readonly name: string
@@ -17,9 +19,9 @@ export interface TrackingLog {
     readonly skipped?: number
   }[]
   readonly processes: readonly { readonly name: string; readonly fails: boolean }[]
-  /** Since the last reload, which logs each one again that differs from the configured one. */
+  /** The effective priorities logged since the last reload. A reload logs each one again that differs from the configured one. */
   readonly priorities: readonly { readonly instance: string; readonly from: number; readonly to: number }[]
-  /** Since the last reload. */
+  /** The scripts that keepalived has refused to run since the last reload. */
   readonly refused: readonly { readonly program: string; readonly refusal: Refusal; readonly time?: number }[]
 }
 
@@ -38,13 +40,13 @@ const refusing: readonly (readonly [Refusal, RegExp])[] = [
   ['no user', /^Invalid user\/group for \w{1,20} script (\S{1,200})/],
   ['cannot start', /^Error exec-ing command '([^']{1,200})'/],
 ]
-/** Most lines contain none of these words. This saves time. */
+/** Matches the lines that may matter. Most lines contain none of these words, so this saves time. */
 const relevant = /[Ss]cript|Quorum|effective|exec-ing/
 
-/** Only a forged log has more names. */
+/** Maximum number of names in each list. Only a forged log has more. */
 const maxNames = 500
 
-/** @param started start of keepalived, in milliseconds since the epoch */
+/** Returns the last logged state of each tracker. `started` is the start of keepalived, in milliseconds since the epoch. */
 export function followTracking(lines: readonly LogLine[], started: number): TrackingLog {
   const scripts = new Map<string, TrackingLog['scripts'][number]>()
   const processes = new Map<string, TrackingLog['processes'][number]>()

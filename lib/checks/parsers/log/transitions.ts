@@ -12,7 +12,7 @@ export function findTransitions(lines: readonly LogLine[]): readonly Transition[
   return lines.flatMap(line => read(line) ?? [])
 }
 
-/** Returns a function that must get each line of a log in turn. */
+/** Returns a stateful parser for changes of role. Call it with each line of a log, in order. */
 export function followTransitions(): (line: LogLine) => Transition | undefined {
   /** Instances with a role since the last start; undefined if the log contains no start. */
   let begun: Set<string> | undefined

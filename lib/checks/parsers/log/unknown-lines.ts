@@ -1,17 +1,19 @@
+/** Finds messages that keepalived logs again and again, but that no table of known errors contains. */
+
 import { admitOfKeepalived } from '../foreign/keepalived.ts'
 import { isKnownLine } from './errors.ts'
 import type { LogLine } from './event.ts'
 
 /** A message of keepalived that the check does not know, and that comes again and again. Plain JSON. */
 export interface RepeatedLine {
-  /** The known parts of its last wording. */
+  /** The last of these lines, reduced to the parts that are safe to print. */
   readonly text: string
   readonly count: number
-  /** Its last time, in milliseconds since the epoch. */
+  /** The time of the last line, in milliseconds since the epoch. */
   readonly time: number
 }
 
-/** A healthy keepalived may repeat these, or other rules judge them: roles, trackers, health checks and reloads. */
+/** Matches lines that a healthy keepalived may repeat, or that other rules judge: roles, trackers, health checks and reloads. */
 const routine = new RegExp(
   [
     String.raw`^(?:(?:VRRP_Instance)?\([^()\s]{1,200}\):? )?(?:[Ss]ending|Entering|Changing effective|Transition to)`,
@@ -23,12 +25,15 @@ const routine = new RegExp(
 )
 
 const leastLines = 20
-/** A start or a reload logs many equal lines, but at once. */
+/** Minimum number of different seconds with such a line. A start or a reload logs many equal lines, but at once. */
 const leastSeconds = 10
 const maxWordings = 1_000
 const maxShown = 3
 
-/** The most frequent ones first. Lines that differ only in numbers and addresses are the same message. */
+/**
+ * Returns the repeated unknown messages, the most frequent first.
+ * Lines that differ only in numbers and addresses are the same message.
+ */
 export function findRepeatedLines(lines: readonly LogLine[]): readonly RepeatedLine[] {
   const messages = new Map<string, LogLine[]>()
   for (const line of lines) {
@@ -46,7 +51,10 @@ export function findRepeatedLines(lines: readonly LogLine[]): readonly RepeatedL
   return repeated.toSorted((one, other) => other.count - one.count).slice(0, maxShown)
 }
 
-/** Some sites reload keepalived every minute, and each failover logs the same lines. */
+/**
+ * True if a message mostly occurs right at starts, reloads or role changes.
+ * Some sites reload keepalived every minute, and each failover logs the same lines.
+ */
 function isPartOfReloads(seconds: ReadonlySet<number>, lines: readonly LogLine[]): boolean {
   const own = new Set(seconds)
   for (const { text, time = 0 } of lines) {

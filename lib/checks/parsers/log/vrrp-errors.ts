@@ -14,7 +14,7 @@ const onlyOwner = new RegExp(
   `${newConfiguration.source}|^${instanceName} (?:Entering MASTER|Restoring our priority|rogue address owner appears)`,
 )
 
-/** Other problems between the directors. */
+/** Log messages about problems between the directors, other than rejected adverts and auth_hmac. */
 export const vrrpErrors: readonly LogErrorKind[] = [
   {
     // Since 2.3.3 keepalived accepts these adverts. The VIPs are lost if their sender is MASTER and does not have them.

@@ -1,9 +1,9 @@
+/** Explains why the system's ping failed, from its standard error. */
+
 import { quoteWord } from '@lvs/plugin/text'
 import { elsewhere, fix, type Hint, inspect, orElse, runCommand } from '#core/action.ts'
-/** Explains why the system's ping failed, from its standard error. Pure. */
-
 export interface PingFailure {
-  /** All kinds mean that this host could not ask. `unreachable`: it has no route. */
+  /** All kinds mean that this host could not send the pings. `unreachable`: it has no route. */
   readonly kind: 'unresolved' | 'denied' | 'unreachable' | 'malformed'
   /** What happened, without the subject. */
   readonly text: string
@@ -18,7 +18,10 @@ interface Pattern {
 
 const readLimit = 2_000
 
-/** The order matters: `socket: Operation not permitted` is about this user, `sendmsg: …` about the packet filter. */
+/**
+ * The known error messages of ping. The order matters: `socket:
+ * Operation not permitted` is about this user, `sendmsg: …` about the firewall.
+ */
 const patterns: readonly Pattern[] = [
   {
     shape:

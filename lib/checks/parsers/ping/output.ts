@@ -4,7 +4,7 @@
  * ping/ping6_common.c) and busybox (networking/ping.c). Pure, in linear time for any text.
  */
 
-/** What a router or this host reports about our packets. */
+/** An ICMP message that a router or this host reports about the packets. */
 export interface Notice {
   /** The address of the reporter. */
   readonly from: string
@@ -50,9 +50,9 @@ const roundTrips =
   /^(?:rtt|round-trip) min\/avg\/max(?:\/mdev)? = (?:\d{1,9}\.\d{1,3}\/){2,3}\d{1,9}\.\d{1,3} ms/
 
 /**
- * Reads the standard output of ping.
- * @param packets how many it should send. With `-w`, iputils continues until this many are answered, and its loss
- * covers all that it sent. Only the first `packets` count here, by their sequence numbers.
+ * Parses the standard output of ping. `packets` is how many it should send.
+ * With `-w`, iputils continues until this many are answered, and its loss covers all that it sent.
+ * Only the first `packets` count here, by their sequence numbers.
  */
 export function parsePingOutput(stdout: string, packets: number): PingOutput {
   const notices = new Map<string, Notice>()
@@ -95,7 +95,7 @@ export function parsePingOutput(stdout: string, packets: number): PingOutput {
   }
 }
 
-/** One answer. `place` counts from 0, as in busybox; iputils counts from 1. An answer with a wrong checksum is not valid. */
+/** Parses one reply. `place` counts from 0, as in busybox; iputils counts from 1. A reply with a wrong checksum is not valid. */
 function readReply(line: string) {
   const found = reply.exec(line)
   if (found === null) return undefined

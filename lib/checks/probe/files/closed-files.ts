@@ -1,4 +1,7 @@
-/** The reader behind the door may read each file. So no other user than root may lead it to one that is closed. */
+/**
+ * Protects against symlink and hard link attacks on the privileged helper.
+ * Its worker may read every file, so no user other than root may lead it to a file that is not world-readable.
+ */
 import { lstatSync, readlinkSync, realpathSync, type Stats, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { quote } from '@lvs/plugin/text'
@@ -7,18 +10,21 @@ import { listParents } from './folder.ts'
 
 const maxLinks: number = 40
 
-/** A look reads a hundred of these files of the kernel. No user can put a link on the way to them. */
+/** Matches kernel files that need no link check: no user can put a link into their paths. A snapshot reads a hundred of them. */
 const withoutLinks: RegExp =
   /^\/proc\/(?:\d+\/|self\/)?(?:net\/)?(?:stat|status|cmdline|cgroup|mountinfo|uptime|fib_trie|if_inet6)$/
 
 let isGuarding: boolean = false
 
-/** From now on, this process refuses such files. */
+/** Turns on the link check of `refuseClosedFile` for this process. */
 export function guardClosedFiles(): void {
   isGuarding = true
 }
 
-/** It asks the kernel where the open file is, so a link that only exists for a moment counts too. */
+/**
+ * Returns a failure if an open file is not world-readable, and was reached by a link that a user other than root may have
+ * made. It gets the real path of the descriptor from the kernel, so a link that only exists for a moment counts too.
+ */
 export function refuseClosedFile(path: string, descriptor: number, { nlink }: Stats): Failure | undefined {
   if (!isGuarding || withoutLinks.test(path)) return undefined
   const real: string = readlinkSync(`/proc/self/fd/${descriptor}`)
@@ -32,7 +38,10 @@ export function explainForeignLink(path: string): Failure {
   return failure('denied', `cannot read ${quote(path)}: another user than root may have made its link`)
 }
 
-/** The path without links. undefined if another user may have made one of them. Throws the errors of a system call. */
+/**
+ * Resolves the links in a path. Returns undefined if a user other than root may have made one of them.
+ * Throws the errors of a system call.
+ */
 export function followLinksOfRoot(
   path: string,
 ): { readonly real: string; readonly belongsToRoot: boolean } | undefined {
@@ -55,7 +64,10 @@ export function followLinksOfRoot(
   return { real, belongsToRoot }
 }
 
-/** Whether each user may read this file or folder. One that does not exist has nothing to hide, unless its folder is closed. */
+/**
+ * True if every user may read this file or directory.
+ * One that does not exist counts as readable, unless a parent directory is protected.
+ */
 export function isOpenToAll(path: string): boolean {
   const allows = (place: string, bit: number): boolean =>
     ((statSync(place, { throwIfNoEntry: false })?.mode ?? bit) & bit) !== 0

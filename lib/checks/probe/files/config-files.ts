@@ -1,3 +1,5 @@
+/** Reads keepalived.conf and its included files from the disk, within limits, and detects whether they have changed since. */
+
 import type { Stats } from 'node:fs'
 import { hostname, userInfo } from 'node:os'
 import { dirname, resolve } from 'node:path'
@@ -32,7 +34,7 @@ import { type GlobBudget, glob } from './glob.ts'
 import { adviseForFile, grantAccess, isAgent } from './grant-access.ts'
 import { listMounted, nameOnHost, realPathOf, resolveInRoot, splitRoot } from './process-root.ts'
 
-/** Bytes of all files together. No configuration of keepalived is longer. */
+/** Maximum bytes of all files together. No configuration of keepalived is longer. */
 export const fileLimit = 16 * 1024 * 1024
 const includedFilesLimit = 20_000
 const namesLimit = 200_000
@@ -41,7 +43,7 @@ const roundLimit = 60
 /** How often to read all files if one of them changes meanwhile. */
 const attemptLimit = 3
 
-/** The configurations that the checks of one run have read. */
+/** Cache of the configurations that the checks of one run have read. */
 export type KeptConfigs = Map<string, Kept>
 
 interface Kept {
@@ -68,14 +70,13 @@ interface Reading {
 }
 
 /**
- * Reads keepalived.conf and its included files, which it finds like keepalived does. If the main file cannot be read, that
- * is a failure; if an included file cannot be read, its status tells why.
- * @param path relative to the working folder; may be a pattern, like -f of keepalived. In `/proc/PID/root`, the includes
- * are those of this process
- * @param configId keepalived's -i
- * @param reader the keepalived that reads the files; by default the installed one
- * @param owner in a copy, the included files are next to it
- * @param kept earlier readings, which count until a file changes
+ * Reads keepalived.conf and its included files, which it finds as keepalived does.
+ * An unreadable main file is a failure; an unreadable included file has a status that says why.
+ * `path` is relative to the working directory, and may be a pattern, like -f of keepalived.
+ * In `/proc/PID/root`, the includes are those of that process. `configId` is keepalived's -i.
+ * `reader` is the keepalived that reads the files, by default the installed one.
+ * `owner` says whether the file is a copy, whose included files are next to it.
+ * `kept` caches the results until a file changes.
  */
 export function readConfigFiles(
   path: string,
@@ -177,7 +178,7 @@ function readAll(
   return success({ sources, configId, ...program, diagnostics })
 }
 
-/** The files of the first place that has some. */
+/** Returns the files of the first location that has any. */
 function findIncluded(reading: Reading, places: readonly IncludeRequest[]): readonly SourceFile[] {
   for (const place of places) {
     const files = readIncluded(reading, place)
@@ -241,7 +242,7 @@ function readIncluded(reading: Reading, { folder, pattern }: IncludeRequest): So
   return files
 }
 
-/** A file with the name used here, and with the content from the first time it was read. */
+/** Reads a file once. A further include of it gets its own name, but the content from the first read. */
 function readSource(reading: Reading, path: string, absolute: string): SourceFile {
   const identity = nameOnHost(attempt(() => reading.root + realPathOf(absolute)) ?? absolute)
   const known = reading.files.get(identity)
@@ -308,12 +309,12 @@ function explain(path: string, about: Stats | Error): Failure {
   return { ...problem, hint }
 }
 
-/** Often only root may read keepalived.conf, because it contains passwords. */
+/** Returns the failure for a keepalived.conf that this user may not read. Often only root may, because it contains passwords. */
 function explainDenied(given: string): Failure {
   const path = nameOnHost(given)
   const { root, inner } = splitRoot(path)
   if (root !== '') return explainContainer(root, inner)
-  // A user who may not enter a folder cannot see anything in it.
+  // A user who may not enter a directory cannot see anything in it.
   const folder = listParents(resolve(path)).find(each => isDenied(statOf(`${each}/.`)))
   const user = attempt(() => userInfo().username) ?? String(process.geteuid?.() ?? '')
   const grant = grantAccess(user, 'r', path)
@@ -329,7 +330,10 @@ function explainDenied(given: string): Failure {
   return failure('denied', text, isAgent() ? adviseForFile(hint) : hint)
 }
 
-/** Only root may look into a container. Its start script may have copied the file from a mount. */
+/**
+ * Returns the failure for an unreadable file in a container.
+ * Only root may read there, but the start script of the container may have copied the file from a mount.
+ */
 function explainContainer(root: string, inner: string): Failure {
   const mounted = listMounted(root).find(path => /keepalived(?:\.conf)?$/.test(path))
   const original = mounted?.endsWith('.conf') ? mounted : `${mounted}/keepalived.conf`

@@ -1,3 +1,5 @@
+/** Finds the included files of a keepalived.conf that may be a copy from another host. */
+
 import type { IncludeRequest } from '#parsers/keepalived/sources.ts'
 
 /** Whose keepalived.conf it is: that of this host, a copy of another host's, or one of the two. `saved` is probably a copy. */
@@ -6,9 +8,9 @@ export type Owner = 'this host' | 'another host' | 'unknown' | 'saved'
 export const usualFolder = '/etc/keepalived/'
 
 /**
- * Where the files of an include may be, the first place first. An absolute path in a copy leads to files of this host. But
- * whoever copies a director's folder has them next to the copy.
- * @param folder that of the main file
+ * Returns the locations in which to search for an include, in order. An absolute path in a copy leads to files of this host,
+ * but whoever copies a director's directory has the included files next to the copy.
+ * `folder` is the directory of the main file.
  */
 export function placesOf(request: IncludeRequest, folder: string, owner: Owner): readonly IncludeRequest[] {
   const { pattern } = request

@@ -7,15 +7,15 @@ import { reach } from './process-root.ts'
 /** The free space of a file system, in bytes. */
 export interface Space {
   readonly total: number
-  /** For root. */
+  /** Bytes that root may use. */
   readonly free: number
-  /** For other users: ext4 reserves some space for root. */
+  /** Bytes that other users may use: ext4 reserves some space for root. */
   readonly available: number
-  /** Both are 0 if it has no such limit. */
+  /** Both numbers are 0 if the file system has no limit of inodes. */
   readonly inodes?: { readonly total: number; readonly free: number }
 }
 
-/** Describes the file system of a file or folder. */
+/** Returns the free space of the file system of a file or directory. */
 export function describeSpace(path: string): Outcome<Space> {
   try {
     const { blocks, bfree, bavail, bsize, files, ffree } = statfsSync(reach(path))

@@ -1,6 +1,6 @@
 import type { Store } from './store.ts'
 
-/** The real store. Most services only read one private file, so each part is loaded when it is needed. */
+/** The state directory on the disk. Most services only read one private file, so each module is loaded when it is needed. */
 export const diskStore: Store = {
   async read(name, limit, area) {
     if (area === 'common') return (await import('./store-common.ts')).readCommon(name, limit)

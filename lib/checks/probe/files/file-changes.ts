@@ -5,13 +5,13 @@ import { reach } from './process-root.ts'
 /** Some file systems count whole seconds, so a second change within this time may leave no trace. */
 const settledMs = 2_000
 
-/** Remembers the state of files, to find out later whether they have changed. */
+/** Records the state of files, to find out later whether they have changed. */
 export class Stamps {
-  /** False if a file had just changed. */
+  /** False if a file had changed just before it was recorded, so that a further change may go unnoticed. */
   areOld = true
   #stamps = new Map<string, string>()
 
-  /** Call it before the file is read. */
+  /** Returns the status of a file and records it. Call it before the file is read. */
   stat(path: string): Stats | Error {
     const about = statOf(path)
     if (!this.#stamps.has(path)) this.#stamps.set(path, stampOf(about))

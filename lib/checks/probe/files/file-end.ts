@@ -11,16 +11,13 @@ export interface FileEnd {
   readonly modified: number
   /** undefined if the file system does not record it. */
   readonly created?: number
-  /** Every user may write to it. */
+  /** Set if every user may write to the file. */
   readonly isOpenToAll?: true
   /** If the path is a symbolic link: the file behind it. */
   readonly target?: string
 }
 
-/**
- * The last bytes of a regular file.
- * @param end the bytes from this position on do not count
- */
+/** Returns the last bytes of a regular file. The bytes from position `end` on do not count. */
 export function readFileEnd(path: string, bytes: number, end = Number.POSITIVE_INFINITY): Outcome<FileEnd> {
   return withFile(path, (descriptor, { size, mtimeMs, birthtimeMs, mode }) => {
     const last = Math.min(size, end)
@@ -41,7 +38,7 @@ function findTarget(path: string): string | undefined {
   return !path.startsWith('/proc/') && lstatSync(path).isSymbolicLink() ? realpathSync(path) : undefined
 }
 
-/** Ignores what is added meanwhile. The result is shorter if the file was truncated. */
+/** Reads `length` bytes at an offset, and ignores what is appended meanwhile. The result is shorter if the file was truncated. */
 function readAt(descriptor: number, offset: number, length: number): Buffer {
   const bytes = Buffer.allocUnsafeSlow(length)
   let done = 0

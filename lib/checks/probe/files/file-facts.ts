@@ -18,24 +18,30 @@ export interface FileFacts {
   readonly size: number
   /** Milliseconds since the epoch. */
   readonly modified: number
-  /** When it got its name or its mode, or later. A new link to an old file is new here. Absent for the file of a container. */
+  /**
+   * The ctime of the path: when it got its name or its mode, or later. A new link to an old file has a new time.
+   * Absent for the file of a container.
+   */
   readonly entered?: number | undefined
-  /** In /proc, it identifies a namespace: see readNetwork(). */
+  /** The inode. In /proc, it identifies a namespace: see `readNetwork`. */
   readonly inode: number
-  /** In latin1, with its line end, at most 256 bytes; undefined if nobody may run the file, or if this user cannot read it. */
+  /**
+   * The first line in latin1, with its line end, at most 256 bytes.
+   * Undefined if nobody may run the file, or if this user cannot read it.
+   */
   readonly firstLine: string | undefined
   /**
-   * What users other than root can change: the file, or folders on the way to it. keepalived refuses to run such a
-   * script as root (check_security() in its lib/notify.c).
+   * What users other than root can change: the file, or directories in its path.
+   * keepalived refuses to run such a script as root (check_security() in its lib/notify.c).
    */
   readonly changeable: readonly Changeable[]
-  /** If a folder in the path is a symbolic link: the path without it, such as `/usr/bin/sh` for `/bin/sh`. */
+  /** If a directory in the path is a symbolic link: the path without it, such as `/usr/bin/sh` for `/bin/sh`. */
   readonly direct?: string | undefined
   /** If the file is a link to a file with another name: the path of that file. */
   readonly target?: string | undefined
 }
 
-/** A file or folder that users other than root can change. */
+/** A file or directory that users other than root can change. */
 export interface Changeable {
   readonly path: string
   /** The number of the group, if only its members can. */
@@ -79,13 +85,13 @@ export function describeFile(path: string): Outcome<FileFacts> {
 interface Trace {
   readonly direct: string
   readonly target: string
-  /** The folders on the way and the file, by their names for the process. */
+  /** The file and the directories in its path, by their names for the process. */
   readonly places: ReadonlyMap<string, Stats>
 }
 
-/** Visits all folders in which the kernel looks up a part of the path, also behind links. */
+/** Visits all directories in which the kernel looks up a part of the path, also behind links. */
 function traceOnHost(absolute: string): Trace {
-  // A look compares these files of the kernel for each process. Nobody can change the way to them.
+  // A snapshot compares these kernel files for each process. Nobody can change their paths.
   if (/^\/proc\/\w+\/(?:net\/dev|ns\/net)$/.test(absolute))
     return { direct: absolute, target: absolute, places: new Map() }
   const places = new Map<string, Stats>([['/', statSync('/')]])
@@ -124,7 +130,10 @@ function readFirstLine(path: string): string | undefined {
   return beginning.ok ? /^[^\n]*\n?/.exec(beginning.value)?.[0] : undefined
 }
 
-/** With the sticky bit, users can change only their own files in a folder. */
+/**
+ * Returns the path if a user other than root can change it.
+ * With the sticky bit, users can change only their own files in a directory.
+ */
 function findChangeable(path: string, { uid, gid, mode }: Stats): Changeable[] {
   const isSticky = (mode & 0o1000) !== 0
   if (uid !== 0 || ((mode & 0o002) !== 0 && !isSticky)) return [{ path }]

@@ -9,15 +9,15 @@ import { grantAccess } from './grant-access.ts'
 import { reach } from './process-root.ts'
 
 /**
- * The bytes of a regular file.
- * @param limit a longer file is a failure of kind `malformed`: a file is read completely or not at all
- * @param piece bytes per read; the content of some files in /proc depends on it
+ * Returns the bytes of a regular file, which is read completely or not at all.
+ * A file longer than `limit` is a failure of kind `malformed`.
+ * `piece` is the number of bytes per read: the content of some files in /proc depends on it.
  */
 export function readFile(path: string, limit: number, piece = Number.POSITIVE_INFINITY): Outcome<Buffer> {
   return withFile(path, (descriptor, about) => readOpenFile(path, descriptor, about, limit, piece))
 }
 
-/** The same for a file that withFile() has opened. */
+/** Like `readFile`, for a file that `withFile` has opened. */
 export function readOpenFile(
   path: string,
   descriptor: number,
@@ -55,7 +55,10 @@ export function withFile<T>(
   }
 }
 
-/** A check reads hundreds of small files. A large buffer for each would start the garbage collector. */
+/**
+ * A buffer that all reads share.
+ * A check reads hundreds of small files, and a large buffer for each would start the garbage collector.
+ */
 const scratch = Buffer.allocUnsafe(65_536)
 
 /** Reads to the end, not up to the size: files in /proc have the size 0. */
@@ -75,7 +78,7 @@ function tooLong(path: string, limit: number): Outcome<never> {
   return failure('malformed', `${quote(path)} is longer than the limit of ${formatSize(limit)}`)
 }
 
-/** Files of the kernel have no access list. */
+/** Returns the hint for a file that this user may not read. Files of the kernel have no access list. */
 function hintFor(path: string): Hint {
   const word = quoteWord(path)
   if (/^\/(?:proc|sys)\//.test(path)) return [inspect('Check who may read it', `ls -l ${word}`)]

@@ -6,7 +6,7 @@ import { failure, type Outcome, success } from '../outcome.ts'
 import { explainSystemError } from '../system-error.ts'
 import { reach } from './process-root.ts'
 
-/** The sorted names in a folder. More than `limit` names are a failure: a folder is read completely or not at all. */
+/** Returns the sorted names in a directory. More than `limit` names are a failure: a directory is read completely or not at all. */
 export function listFolder(path: string, limit: number): Outcome<readonly string[]> {
   const names: string[] = []
   try {
@@ -27,8 +27,9 @@ export function listFolder(path: string, limit: number): Outcome<readonly string
 }
 
 /**
- * If the kernel gives no type for a name, as for a process that is ending, Node.js asks lstat(). If that fails, it throws
- * and drops the rest of its buffer. So the buffer has only one name.
+ * Returns the next name in a directory, and skips entries that have vanished.
+ * If the kernel gives no type for a name, as for a process that is ending, Node.js calls lstat().
+ * If that fails, it throws and drops the rest of its buffer. So the buffer has only one name.
  */
 function readName(folder: Dir): string | undefined {
   for (;;) {
@@ -42,7 +43,7 @@ function readName(folder: Dir): string | undefined {
   }
 }
 
-/** All folders above a file, from `/` down. */
+/** Returns all directories above a file, from `/` down. */
 export function listParents(absolute: string): string[] {
   const parent = dirname(absolute)
   return parent === absolute ? [] : [...listParents(parent), parent]

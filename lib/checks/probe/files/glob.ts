@@ -4,19 +4,20 @@ import { expandBraces } from '#core/brace-list.ts'
 import { statOf } from './file-changes.ts'
 import { reach, resolveInRoot } from './process-root.ts'
 
-/** How many more names in folders may be compared; several patterns share one budget. */
+/** How many more names in directories may be compared. Several patterns share one budget. */
 export interface GlobBudget {
-  /** A pattern had more alternatives than expandBraces() makes. */
+  /** Set if a pattern had more alternatives than `expandBraces` makes. */
   hasTooManyBraces?: true
   names: number
-  /** Gets the folders that this user may not list. keepalived may find files there, because it runs as root. */
+  /** Collects the directories that this user may not list. keepalived may find files there, because it runs as root. */
   readonly closed?: Set<string>
 }
 
 /**
- * The paths that match a pattern, like glob(3) of glibc with GLOB_BRACE and GLOB_MARK, which keepalived uses. Folders end
- * with `/`. `*` does not match a dot at the beginning of a name. The paths are sorted by bytes for each alternative in
- * braces. Relative patterns give relative paths. The search ends when the budget is used up.
+ * Returns the paths that match a pattern, like glob(3) of glibc with GLOB_BRACE and GLOB_MARK, which keepalived uses.
+ * Directories end with `/`. `*` does not match a dot at the beginning of a name.
+ * The paths are sorted by bytes for each alternative in braces. Relative patterns give relative paths.
+ * The search ends when the budget is used up.
  */
 export function glob(folder: string, pattern: string, budget: GlobBudget): string[] {
   const patterns = expandBraces(pattern)
@@ -39,7 +40,7 @@ function walk(folder: string, pattern: string, budget: GlobBudget): string[] {
       .flatMap(before => step(folder, before, name, budget))
       .map(each => (last ? each : `${each}/`))
   }
-  // A look at a file costs as much as several names.
+  // A stat() of a file costs as much as several names.
   budget.names -= 4 * found.length
   return budget.names <= 0 ? [] : found.flatMap(path => mark(folder, path))
 }
@@ -58,19 +59,19 @@ function listNames(path: string, budget: GlobBudget): string[] {
     const names: string[] = []
     using folder = opendirSync(reach(path), { bufferSize: 1024 })
     for (let entry = folder.readSync(); entry !== null; entry = folder.readSync()) {
-      // The order of a folder is random, so a part of it is useless.
+      // The order of a directory is random, so a part of it is useless.
       if (--budget.names <= 0) return []
       names.push(entry.name)
     }
     return names
   } catch (error) {
-    // Like glob(3) without GLOB_ERR: in a folder that cannot be read, nothing matches.
+    // Like glob(3) without GLOB_ERR: in a directory that cannot be read, nothing matches.
     if (codeOf(error) === 'EACCES') budget.closed?.add(path)
     return []
   }
 }
 
-/** The path, with `/` after a folder; nothing if it does not exist. A dangling link exists. */
+/** Returns the path, with `/` after a directory, or nothing if it does not exist. A dangling link exists. */
 function mark(folder: string, path: string): string[] {
   const absolute = resolveInRoot(folder, path)
   try {
@@ -81,7 +82,7 @@ function mark(folder: string, path: string): string[] {
     const isFolder = !(about instanceof Error) && about.isDirectory()
     return [isFolder && !path.endsWith('/') ? `${path}/` : path]
   } catch (error) {
-    // The file may exist in a folder that this user may not enter: reading it will explain the problem.
+    // The file may exist in a directory that this user may not enter: reading it will explain the problem.
     const code = codeOf(error)
     return code === 'EACCES' || code === 'ELOOP' ? [path] : []
   }
@@ -135,7 +136,7 @@ const classes: Readonly<Record<string, RegExp>> = {
   xdigit: /[0-9A-Fa-f]/,
 }
 
-/** `[a-z]`, `[!0-9]`, `[[:digit:]_]`; undefined without `]`: then `[` is an ordinary character. */
+/** Parses a set such as `[a-z]`, `[!0-9]` or `[[:digit:]_]`. Returns undefined without `]`: then `[` is an ordinary character. */
 function readSet(
   pattern: string,
   start: number,

@@ -1,13 +1,22 @@
-/** Hundreds of small files. Through readFile(), they would cost as much as a whole check. */
+/**
+ * Reads the network sysctls directly.
+ * They are hundreds of small files: through `readFile`, they would cost as much as a whole check.
+ */
 
 import { readdirSync } from 'node:fs'
 import { attempt, readSystemFile } from '../attempt.ts'
 
-/** Secrets, counters, second names, and lists of modules. The kernel logs a warning if somebody reads one of the last two. */
+/**
+ * Matches the sysctls to skip: secrets, counters, aliases, and lists of modules.
+ * The kernel logs a warning if somebody reads one of the last two in this pattern.
+ */
 const skipped: RegExp =
   /key|secret|seed|_available_|^(?:nf_conntrack_count|nf_log|flush|unres_qlen|mtu|base_reachable_time|retrans_time)$/
 
-/** All readable values below /proc/sys/net, by their names for sysctl. It skips the folders of other interfaces than these. */
+/**
+ * Returns all readable values below /proc/sys/net, by their names for sysctl.
+ * It skips the directories of interfaces that are not in `links`.
+ */
 export function readNetworkSysctls(links: readonly string[], usesIpv6: boolean): Map<string, string> {
   const values = new Map<string, string>()
   const readFolder = (path: string, prefix: string): void => {

@@ -1,3 +1,5 @@
+/** Decompresses a file and keeps only the end of its content. */
+
 import { spawn } from 'node:child_process'
 import { PassThrough, type Readable } from 'node:stream'
 import { createGunzip, createZstdDecompress } from 'node:zlib'
@@ -23,7 +25,11 @@ export interface UnpackLimits {
 
 const damaged = failure('malformed', 'it is damaged or incomplete')
 
-/** Unpacks gzip and zstd itself, and the others with their programs. The text of a failure does not name the file. */
+/**
+ * Returns the end of the decompressed content.
+ * It decompresses gzip and zstd itself, and the other formats with their programs.
+ * The text of a failure does not name the file.
+ */
 export async function unpackEnd(
   packer: Packer,
   packed: Buffer,

@@ -9,7 +9,7 @@ const signatures = {
 
 export type Packer = keyof typeof signatures
 
-/** The program that has compressed a file, whatever its name is. */
+/** Returns the program that has compressed a file, from its first bytes. */
 export function findPacker(start: Buffer): Packer | undefined {
   const hex = start.toString('hex', 0, 6)
   return (Object.keys(signatures) as Packer[]).find(packer => hex.startsWith(signatures[packer]))

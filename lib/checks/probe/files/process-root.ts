@@ -1,12 +1,15 @@
+/**
+ * Resolves paths in `/proc/PID/root`, which name files as that process sees them.
+ * The kernel would follow absolute links there into the files of the host, and lets only root enter.
+ * So all file probes resolve such paths here.
+ */
+
 import { lstatSync, readlinkSync, realpathSync, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { findHostSide, isWithin, type Mount, parseMounts } from '#parsers/host/mounts.ts'
 import { readSystemFile } from '../attempt.ts'
 
-/**
- * A path in `/proc/PID/root` names a file as that process sees it. The kernel would follow absolute links there into the
- * files of the host, and lets only root enter. So all probes of files resolve such a path here.
- */
+/** Splits a path into its `/proc/PID/root` prefix, which may be empty, and the path inside it. */
 export function splitRoot(path: string): { readonly root: string; readonly inner: string } {
   const [root = ''] = /^\/proc\/\d+\/root(?=\/|$)/.exec(path) ?? []
   return { root, inner: root === path ? '/' : path.slice(root.length) }
@@ -21,7 +24,7 @@ export function resolveInRoot(folder: string, path: string): string {
 /** With `link`, a link at the end of the path is not followed. */
 type End = 'target' | 'link'
 
-/** The path to give to the kernel. Throws the errors of a system call. */
+/** Returns the path to give to the kernel. Throws the errors of a system call. */
 export function reach(path: string, end: End = 'target'): string {
   const { root, inner } = splitRoot(path)
   return root === '' ? path : followInRoot(root, inner, end).outer
@@ -44,7 +47,7 @@ export function nameOnHost(path: string): string {
   }
 }
 
-/** The files and folders of the host that a process has under another name. */
+/** Returns the files and directories of the host that a process has mounted under another name. */
 export function listMounted(root: string): string[] {
   return mountsOf(root).own.flatMap(({ place }) => {
     const path = findSide(root, place)
@@ -56,7 +59,7 @@ interface Followed {
   /** Without links, as the process sees it. */
   readonly inner: string
   readonly outer: string
-  /** The folders on the way and the file, as far as this user can see them: `outer` by `inner`. */
+  /** The file and the directories in its path, as far as this user can see them. Maps `inner` paths to `outer` paths. */
   readonly places: ReadonlyMap<string, string>
 }
 
@@ -71,7 +74,7 @@ export function followInRoot(root: string, path: string, end: End = 'target'): F
   for (let links = 0, name = names.shift(); name !== undefined; name = names.shift()) {
     const next = name === '..' ? dirname(inner) : join(inner, name)
     const outer = locate(next)
-    // The folders above a mount exist, and are not links.
+    // The directories above a mount exist, and are not links.
     if (outer === undefined && !mountsOf(root).own.some(({ place }) => isWithin(place, next)))
       throw makeError('EACCES')
     if (outer !== undefined && (names.length > 0 || end === 'target') && lstatSync(outer).isSymbolicLink()) {
@@ -113,11 +116,11 @@ interface Mounts {
   readonly ofHost: readonly Mount[]
 }
 
-/** A configuration may have thousands of files, and a host thousands of mounts. */
+/** Caches the last mount tables. A configuration may have thousands of files, and a host thousands of mounts. */
 let last: Mounts | undefined
 const keptMs = 1_000
 
-/** Every user may read the mounts of a process. */
+/** Returns the mounts of a process and of the host. Every user may read them. */
 function mountsOf(root: string): Mounts {
   if (last?.root !== root || performance.now() > last.until) {
     const [own, ofHost] = [readMounts(dirname(root)), readMounts('/proc/self')]

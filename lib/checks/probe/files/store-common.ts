@@ -1,4 +1,7 @@
-/** Texts that are true for every user, such as descriptions. They are in the store, but the group of the monitoring system may read them. */
+/**
+ * Saves and loads texts that are the same for every user, such as the descriptions of directors.
+ * They are in the state directory, but the group of the monitoring system may read them.
+ */
 
 import { lutimesSync } from 'node:fs'
 import { unique } from '#core/lists.ts'
@@ -20,7 +23,7 @@ import {
 import { findReadingGroup, listMonitoringIds } from './store-users.ts'
 import { closeOlderFiles, writeStored } from './store-write.ts'
 
-/** Returns the path of the file. */
+/** Saves a shared text, and returns the path of its file. */
 export function writeCommon(name: string, text: string): Outcome<string> {
   const places: Place[] = listOwnPlaces('common')
   const group: number | undefined = findReadingGroup()
@@ -33,7 +36,10 @@ export function writeCommon(name: string, text: string): Outcome<string> {
   return renewed ?? writeStored(name, text, { group, isDurable: true }, places)
 }
 
-/** An unchanged text only gets a new time. So most runs do not wait for the disk, and a power loss finds nothing to destroy. */
+/**
+ * Only updates the time of a file whose text is unchanged.
+ * So most runs do not wait for the disk, and a power loss finds nothing to destroy.
+ */
 function renew(name: string, text: string, found: Found): Outcome<string> | undefined {
   const stored: Outcome<StoredText> = readText(found.place, name, Buffer.byteLength(text))
   if (!stored.ok || stored.value.text !== text) return undefined
@@ -43,12 +49,15 @@ function renew(name: string, text: string, found: Found): Outcome<string> | unde
   })
 }
 
-/** The newest text with this name. root and the members of its group also learn what the monitoring system knew a minute ago. */
+/**
+ * Loads the newest text with this name. root and the members of the monitoring system's group also get the texts that the
+ * monitoring system has saved.
+ */
 export function readCommon(name: string, limit: number): Outcome<StoredText> {
   const own: number = findOwnId()
   const monitoring: number[] = listMonitoringIds()
   const foreign: number[] = monitoring.includes(own) ? [] : monitoring
-  // 0.10.0 has stored the texts of all users in the common folder.
+  // Version 0.10.0 saved the texts of all users in the common directory.
   const places: Place[] = [
     ...listPlaces(),
     ...unique([own, 0, ...foreign]).map(findCommonPlace),

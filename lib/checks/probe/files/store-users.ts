@@ -1,3 +1,5 @@
+/** Finds the users of the monitoring systems on this host, and their state directories. */
+
 import { readdirSync, statSync } from 'node:fs'
 import { readerStore } from '#core/door.ts'
 import { unique } from '#core/lists.ts'
@@ -15,7 +17,10 @@ import { makeReadOnly } from './stored-file.ts'
 
 const monitoringUsers: readonly string[] = ['nagios', 'icinga', 'naemon']
 
-/** The users of the monitoring systems on this host. The unit of `serve` gives the common folder to its user, whatever its name is. */
+/**
+ * Returns the user ids of the monitoring systems on this host.
+ * The unit of `serve` gives the common directory to its user, so its owner counts too, whatever its name is.
+ */
 export function listMonitoringIds(): number[] {
   const users: string = readSystemFile('/etc/passwd') ?? ''
   const ids: number[] = monitoringUsers.map(name =>
@@ -25,8 +30,9 @@ export function listMonitoringIds(): number[] {
 }
 
 /**
- * The group that may read what this user remembers: that of the monitoring system. Its packages may have made the user
- * nagios too, so that one comes last. undefined for an ordinary user, whose group may contain everybody.
+ * Returns the group that may read what this user saves: that of the monitoring system.
+ * Its packages may have made the user nagios too, so that one comes last.
+ * Undefined for an ordinary user, whose group may contain everybody.
  */
 export function findReadingGroup(): number | undefined {
   const users: string = readSystemFile('/etc/passwd') ?? ''
@@ -38,7 +44,7 @@ export function findReadingGroup(): number | undefined {
   return group === undefined ? undefined : Number(group)
 }
 
-/** The folders of another user. A unit with PrivateTmp has a /var/tmp of its own, inside the real one. */
+/** Returns the state directories of another user. A unit with PrivateTmp has a /var/tmp of its own, inside the real one. */
 function listForeignPlaces(owner: number): Place[] {
   const names: string[] = process.env.LVS_CHECKS_CACHE ? [] : (attempt(() => readdirSync('/var/tmp')) ?? [])
   const hidden: Place[] = names
@@ -47,7 +53,7 @@ function listForeignPlaces(owner: number): Place[] {
   return [...listPlaces(owner), ...hidden]
 }
 
-/** Each unit for the metrics runs as root, with a folder of its own. */
+/** Returns the state directories of the metrics units. Each runs as root, with a directory of its own. */
 function listPlacesOfMetrics(): Place[][] {
   const names: string[] = process.env.LVS_CHECKS_CACHE ? [] : (attempt(() => readdirSync('/var/cache')) ?? [])
   return names
@@ -62,7 +68,10 @@ function listPlacesOfDoor(): Place[][] {
   return owner === undefined ? [] : [[{ folder: `${readerStore}/user-${owner}`, owner }]]
 }
 
-/** One for each other user of a monitoring system, for each unit for the metrics, and for the door. They are empty for all but root. */
+/**
+ * Returns a read-only state directory for each other user of a monitoring system, for each metrics unit, and for the
+ * privileged helper. They are empty for all but root.
+ */
 export function listStoresOfMonitoring(): Store[] {
   return listMonitoringIds()
     .filter(id => id !== findOwnId())

@@ -1,3 +1,5 @@
+/** Writes and removes files in the state directory, atomically and with safe permissions. */
+
 import {
   chmodSync,
   closeSync,
@@ -35,9 +37,9 @@ import {
 import { listMonitoringIds } from './store-users.ts'
 
 export interface Manner {
-  /** It may read the file too. */
+  /** A group that may read the file too. */
   readonly group?: number | undefined
-  /** The file must survive a power loss. That is slow on a busy disk. */
+  /** True if the file must survive a power loss. That is slow on a busy disk. */
   readonly isDurable?: boolean
 }
 
@@ -46,12 +48,15 @@ interface Refusal {
   readonly error: unknown
 }
 
-/** The group of a description may read it. Nobody else can list the folder. */
+/**
+ * The mode of a state directory.
+ * It lets a group reach a description that it may read, but only the owner can list the directory.
+ */
 const folderMode = 0o711
-/** Milliseconds after which no run still writes a draft. */
+/** Milliseconds after which a temporary file is abandoned: no run writes one for that long. */
 const draftLife = 600_000
 
-/** Writes to the first folder that works. */
+/** Writes a file to the first directory that works, and returns its path. */
 export function writeStored(
   name: string,
   text: string,
@@ -107,12 +112,15 @@ export function removeStored(name: string, places: readonly Place[]): Failure | 
   return refusal
 }
 
-/** root makes the folders of the monitoring systems, so that nobody else needs the right to write here. */
+/**
+ * Creates the common directory. root also creates the directories of the monitoring systems in it, so that nobody else needs
+ * the right to write there.
+ */
 function prepareCommonFolder(): void {
   const folder: string = findCommonFolder()
   if (mkdirSync(folder, { recursive: true, mode: 0o755 }) !== undefined) chmodSync(folder, 0o755)
   if (folder !== systemFolder || findOwnId() !== 0) return
-  // 0.10.0 has shared the folder with a group. With the sticky bit, its members cannot remove the files of others.
+  // Version 0.10.0 shared the directory with a group. With the sticky bit, its members cannot remove the files of others.
   const { mode } = statSync(folder)
   if ((mode & 0o022) !== 0 && (mode & 0o1000) === 0) chmodSync(folder, (mode & 0o7777) | 0o1000)
   for (const [place] of listMonitoringIds().map(id => listPlaces(id)))
@@ -166,7 +174,7 @@ function setReaders(descriptor: number, group: number | undefined): void {
   })
 }
 
-/** Versions before 0.12.0 have let every user read some files. */
+/** Restricts the world-readable files that versions before 0.12.0 wrote. */
 export function closeOlderFiles(places: readonly Place[], group: number | undefined): void {
   const close = (file: string): void => {
     const descriptor: number = openSync(
@@ -189,7 +197,7 @@ export function closeOlderFiles(places: readonly Place[], group: number | undefi
     )
 }
 
-/** A killed run or a power loss leaves them. */
+/** Removes abandoned temporary files, which a killed run or a power loss leaves behind. */
 function removeDrafts(folder: string): void {
   for (const name of readdirSync(folder).filter(each => each.startsWith('.draft-')))
     attempt(() => {
@@ -198,7 +206,7 @@ function removeDrafts(folder: string): void {
     })
 }
 
-/** Names the reason of each folder, and a fix for the first one. */
+/** Returns a failure with the reason for each directory, and a fix for the first one. */
 function explainRefusals(refusals: readonly Refusal[]): Failure {
   const reasons: string[] = refusals.map(({ place: { folder }, error }) =>
     codeOf(error) === 'ETAKEN'

@@ -1,5 +1,6 @@
 /**
- * What the checks keep for later runs. Each user has folders of its own, so nobody replaces or plants the files of another.
+ * Reads the state directory, in which checks save data for later runs.
+ * Each user has its own directories, so nobody can replace or plant the files of another.
  * Most services of a cluster only read one file here, so the code that writes is in store-write.ts.
  */
 
@@ -28,29 +29,32 @@ export interface StoredText {
   readonly text: string
   /** When it was saved, in milliseconds since the epoch. */
   readonly time: number
-  /** The user of a monitoring system has written it, and this process has another one. */
+  /** True if the user of a monitoring system has written the file, and this process runs as another user. */
   readonly isForeign?: boolean
 }
 
-/** `private` is the default. root and the monitoring system share `common`. `outside` is /var/tmp. */
+/**
+ * The part of the state directory. `private` is the default. root and the monitoring system share `common`.
+ * `outside` is /var/tmp.
+ */
 export type Area = 'private' | 'common' | 'outside'
 
-/** A Store is the disk below openStored(), which is its only caller. A name has no slash, and does not begin with a dot. */
+/** Low-level access to the state directory. Only `openStored` calls it. A file name has no slash, and does not begin with a dot. */
 export interface Store {
   /** Replaces the file in one step, and returns its path. */
   write(name: string, text: string, area?: Area): Promise<Outcome<string>>
-  /** An empty file is `missing`: a power loss leaves such files. One of more than `limit` bytes is `malformed`. */
+  /** Reads a file. An empty one is `missing`: a power loss leaves such files. One of more than `limit` bytes is `malformed`. */
   read(name: string, limit: number, area?: Area): Promise<Outcome<StoredText>>
-  /** The private files, sorted by name. `onFailure` gets each folder that cannot be listed. */
+  /** Lists the private files, sorted by name. `onFailure` gets each directory that cannot be listed. */
   list(prefix: string, onFailure?: (problem: Failure) => void): Promise<readonly ListedFile[]>
   remove(name: string, area?: Area): Promise<Failure | undefined>
 }
 
-/** A folder, and the user whose files count in it. */
+/** A directory with state files, and the user who must own those files. */
 export interface Place {
   readonly folder: string
   readonly owner: number
-  /** The folder may belong to another user. */
+  /** True if the directory may belong to another user. */
   readonly isCommon?: boolean
 }
 
@@ -61,7 +65,7 @@ export interface Found {
 
 export const systemFolder = '/var/cache/lvs-checks'
 export const outsideFolder: string = '/var/tmp'
-/** O_PATH, which Node does not name. It opens a folder without the right to list it. */
+/** O_PATH, which Node does not name. It opens a directory without the right to list it. */
 const onlyPath = 0o10000000
 
 export function findOwnId(): number {
@@ -72,7 +76,7 @@ export function findCommonFolder(): string {
   return process.env.LVS_CHECKS_CACHE || systemFolder
 }
 
-/** The folders of a user, the best first. */
+/** Returns the state directories of a user, the preferred one first. */
 export function listPlaces(owner: number = findOwnId()): Place[] {
   const spare: string[] = process.env.LVS_CHECKS_CACHE ? [] : [`/var/tmp/lvs-checks-${owner}`]
   return [`${findCommonFolder()}/user-${owner}`, ...spare].map(folder => ({ folder, owner }))
@@ -82,7 +86,7 @@ export function findCommonPlace(owner: number): Place {
   return { folder: findCommonFolder(), owner, isCommon: true }
 }
 
-/** The folders to which this user writes. root uses the common folder, where all users look. */
+/** Returns the directories to which this user writes. For `common`, root uses the common directory, which all users read. */
 export function listOwnPlaces(area: Area = 'private'): Place[] {
   const owner: number = findOwnId()
   if (area === 'outside') return [{ folder: outsideFolder, owner, isCommon: true }]
@@ -94,9 +98,10 @@ export function isValidName(name: string): boolean {
 }
 
 /**
- * Works in a folder that only its owner can change. Every user can make one in /var/tmp, with any name.
- * @param work gets a path that still leads to this folder if somebody exchanges it meanwhile
- * @throws an error of the system, or one with the code ETAKEN
+ * Runs `work` in a state directory, after it has verified that only the owner can change it: every user can create a
+ * directory in /var/tmp, with any name.
+ * `work` gets a path that still leads to this directory if somebody replaces it meanwhile.
+ * Throws an error of the system, or one with the code ETAKEN.
  */
 export function enter<T>({ folder, owner, isCommon }: Place, work: (path: string) => T): T {
   if (isCommon) return work(folder)
@@ -112,13 +117,16 @@ export function enter<T>({ folder, owner, isCommon }: Place, work: (path: string
   }
 }
 
-/** In a common folder, others can add a link to a file, or change one that was written with the umask 000. */
+/**
+ * True for a regular, non-empty file that only the expected owner can have written.
+ * In a common directory, others can add a link to a file, or change one that was written with the umask 000.
+ */
 function isGenuine(about: Stats, { owner, isCommon }: Place): boolean {
   const isExposed: boolean = isCommon === true && (about.nlink > 1 || (about.mode & 0o022) !== 0)
   return about.isFile() && about.uid === owner && about.size > 0 && !isExposed
 }
 
-/** The files with this name, the newest first. A time in the future comes last: the clock has been set back since. */
+/** Returns the files with this name, the newest first. A time in the future comes last: the clock has been set back since. */
 export function findFiles(places: readonly Place[], name: string): Found[] {
   if (!isValidName(name)) return []
   const found: Found[] = places.flatMap(place => {
@@ -130,7 +138,7 @@ export function findFiles(places: readonly Place[], name: string): Found[] {
   return found.sort((one, other) => rank(other) - rank(one))
 }
 
-/** Follows no link, and does not wait for a FIFO. */
+/** Reads a state file. It follows no link, and does not wait for a FIFO. */
 export function readText(place: Place, name: string, limit: number): Outcome<StoredText> {
   const read = (path: string): Outcome<StoredText> | undefined => {
     const flags: number =
@@ -173,7 +181,7 @@ export function readStored(
   return newest === undefined ? reportMissing(name) : readText(newest.place, name, limit)
 }
 
-/** Our own stores are far smaller. */
+/** Maximum number of files to list. Real state directories are far smaller. */
 const maxFiles = 100_000
 
 export function listStored(
@@ -186,12 +194,12 @@ export function listStored(
     const names: string[] = readdirSync(path).filter(name => name.startsWith(prefix) && isValidName(name))
     for (const name of names.slice(0, maxFiles)) {
       const about = lstatSync(`${path}/${name}`, { throwIfNoEntry: false })
-      // With the empty files, so that the caller can remove them.
+      // Empty files are listed too, so that the caller can remove them.
       if (about?.isFile() && about.uid === place.owner)
         sizes.set(name, Math.max(about.size, sizes.get(name) ?? 0))
     }
   }
-  // A folder that this user cannot enter gets no files, and a write reports that.
+  // A directory that this user cannot enter gets no files, and a write reports that.
   for (const place of places.filter(each => attempt(() => enter(each, () => true)))) {
     try {
       enter(place, path => add(place, path))

@@ -1,5 +1,3 @@
-/** All code loads and saves its state through openStored(). Each failure becomes a gap, so no caller can drop one. */
-
 import { storeGap } from '@lvs/plugin/runner'
 import { formatSize } from '@lvs/plugin/text'
 import { type Noting, noteGap } from '../gaps.ts'
@@ -7,6 +5,10 @@ import { type Failure, failure, type Outcome } from '../outcome.ts'
 import type { Area, Store } from './store.ts'
 import type { Declaration, Shape } from './stored-files.ts'
 
+/**
+ * The probes that `openStored` needs. All code loads and saves its state through that function.
+ * Each failure becomes a gap, so no caller can drop one.
+ */
 export interface Storing extends Noting {
   readonly store: Store
 }
@@ -44,7 +46,7 @@ export function nameFile(kind: Declaration, key: string): string {
 export class StoredFile<Value> {
   /** After load(): when the file was saved, in milliseconds since the epoch. */
   savedAt: number | undefined
-  /** The last failure. A missing file is not one, and neither is a store that the user has switched off. */
+  /** The last failure. A missing file is not one, and neither is a state directory that the user has switched off. */
   failure: Failure | undefined
   #isForeign: boolean = false
   readonly #declared: Declaration
@@ -71,7 +73,7 @@ export class StoredFile<Value> {
     return value
   }
 
-  /** Returns whether a later run will find the value. */
+  /** Saves the value. Returns whether a later run will find it. */
   async save(value: Value): Promise<boolean> {
     const text: string = this.#declared.schema === 'text' ? `${value}` : JSON.stringify(value)
     const written: Outcome<string> =
@@ -99,7 +101,7 @@ export class StoredFile<Value> {
     if (!this.#isForeign) await this.remove()
   }
 
-  /** Whether an entry of this time still counts. */
+  /** True if an entry with this time is still valid. */
   isFresh(time: number, now: number): boolean {
     const { lifetime = Number.POSITIVE_INFINITY, maxAhead = 0 } = this.#declared
     return time <= now + maxAhead && now - time <= lifetime
@@ -148,7 +150,7 @@ function hasShape(value: unknown, shape: Shape): boolean {
   })
 }
 
-/** Returns a store that changes nothing. It answers like one that is switched off. */
+/** Returns a state directory that changes nothing. A write fails as if the directory were switched off. */
 export function makeReadOnly(store: Pick<Store, 'read' | 'list'>): Store {
   return {
     ...store,

@@ -1,4 +1,4 @@
-/** This table declares each file that a check saves for later runs. The names are released, so they never change. */
+/** Declares each file that a check saves for later runs. The names are released, so they never change. */
 
 /**
  * A Shape describes JSON without zod, which agents and quick starts must not load. An array with one shape is a list, and a longer
@@ -13,24 +13,27 @@ export type Shape =
   | { readonly [key: string]: Shape }
 
 export interface Declaration<Schema = 'text' | 'wire' | Shape> {
-  /** The caller's key replaces `*`. It tells clusters, hosts or network namespaces apart. */
+  /** The file name. The caller's key replaces `*`, and tells clusters, hosts or network namespaces apart. */
   readonly name: string
-  /** `text` is not JSON. For `wire`, the caller passes a parser. */
+  /** The format of the content. `text` is not JSON. For `wire`, the caller passes a parser. */
   readonly schema: Schema
   /**
    * `owner`: each user has a private file. `monitoring`: root and the monitoring system continue each other's file.
    * `not root`: the monitoring system loads the file of root, but no other user loads that of the monitoring system.
    */
   readonly readers: 'owner' | 'monitoring' | 'not root'
-  /** Milliseconds for which an entry counts. By default, it counts until it is replaced. */
+  /** Milliseconds for which an entry is valid. By default, it is valid until it is replaced. */
   readonly lifetime?: number
   /** Milliseconds that an entry may be in the future. A later time shows that the clock has been set back. */
   readonly maxAhead?: number
   /** The default is 1 MB. */
   readonly maxBytes?: number
-  /** The file is in /var/tmp, even if the store is switched off. */
+  /** Set if the file is in /var/tmp, even if the state directory is switched off. */
   readonly isOutsideStore?: true
-  /** Without the file, a run misses this lasting fault. So it always shows the gap, even if the store is switched off. */
+  /**
+   * The lasting fault that a run misses without this file.
+   * A failed save is always reported as a gap with this subject, even if the state directory is switched off.
+   */
   readonly gap?: string
 }
 
@@ -74,7 +77,10 @@ const visitors: Shape = {
 
 export const storedFiles = {
   counters: { name: '*', schema: counters, readers: 'monitoring', lifetime: hour, maxAhead: 1_000 },
-  /** The agent must not choose what root reads or pastes. */
+  /**
+   * The path, namespace and manager of keepalived. root does not load the agent's file: the agent must not choose what root
+   * reads or pastes.
+   */
   keepalived: { name: 'keepalived-of-*', schema: keepalived, readers: 'not root' },
   logLines: { name: 'states-of-keepalived-*', schema: logLines, readers: 'not root' },
   traffic: { name: 'traffic-*', schema: traffic, readers: 'owner', maxBytes: 8 * MB },
@@ -88,7 +94,10 @@ export const storedFiles = {
     maxBytes: 4 * MB,
     gap: 'real servers that have left the IPVS table',
   },
-  /** Rules may come from a directory server, which shows no change. Without this file, sudo may send a mail in each run. */
+  /**
+   * What sudo has allowed. It expires, because the rules may come from a directory server, which shows no change.
+   * Without this file, sudo may send an e-mail in each run.
+   */
   sudo: {
     name: 'lvs-checks-sudo-*',
     schema: { rules: 'string', 'commands?': {} },

@@ -15,12 +15,12 @@ import { adviseInstall } from './install-command.ts'
 import { explainRefusal, runPrivileged } from './privileged.ts'
 import { explainExit } from './program-output.ts'
 
-/** timeout(1) has ended the program: 124, or 137 with SIGKILL. With -k, that of uutils before 0.8 reports 125. */
+/** Exit codes of a normal end. timeout(1) reports 124, or 137 with SIGKILL. With -k, that of uutils before 0.8 reports 125. */
 const endingCodes: readonly (number | undefined)[] = [0, 124, 125, 137]
 
 /**
- * Listens for VRRP adverts on an interface, and returns their senders. timeout(1) ends tcpdump.
- * @param seconds a whole number
+ * Listens for VRRP adverts on an interface with tcpdump, and returns their senders.
+ * `seconds` must be a whole number; timeout(1) then ends tcpdump.
  */
 export async function listenForAdverts(
   device: string,

@@ -25,7 +25,7 @@ import { explainExit } from './program-output.ts'
 
 type NeededProbes = Pick<Probes, 'command' | 'findProgram' | 'thisHost'>
 
-/** There are three different programs with the name arping. */
+/** An arping program and its variant. There are three different programs with this name. */
 export interface Arping {
   readonly program: string
   readonly kind: ArpingKind
@@ -70,7 +70,7 @@ async function adviseIputils(probes: NeededProbes): Promise<Hint> {
   ]
 }
 
-/** Sends ARP requests for an address and collects all answers. No answer is a result, not a failure. */
+/** Sends ARP requests for an address and collects all replies. No reply is a result, not a failure. */
 export async function askArp(
   { program, kind }: Arping,
   request: ArpingRequest,
@@ -84,16 +84,16 @@ export async function askArp(
     return failure('malformed', text, await adviseIputils(probes))
   }
   const round = readAnswer(answer, parseArping, program, request.interface)
-  // The address has just arrived on this host, so the kernel has chosen it as sender. The caller must ask again.
+  // The address has just arrived on this host, so the kernel has chosen it as sender. The caller must repeat the probe.
   if (isAnnounced && round.ok) return success({ ...round.value, gap: 'output' })
   const hasEndedEarly = round.ok && round.value.replies > 0 && endsAtFirstAnswer(kind, request)
   return hasEndedEarly ? success({ ...round.value, gap: 'first-answer' }) : round
 }
 
-/** How long to wait for answers to a neighbour solicitation, in milliseconds. */
+/** How long to wait for replies to a neighbour solicitation, in milliseconds. */
 export const solicitationWait = 700
 
-/** Sends neighbour solicitations for an address, one after the other, and collects all answers. */
+/** Sends neighbour solicitations for an address, one after the other, and collects all replies. */
 export async function askNdisc(
   program: string,
   request: Omit<ArpingRequest, 'quiet'>,
@@ -111,7 +111,7 @@ export async function askNdisc(
   return success(joinRounds(rounds))
 }
 
-/** If this user lacks the permission, the hint shows both ways to grant it. */
+/** Runs a program that needs a raw socket. If this user lacks the permission, the hint shows both ways to grant it. */
 async function runRaw(
   program: string,
   argv: readonly string[],

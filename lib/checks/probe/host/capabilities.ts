@@ -5,7 +5,7 @@ import { failure, valueIfOk } from '../outcome.ts'
 import type { FirewallProbes } from './filter-program.ts'
 import { readTextFile } from './text-file.ts'
 
-/** Whether this user can read the rules of packet filters: CAP_NET_ADMIN is bit 12 of CapEff. */
+/** True if this user can read the firewall rules, which needs CAP_NET_ADMIN: bit 12 of CapEff. */
 export async function mayAdminister(probes: FirewallProbes): Promise<boolean> {
   if (probes.door !== undefined) return true
   const status = await readTextFile('/proc/self/status', 65_536, probes)

@@ -5,8 +5,8 @@ import type { Probes } from '../probes.ts'
 import { askProgram } from './sources.ts'
 
 /**
- * Hosts that use the services of this host: first those that still wait for a connection, then those whose connections have
- * ended. Needs no privilege. Empty if nobody is known.
+ * Returns clients of this host's services: first those that still wait for a connection, then those whose connections have
+ * ended. Needs no privilege. Empty if none is known.
  */
 export async function readClients(
   probes: Pick<Probes, 'command'>,

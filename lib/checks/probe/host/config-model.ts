@@ -8,10 +8,11 @@ import type { Probes } from '../probes.ts'
 import type { Reader } from '../programs/keepalived-version.ts'
 
 /**
- * The content of keepalived.conf or of a rules file, for checks that need its names and addresses. Its errors are reported by
- * check_keepalived_config. The parser is loaded here, so that a check without --config starts faster.
- * @param configId keepalived's -i
- * @param reader by default the installed keepalived reads its usual file. Any other file may be a copy from another host.
+ * Returns the model of keepalived.conf or of an ipvsadm rules file, for checks that need its names and addresses.
+ * check_keepalived_config reports its errors.
+ * The parser is loaded on demand, so that a check without --config starts faster. `configId` is keepalived's -i.
+ * `reader` is the keepalived that reads the file: by default the installed one for its usual file.
+ * Any other file may be a copy from another host.
  */
 export async function readModel(
   path: string,
@@ -28,7 +29,7 @@ export async function readModel(
   return read.ok ? success(read.value.model) : read
 }
 
-/** A part of a configuration would lead to false statements. So one that is too large is a failure. */
+/** Parses a configuration, and fails if it is too large to read completely. A part of it would lead to false statements. */
 export async function readWhole(files: ConfigFiles): Promise<Outcome<ReadConfig>> {
   const { readConfigOf } = await import('#parsers/keepalived/read.ts')
   const read = readConfigOf(files)

@@ -1,3 +1,5 @@
+/** Finds the keepalived.conf of a keepalived that runs in a container or another mount namespace, and maps its path to the host. */
+
 import { dirname, resolve } from 'node:path'
 import { defaultConfigs } from '#parsers/host/keepalived-process.ts'
 import { findHostSide, findMount, type Mount, translatePath } from '#parsers/host/mounts.ts'
@@ -7,26 +9,26 @@ import { isSameFile, readMounts, readStartFolder } from './processes.ts'
 
 type NeededProbes = Pick<Probes, 'readFile' | 'describeFile'>
 
-/** The keepalived.conf of a keepalived that has its own files. Plain JSON. */
+/** The keepalived.conf of a keepalived that has its own file system. Plain JSON. */
 export interface ContainerFile {
   /** A name that outlasts the container: the path on the host if there is one, otherwise that in the container. */
   readonly path: string
   /** Where the check reads it. */
   readonly source: string
-  /** The container has a copy of it, so only a restart loads a change. */
+  /** Set if the container has a copy of the file, so that only a restart loads a change. */
   readonly isCopied?: true
-  /** `path` is that in the container. */
+  /** Set if `path` is the path in the container. */
   readonly isInside?: true
 }
 
-/** A keepalived that has its own files, and its option -f. */
+/** A keepalived that has its own file system, and its option -f. */
 export interface Contained {
   readonly pid: number
   readonly root: string
   readonly config: string | undefined
 }
 
-/** Probes for files that take paths as a process sees them. */
+/** Returns file probes that resolve paths below `root`, as a process in a container sees them. */
 export function seenFrom<T extends Pick<Probes, 'readFile' | 'readFileStart' | 'describeFile'>>(
   root: string | undefined,
   probes: T,
@@ -40,10 +42,16 @@ export function seenFrom<T extends Pick<Probes, 'readFile' | 'readFileStart' | '
   }
 }
 
-/** systemd hides or replaces these folders for a service, and keepalived itself does that for net_namespace. */
+/**
+ * Matches directories whose mounts do not indicate a container.
+ * systemd hides or replaces them for a service, and keepalived itself does that for net_namespace.
+ */
 const ofServices = /^\/(?:run|proc|sys|dev|tmp|var\/tmp|home|root|etc\/netns)(?:\/|$)/
 
-/** Whether a process has another root folder than the check, or at least other files in some folder. */
+/**
+ * Compares the mounts of a process with those of the check. `root`: it has another root directory.
+ * `some`: it has other files in some directory.
+ */
 export function compareMounts(own: readonly Mount[], ofCheck: readonly Mount[]): 'root' | 'some' | 'same' {
   // A process that is ending has no mounts.
   if (own.length === 0) return 'same'

@@ -1,4 +1,7 @@
-/** Keeps counters of the kernel from one run to the next. Several checks read them, so a rise stays in the file for a while. */
+/**
+ * Saves kernel counters from one run to the next, to find those that are rising.
+ * Several checks read them, so a rise stays in the file for a while.
+ */
 
 import type { Deadline } from '@lvs/plugin'
 import { openStored } from '../files/stored-file.ts'
@@ -6,32 +9,32 @@ import { storedFiles } from '../files/stored-files.ts'
 import type { Probes } from '../probes.ts'
 import { readUptime } from './processes.ts'
 
-/** A counter has risen by so much within the last seconds. */
+/** The rise of a counter: `by` within the last `seconds`. */
 export interface Rise {
   readonly by: number
   readonly seconds: number
   /** Seconds since a run has last seen it rise. */
   readonly ago?: number
-  /** It is proven to have risen for so many seconds. One short burst has 0. */
+  /** Seconds for which the counter has provably risen. One short burst has 0. */
   readonly lasted?: number
 }
 
-/** Callers with different counters need different files. */
+/** The state file for a set of counters. Callers with different counters need different files. */
 interface Place {
   readonly name: string
   /** Milliseconds for which a rise counts. */
   readonly keptMs: number
 }
 
-/** Between two times, in milliseconds since the epoch. */
+/** A rise between two times, in milliseconds since the epoch. */
 type Step = readonly [by: number, from: number, until: number]
 type Stored = readonly [name: string, value: number, steps: readonly Step[]]
 
-/** A rise counts as long as errors in the log do by default. */
+/** The default file. A rise counts as long as errors in the log do by default. */
 const ofKernel: Place = { name: 'counters', keptMs: 900_000 }
 const maxSteps = 100
 
-/** The counters that have risen lately. The first run finds none, and neither does the first one after a reboot. */
+/** Returns the counters that have risen lately. The first run finds none, and neither does the first one after a reboot. */
 export async function findRises(
   read: () => Promise<ReadonlyMap<string, number>>,
   probes: Probes,

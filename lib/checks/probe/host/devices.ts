@@ -4,12 +4,12 @@ import { type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { readKernelFile } from './sources.ts'
 
-/** A line of an interface has 130 bytes. */
+/** Maximum bytes of /proc/net/dev. The line of an interface has 130 bytes. */
 const limit = 16 * 1024 * 1024
 
 /**
- * The interfaces of a network namespace with their received packets, without starting a program.
- * @param net `/proc/net`, or `/proc/PID/net` of a process
+ * Returns the interfaces of a network namespace with their received packets, without starting a program.
+ * `net` is `/proc/net`, or `/proc/PID/net` of a process.
  */
 export async function readDevices(
   net: string,

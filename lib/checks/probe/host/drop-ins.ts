@@ -1,3 +1,5 @@
+/** Reads unit and configuration files of systemd, and their drop-ins, with the precedence that systemd uses. */
+
 import { unique } from '#core/lists.ts'
 import { valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
@@ -12,14 +14,14 @@ export interface SystemdFile {
   readonly text: string | undefined
 }
 
-/** A file in an earlier folder replaces one with the same name in a later folder. */
+/** The directories that systemd searches. A file in an earlier one replaces a file with the same name in a later one. */
 const folders: readonly string[] = ['/etc', '/run', '/usr/local/lib', '/usr/lib', '/lib'].map(
   root => `${root}/systemd`,
 )
 
 /**
- * The file that systemd reads; undefined if no folder has it.
- * @param name `journald.conf`, `system/keepalived.service`
+ * Returns the file that systemd reads for a name such as `journald.conf` or `system/keepalived.service`.
+ * Undefined if no directory has it.
  */
 export function readSystemdFile(name: string, probes: NeededProbes): Promise<SystemdFile | undefined> {
   return readShared(`systemd/${name}`, () => findFile(name, probes), probes)
@@ -33,7 +35,7 @@ async function findFile(name: string, probes: NeededProbes): Promise<SystemdFile
   return undefined
 }
 
-/** Its drop-in files, in the order in which systemd reads them. */
+/** Returns the drop-ins of a systemd file, in the order in which systemd reads them. */
 export function readDropIns(name: string, probes: NeededProbes): Promise<readonly SystemdFile[]> {
   return readShared(`systemd/${name}.d/`, () => findDropIns(name, probes), probes)
 }

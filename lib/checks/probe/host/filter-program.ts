@@ -12,10 +12,13 @@ export type FirewallProbes = Pick<
   'command' | 'findProgram' | 'readFile' | 'thisHost' | 'noteGap' | 'door'
 >
 
-/** The checks of an agent share the output of a program. With 50,000 rules, a second copy of its values needs 40 MB. */
+/**
+ * Caches the parsed output of each command.
+ * The checks of an agent share that output, and with 50,000 rules a second copy of its values needs 40 MB.
+ */
 const parsed = new WeakMap<CommandResult, Map<string, unknown>>()
 
-/** Runs a program that prints rules of the packet filter. `parse` returns undefined if the output has an unknown format. */
+/** Runs a program that prints firewall rules. `parse` returns undefined if the output has an unknown format. */
 export async function askFilterProgram<T>(
   words: readonly string[],
   parse: (stdout: string, stderr: string) => T | undefined,

@@ -2,12 +2,12 @@ import type { ArpRule } from '#parsers/firewall/arp-rules.ts'
 import type { Ruleset } from '#parsers/firewall/ruleset.ts'
 import type { Failure } from '../outcome.ts'
 
-/** The packet filters of this network namespace. */
+/** The firewall rules of this network namespace. */
 export interface FirewallReading {
   /** The commands that were used: `nft -j list ruleset`, `iptables-save`. */
   readonly asked: readonly string[]
   readonly ruleset: Ruleset
-  /** Those of nftables, if it has any. */
+  /** The ARP rules of nftables, if it has any. */
   readonly arpRules?: readonly ArpRule[]
   /** Why some rules are missing. The others can still show a fault. */
   readonly gap?: Failure

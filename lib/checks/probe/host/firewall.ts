@@ -21,9 +21,10 @@ import { readTextFile } from './text-file.ts'
 import { readTcFilters } from './traffic-control.ts'
 
 /**
- * All rules, from nft, iptables, tc and IPsec. A program runs only if the kernel already has its tables, because root would load the
- * kernel modules with it. If a permission is missing, the hint grants it.
- * @param usesIpv6 false saves the search for legacy rules of IPv6, which costs a call of sudo
+ * Reads all firewall rules, from nft, iptables, tc and IPsec.
+ * A program runs only if the kernel already has its tables, because root would load the kernel modules with it.
+ * If a permission is missing, the hint grants it.
+ * If `usesIpv6` is false, it skips the legacy rules of IPv6, which cost a call of sudo.
  */
 export async function readFirewall(
   probes: FirewallProbes,
@@ -66,7 +67,7 @@ export async function readFirewall(
   })
 }
 
-/** Rules of nftables that no program has shown completely. */
+/** Returns a failure if nftables has rules that no program has shown completely. */
 async function findNftGap(
   listings: readonly Listing[],
   saves: readonly Save[],
@@ -95,7 +96,10 @@ async function findNftGap(
     : failure('malformed', `${text}, and ${save.command} does not show them`, inspectOutput(save.command))
 }
 
-/** Only root may read which queues have a reader. A kernel without this file has none. */
+/**
+ * Treats rules that queue packets as drops if no program reads the queue. Only root may read which queues have a reader.
+ * A kernel without this file has none.
+ */
 async function judgeQueues(ruleset: Ruleset, probes: FirewallProbes): Promise<Ruleset> {
   if (!hasQueues(ruleset)) return ruleset
   const queues = await readTextFile('/proc/net/netfilter/nfnetlink_queue', 1_000_000, probes)
@@ -105,12 +109,15 @@ async function judgeQueues(ruleset: Ruleset, probes: FirewallProbes): Promise<Ru
   return read.size === 0 && text !== '' ? ruleset : dropUnread(ruleset, read)
 }
 
-/** A kernel without a list of modules may have nftables built in. */
+/** True if the module nf_tables is loaded, or if the kernel has no list of modules: it may then have nftables built in. */
 async function mayHaveNftables(probes: FirewallProbes): Promise<boolean> {
   return (await readModules(probes))?.has('nf_tables') ?? true
 }
 
-/** The policies of IPsec, as rules of a packet filter. Most hosts have never dropped a packet because of one, and need no program. */
+/**
+ * Returns the policies of IPsec as firewall rules.
+ * Most hosts have never dropped a packet because of one, and then no program runs.
+ */
 async function readIpsecPolicies(
   probes: Pick<Probes, 'command' | 'findProgram' | 'readFile' | 'thisHost' | 'noteGap'>,
   deadline: Deadline,
@@ -132,12 +139,13 @@ interface Listing extends NftReading {
   readonly isWhole: boolean
 }
 
-/** With more tables of its own, the check asks nft for all rules at once. */
+/** Maximum number of tables to list one by one. With more, the check lists the whole ruleset at once. */
 const tableLimit = 4
 
 /**
- * nft needs 6 KB of memory for each rule that it prints, ten times as much as iptables-save. So on a host with rules of iptables,
- * this lists only the chains. A sudoers file may allow nothing but the whole ruleset, so the check falls back to that.
+ * Runs the first listing of nft. nft needs 6 KB of memory for each rule that it prints, ten times as much as iptables-save.
+ * So on a host with rules of iptables, this lists only the chains.
+ * A sudoers file may allow nothing but the whole ruleset, so the check falls back to that.
  */
 async function listNft(probes: FirewallProbes, deadline: Deadline): Promise<Outcome<Listing>> {
   const chains = await askNft('chains', probes, deadline)
@@ -148,8 +156,8 @@ async function listNft(probes: FirewallProbes, deadline: Deadline): Promise<Outc
 }
 
 /**
- * The listings with the rules that iptables-save has not shown.
- * @param shown chains such as `ip filter INPUT`
+ * Returns the listings of nft with the rules that iptables-save has not shown.
+ * `shown` contains chains such as `ip filter INPUT`.
  */
 async function completeNft(
   first: Listing,
@@ -184,12 +192,12 @@ async function askNft(
 /** What one of the programs `iptables-save`, `iptables-legacy-save` and `iptables-nft-save` has printed. */
 interface Save {
   readonly command: string
-  /** Undefined if the usual program does not show it. */
+  /** The variant of iptables. Undefined if the usual program does not show it. */
   readonly variant: Variant | undefined
   readonly ruleset: Ruleset
-  /** It has skipped chains that only nft can show. */
+  /** True if the program has skipped chains that only nft can show. */
   readonly hasSkipped: boolean
-  /** It has warned that the kernel has tables of the legacy variant too. */
+  /** True if the program has warned that the kernel has tables of the legacy variant too. */
   readonly seesLegacy: boolean
 }
 
@@ -200,8 +208,8 @@ interface IptablesReading {
 }
 
 /**
- * The rules of both variants of iptables, each once. The usual program is one of them. The other one has a name of its own.
- * @param needsNft the kernel may have rules of iptables-nft
+ * Reads the rules of both variants of iptables, each once. The usual program is one of them.
+ * The other one has a name of its own. `needsNft` is true if the kernel may have rules of iptables-nft.
  */
 async function readIptables(
   family: 4 | 6,
@@ -248,7 +256,7 @@ function isEmpty({ ruleset, seesLegacy, hasSkipped }: Save): boolean {
   return ruleset.length === 0 && !seesLegacy && !hasSkipped
 }
 
-/** Undefined if this user may not read their names. */
+/** Returns the names of the legacy tables in the kernel. Undefined if this user may not read them. */
 async function listLegacyTables(
   family: 4 | 6,
   probes: FirewallProbes,
@@ -258,7 +266,7 @@ async function listLegacyTables(
   return names.kind === 'missing' ? [] : undefined
 }
 
-/** @param program the one that changes these rules */
+/** Runs an iptables-save command and parses its output. `program` is the program that changes these rules. */
 function askSave(
   command: string,
   program: string,
@@ -278,7 +286,10 @@ function askSave(
   return askFilterProgram([command], parse, probes, deadline)
 }
 
-/** Up to 1.8.7, the output does not name the variant. An empty one never does. Every user may ask for the version. */
+/**
+ * Finds out the variant of iptables with --version, which every user may run.
+ * Up to 1.8.7, the output of iptables-save does not name the variant, and an empty output never does.
+ */
 async function addVariant(
   save: Save,
   program: string,
@@ -300,7 +311,7 @@ function hasSameRules(one: Save, other: Save): boolean {
   return one === other || format(one) === format(other)
 }
 
-/** `filter` */
+/** Returns the table of a chain, such as `filter`. */
 function tableOf({ table }: Ruleset[number]): string {
   return table.split(' ')[1] ?? ''
 }

@@ -1,3 +1,8 @@
+/**
+ * Examines this host's route and neighbour entry for an address that does not respond, to find out whether this host itself
+ * is the reason.
+ */
+
 import type { Deadline } from '@lvs/plugin'
 import { familyOf } from '#core/address.ts'
 import { isInSubnet } from '#core/subnet.ts'
@@ -13,31 +18,31 @@ import { readNeighbours } from './neighbours.ts'
 /** Where the packets of this host for an address go first. Plain JSON. */
 export interface FirstHop {
   readonly address: string
-  /** This host has no route, or one that discards the packets. */
+  /** Set if this host has no route, or one that discards the packets. */
   readonly lack?: 'no route' | 'blackhole' | 'prohibit' | 'unreachable'
   readonly route?: RouteEntry
-  /** What this host knows of the router, or of the address itself on a link. */
+  /** The neighbour entry of the router, or of the address itself if it is on the link. */
   readonly neighbour?: Neighbour
-  /** The address belongs to the network of this interface, but the route leads to a router. */
+  /** The interface whose network contains the address, although the route leads to a router. */
   readonly ownLink?: string
-  /** The address answers ping on that link, but not by the route. */
+  /** True if the address answers ping on `ownLink`, but not by the route. */
   readonly answersDirectly?: boolean
-  /** Packets for the address do not even reach the interface. */
+  /** Set if packets for the address do not even reach the interface. */
   readonly isHeld?: true
-  /** MAC addresses that answer ARP, although the neighbour entry is permanent. Missing if nobody may ask. */
+  /** The MAC addresses that answer ARP, if the neighbour entry is permanent. Missing if this user may not send ARP requests. */
   readonly macs?: readonly string[]
-  /** A host on this link answers ARP for the address, so it is up. */
+  /** Set if a host on this link answers ARP for the address, so that it is up. */
   readonly answersArp?: true
-  /** This MAC address answers for it, but the entry of this host had another one. The answer has corrected the entry. */
+  /** The MAC address that answers for the address, if the entry of this host had another one. The reply has corrected the entry. */
   readonly movedTo?: string
 }
 
 type NeededProbes = Pick<Probes, 'command' | 'findProgram' | 'ping' | 'thisHost' | 'isKnownStale'>
 
 /**
- * Looks at the first hop after an address has not answered: is this host itself the reason? A suspicion is tested, because a
- * strange route or entry may be intended.
- * @param scope `this host` does not find out `answersArp`, which costs two programs and a second
+ * Examines the first hop to an address that has not responded.
+ * It tests each suspicion, because a strange route or entry may be intended.
+ * With `scope` set to `this host`, it skips `answersArp`, which costs two programs and a second.
  */
 export async function findFirstHop(
   address: string,
@@ -84,12 +89,13 @@ export async function findFirstHop(
   return macs.includes(neighbour.mac) ? { ...hop, answersArp: true } : { ...hop, movedTo: macs[0] }
 }
 
-/** Seconds: longer than a look takes. */
+/** Seconds within which a neighbour entry counts as recently updated. This is longer than a snapshot takes. */
 const lately = 3
 
 /**
- * The kernel looks for a neighbour, or verifies an old entry, as soon as a packet passes the packet filter. Right after a packet
- * was sent, an unused entry shows that this one did not pass.
+ * True if the neighbour entry is missing or has been stale for a while.
+ * The kernel resolves a neighbour, or verifies an old entry, as soon as a packet passes the firewall.
+ * So right after a packet was sent, an unused entry shows that it did not pass.
  */
 function isUnused(neighbour: Neighbour | undefined): boolean {
   if (neighbour === undefined) return true
@@ -113,7 +119,7 @@ function findLink(address: string, interfaces: readonly Interface[]): string | u
   )?.name
 }
 
-/** Pings the address both ways. */
+/** True if the address answers a ping sent directly on the link, but not one sent by the route. */
 async function isBypassBetter(
   target: string,
   source: string,

@@ -1,3 +1,5 @@
+/** Quick ARP and neighbour discovery probes, which send their requests in parallel and wait only for a moment. */
+
 import type { Deadline } from '@lvs/plugin'
 import {
   type ArpingRequest,
@@ -13,12 +15,15 @@ import type { Arping } from './arp.ts'
 
 type NeededProbes = Pick<Probes, 'command' | 'door'>
 
-/** Seconds. A host answers within milliseconds, but Linux delays each answer of proxy ARP by 0.4 s on average. */
+/**
+ * Seconds to wait for replies.
+ * A host answers within milliseconds, but Linux delays each reply of proxy ARP by 0.4 s on average.
+ */
 export const glanceSeconds = 0.5
 
 /**
  * Sends all ARP requests at once, and listens only for a moment. arping cannot do that, so each request needs a process.
- * undefined if that does not work here: `askArp` then uses sudo, or explains the problem.
+ * Returns undefined if that does not work here: `askArp` then uses sudo, or explains the problem.
  */
 export async function glanceArp(
   { program, kind }: Arping,
@@ -26,14 +31,14 @@ export async function glanceArp(
   probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Round | undefined> {
-  // The others may stop at the first answer, or keep answers in a buffer.
+  // The other variants of arping may stop at the first reply, or keep replies in a buffer.
   if (!kind.endsWith('iputils') || endsAtFirstAnswer(kind, request)) return undefined
   const argv = ['-s', 'INT', `${glanceSeconds}`, program, ...arpingArguments(kind, { ...request, count: 1 })]
   const parse = (stdout: string) => (request.quiet && hasAnnounced(stdout) ? undefined : parseArping(stdout))
   return runAtOnce(request.count, ['timeout', argv], parse, probes, deadline)
 }
 
-/** The same with neighbour solicitations. */
+/** Like `glanceArp`, with neighbour solicitations. */
 export function glanceNdisc(
   program: string,
   request: Omit<ArpingRequest, 'quiet'>,

@@ -1,3 +1,5 @@
+/** Finds the stopped or failed systemd service that may be the reason for a closed port. */
+
 import type { Deadline } from '@lvs/plugin'
 import { orderBy, unique } from '#core/lists.ts'
 import { type IdleUnit, parseIdleUnits, unitProperties } from '#parsers/host/unit-states.ts'
@@ -9,11 +11,11 @@ import { findLastError, readUnitLog } from './unit-log.ts'
 
 type NeededProbes = Pick<Probes, 'command' | 'readFile' | 'listFolder'>
 
-/** A service that does not run. */
+/** A systemd service that does not run. */
 export interface Unit extends Pick<IdleUnit, 'unit' | 'state' | 'isDisabled'> {
-  /** Since its end. */
+  /** Seconds since the service ended. */
   readonly seconds?: number
-  /** Its last one before a failure, without secrets. */
+  /** The last error in its log before it failed, without secrets. */
   readonly error?: string
   /** Those of the closed ports that its command line or its files in /etc name. */
   readonly ports: readonly number[]
@@ -21,7 +23,7 @@ export interface Unit extends Pick<IdleUnit, 'unit' | 'state' | 'isDisabled'> {
 
 const [nameLimit, unitLimit, fileLimit, byteLimit] = [10_000, 30, 100, 1_000_000]
 
-/** The likeliest reason for a closed port comes first. */
+/** The order of states, with the likeliest reason for a closed port first. */
 const order: readonly IdleUnit['state'][] = [
   'failed',
   'restarting',
@@ -32,8 +34,8 @@ const order: readonly IdleUnit['state'][] = [
 ]
 
 /**
- * The services that are configured for these closed ports, and all that have failed. The kernel does not remember who had a
- * port, so the settings must show it. Empty without systemd. Every user may ask.
+ * Returns the inactive services that are configured for these closed ports, and all that have failed.
+ * The kernel does not record who had a port, so the settings must show it. Empty without systemd. Needs no privilege.
  */
 export async function findIdleUnits(
   ports: readonly number[],
@@ -102,16 +104,16 @@ export function namesPort(command: string, settings: readonly string[], port: nu
   )
 }
 
-/** Keys, and files that no program reads. */
+/** Matches the files to skip: keys, and files that no program reads. */
 const skipped = /key|secret|passw|available|\.(?:example|pem|crt|bak|old|orig|rpm\w+|dpkg-\w+)$|~$/i
-/** The same, unless it is a file such as ssl.conf, or sites-enabled/shop.example.com. */
+/** Matches names that are skipped too, unless they match `enabled`, as ssl.conf and sites-enabled/shop.example.com do. */
 const doubtful = /cert|ssl|example/i
 const enabled = /\.(?:conf|cfg)$|-enabled\/[^/]*$/
-/** nginx allows several directives on a line. */
+/** Matches a directive that says where to listen. nginx allows several directives on a line. */
 const listening = /(?:^|[;{])[ \t]{0,40}"?[\w-]{0,20}(?:bind|listen|(?<![a-z])port)\b[^;\n]{0,200}/gim
 const comments = /#.*|^[ \t]{0,40};.*/gm
 
-/** The lines that say where to listen, in these files and folders. */
+/** Returns the lines that say where to listen, in these files and directories. */
 export async function readSettings(paths: readonly string[], probes: NeededProbes): Promise<string[]> {
   const [queue, lines]: [string[], string[][]] = [[...paths], []]
   for (const [at, path] of queue.entries()) {

@@ -62,7 +62,7 @@ export async function readFouPorts(
 ): Promise<Outcome<readonly FouPort[]>> {
   const read = await runIp(['-j', 'fou', 'show'], parseFouPorts, probes, deadline)
   if (read.ok) return read
-  // Without the module fou, the kernel does not know the question.
+  // Without the module fou, the kernel does not know this request.
   if (read.kind === 'unreachable' && read.text.includes('No such file or directory')) return success([])
   return noteGap('the ports for GUE', read, probes)
 }
@@ -75,7 +75,7 @@ export async function askIp<T>(
   deadline: Deadline,
 ): Promise<Outcome<T>> {
   const read = await runIp(argv, parse, probes, deadline)
-  // "No route" is an answer to `route get`.
+  // "No route" is a valid result of `route get`.
   if (read.ok || (read.kind === 'unreachable' && argv.includes('get'))) return read
   const isRouting: boolean = argv.includes('route') || argv.includes('rule')
   const subject = isRouting ? 'routes' : argv.includes('neigh') ? 'neighbours' : 'interfaces'

@@ -29,8 +29,9 @@ const questions = {
 export type Question = keyof typeof questions
 
 /**
- * The whole output of ipvsadm. The caller notes a failure as a gap, because it knows whether a missing permission matters.
- * @param enter the words before ipvsadm that lead into another network namespace
+ * Runs ipvsadm and returns its whole output.
+ * The caller records a failure as a gap, because it knows whether a missing permission matters.
+ * `enter` are the words before ipvsadm that lead into another network namespace.
  */
 export async function askLimits(
   question: Question,
@@ -51,7 +52,7 @@ export async function readIpvsLimits(
   const ask = async <T>(question: Question, parse: (text: string) => T | undefined) => {
     const output = await askLimits(question, [], probes, deadline)
     if (output.ok) return parse(output.value)
-    // The check asks because of --firewall, and reports this permission with the packet filter.
+    // The check runs this because of --firewall, and reports the missing permission together with the firewall.
     if (output.kind !== 'denied') noteGap(formats[question], output, probes)
     return undefined
   }

@@ -1,3 +1,5 @@
+/** Recognizes the virtual servers that kube-proxy or kube-router has added to the IPVS table. */
+
 import type { Deadline } from '@lvs/plugin'
 import { addressesOf } from '#core/address.ts'
 import { formatService } from '#core/service.ts'
@@ -19,7 +21,7 @@ const programs = [
   { program: 'kube-router', device: 'kube-dummy-if' },
 ] as const
 
-/** The default range of Kubernetes. */
+/** The default range of node ports in Kubernetes. */
 const nodePorts = { first: 30_000, last: 32_767 } as const
 
 async function findProgram(probes: Pick<Probes, 'readFile'>): Promise<(typeof programs)[number] | undefined> {
@@ -32,7 +34,10 @@ export async function hasKubernetes(probes: Pick<Probes, 'readFile'>): Promise<b
   return (await findProgram(probes)) !== undefined
 }
 
-/** Finds the virtual servers of another program, in the network namespace of the check. Other hosts cost no process. */
+/**
+ * Finds the virtual servers of another program, in the network namespace of the check.
+ * On a host without such a program, it starts no process.
+ */
 export async function findOtherOwner(
   services: readonly TableService[],
   probes: Pick<Probes, 'readFile' | 'command' | 'thisHost'>,
@@ -46,7 +51,10 @@ export async function findOtherOwner(
   return { program: owner.program, services: own.map(({ service }) => formatService(service)) }
 }
 
-/** A node port is on the addresses of the host, VIPs included. It has the same real servers as its cluster address. */
+/**
+ * Selects the virtual servers on these addresses, and their node ports.
+ * A node port is on the addresses of the host, VIPs included. It has the same real servers as its cluster address.
+ */
 function selectOwned(services: readonly TableService[], addresses: ReadonlySet<string>): TableService[] {
   const isOnDevice = ({ service }: TableService) =>
     service.kind === 'address' && addresses.has(service.address)

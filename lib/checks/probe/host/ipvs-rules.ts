@@ -1,3 +1,5 @@
+/** Reads the virtual servers of an ipvsadm rules file: the one that --config names, or the one that the host loads at boot. */
+
 import { type Deadline, remaining, withinSeconds } from '@lvs/plugin'
 import { quote } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
@@ -31,7 +33,10 @@ export interface RulesText {
 
 export interface RulesFile extends Omit<Rules, 'services'> {
   readonly path: string
-  /** If the file is not complete, only those that the table lacks: for the others, the table is the better source. */
+  /**
+   * The virtual servers of the file.
+   * If the file is not complete, only those that the IPVS table lacks: for the others, the table is the better source.
+   */
   readonly virtualServers: readonly VirtualServer[]
 }
 
@@ -46,7 +51,7 @@ export function findRulesText({ sources: { main } }: ConfigFiles): RulesText | u
   return file !== undefined && isRulesFile(text) ? { path: file.path, text } : undefined
 }
 
-/** @param live the entries of the kernel's table */
+/** Parses a rules file, and resolves its host and port names. `live` are the entries of the kernel's table. */
 export async function readRules(
   { path, text }: RulesText,
   live: readonly TableService[],
@@ -71,7 +76,10 @@ export async function readRules(
   return { ...rules, path, virtualServers }
 }
 
-/** For checks that only need the addresses of a rules file. check_ipvs_drift reports whether ipvsadm can load it. */
+/**
+ * Returns the model of a rules file, for checks that only need its addresses. check_ipvs_drift reports whether ipvsadm can
+ * load it.
+ */
 export async function readRulesModel(
   files: ConfigFiles,
   probes: RulesProbes,
@@ -140,7 +148,10 @@ export async function readBootRules(
   return text.kind === 'missing' ? undefined : text
 }
 
-/** Red Hat has a unit. Debian has an init script, and from 13 on a unit too. Both do nothing without AUTO="true". */
+/**
+ * Returns the path of the rules file that is loaded at boot. Red Hat has a unit.
+ * Debian has an init script, and from 13 on a unit too. Both do nothing without AUTO="true".
+ */
 async function findBootRules(probes: RulesProbes): Promise<string | undefined> {
   const exists = async (path: string): Promise<boolean> => (await probes.describeFile(path)).ok
   const isEnabled: boolean = await exists('/etc/systemd/system/multi-user.target.wants/ipvsadm.service')

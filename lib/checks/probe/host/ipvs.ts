@@ -1,3 +1,5 @@
+/** Reads the IPVS table, its counters and its connections, from /proc, from ipvsadm or from a saved file. */
+
 import type { Deadline } from '@lvs/plugin'
 import { decodeSavedText } from '@lvs/plugin/text'
 import { elsewhere, fix, inspect } from '#core/action.ts'
@@ -25,11 +27,14 @@ export interface FoundTable {
   readonly from: string
 }
 
-/** Ten times the size of a table with 65,536 real servers. */
+/** Maximum bytes of a table: ten times the size of one with 65,536 real servers. */
 const tableLimit = 64 * 1024 * 1024
-/** If the table changes while it is read, a virtual server may be missing or appear twice. */
+/** Maximum number of reads. If the table changes while it is read, a virtual server may be missing or appear twice. */
 const attemptLimit = 5
-/** At most the length of the shortest line of a virtual server: `FWM  00000001 rr` with its line end. */
+/**
+ * Bytes per read that return at most one virtual server. This is no more than its shortest line:
+ * `FWM  00000001 rr` with its line end.
+ */
 const shortPiece = 16
 
 /** Reads a saved table. An incomplete table is a failure of kind `malformed`. */
@@ -73,7 +78,7 @@ export async function readProcTable(
   return readText(text, path, 'proc')
 }
 
-/** The total counters of IPVS, in the network namespace of a process or in our own. Every user may read them. */
+/** Returns the total counters of IPVS, in the network namespace of a process or in that of the check. Every user may read them. */
 export async function readStatistics(
   pid: number | undefined,
   probes: Pick<Probes, 'readFile'>,
@@ -82,7 +87,10 @@ export async function readStatistics(
   return parseTextFile(path, 65_536, parseStatistics, probes)
 }
 
-/** The same at this very moment: the kernel only renews the totals every two seconds. `ipvsadm -Z` does not reset these. */
+/**
+ * Returns the up-to-date totals of IPVS from its per-CPU counters.
+ * The kernel only updates those of `readStatistics` every two seconds. `ipvsadm -Z` does not reset these.
+ */
 export async function readLiveStatistics(
   pid: number | undefined,
   probes: Pick<Probes, 'readFile'>,
@@ -92,8 +100,8 @@ export async function readLiveStatistics(
 }
 
 /**
- * The counters of each virtual server. Only ipvsadm shows them, and only to root.
- * @param enter the words before ipvsadm that lead into another network namespace
+ * Returns the counters of each virtual server. Only ipvsadm shows them, and only to root.
+ * `enter` are the words before ipvsadm that lead into another network namespace.
  */
 export async function askCounters(
   enter: readonly string[],
@@ -109,12 +117,12 @@ export async function askCounters(
   return failure('malformed', 'the output of ipvsadm --stats has an unknown format', hint)
 }
 
-/** Several thousand connections: the kernel sorts them by a hash, so the first ones are a fair sample. */
+/** Bytes to read, enough for several thousand connections. The kernel sorts them by a hash, so the first ones are a fair sample. */
 const sampleSize = 512 * 1024
 
 /**
- * TCP connections that this director forwards: all of them, or a sample. Every user may read them.
- * @param origin `SYNC`: instead, those that the other director forwards. The sync daemons copy them
+ * Returns the TCP connections that this director forwards: all of them, or a sample. Every user may read them.
+ * With `origin` set to `SYNC`, it returns those that the other director forwards, which the sync daemons copy.
  */
 export async function readConnections(
   pid: number | undefined,
@@ -127,14 +135,14 @@ export async function readConnections(
 }
 
 /**
- * The table without what always changes: its numbers of connections, and since Linux 7.1 also the size of the table of
- * connections, which grows and shrinks with them.
+ * Returns the table without what always changes: its numbers of connections, and since Linux 7.1 also the size of the table
+ * of connections, which grows and shrinks with them.
  */
 function shapeOf(text: string): string {
   return text.replace(/\(size=\d+\)/, '').replace(/(?<![ \t])[ \t]+-?\d+[ \t]+-?\d+[ \t]*$/gm, '')
 }
 
-/** Either the kernel has no ip_vs, or this user cannot see anything in the folder. */
+/** Finds out why the file ip_vs is missing: either the kernel has no IPVS, or this user cannot see anything in the directory. */
 async function explainMissing(
   net: string,
   problem: Failure,

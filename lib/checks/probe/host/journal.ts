@@ -1,3 +1,5 @@
+/** Reads the messages of keepalived and the kernel from the systemd journal, with journalctl. */
+
 import { type Deadline, remaining, withinSeconds } from '@lvs/plugin'
 import { limits } from '#core/limits.ts'
 import { withTimeout } from '#core/sudoers-word.ts'
@@ -24,7 +26,7 @@ import { explainExit } from './program-output.ts'
 /** The messages of keepalived and the kernel, oldest first. Some may be older than requested. */
 export interface JournalEnd {
   readonly keepalived: readonly LogLine[]
-  /** Empty if they were not requested. */
+  /** The lines of the kernel. Empty if they were not requested. */
   readonly kernel: Outcome<readonly LogLine[]>
   readonly completeSince: number | undefined
   readonly knowsKeepalived: boolean
@@ -74,7 +76,7 @@ export async function readJournal(
   const isCut = keepalived.value.cut !== undefined
   const isEmpty = own.length === 0 && others.length === 0 && !isCut
   const lacksStart = request.parent !== undefined && findLastStart(own)?.pid !== request.parent
-  // Older rules for sudo do not allow this question, and sudo mails each refusal.
+  // Older rules for sudo do not allow this query, and sudo sends an e-mail for each refusal.
   const isAsked = request.matches === undefined && (isEmpty || (lacksStart && !isCut && !withSudo))
   const first = isAsked ? await readFirstTime(request, withSudo, probes, deadline) : undefined
   if (isEmpty && first?.ok !== true) return first ?? emptyJournal
@@ -112,7 +114,7 @@ export function keepalivedArguments({
   ]
 }
 
-/** Also selects what journald reports about the unit, such as dropped messages. */
+/** Returns the arguments for keepalived's lines, and for what journald reports about the unit, such as dropped messages. */
 function withLossNotices(request: LogRequest): readonly string[] {
   const { matches, unit = matches === undefined ? keepalivedUnit : undefined } = request
   const argv = keepalivedArguments(request)
@@ -162,7 +164,7 @@ interface Lines {
   readonly last?: JournalPlace
 }
 
-/** Reads older lines too, if a flood has displaced some that are needed. */
+/** Runs journalctl, and repeats it for older lines if a flood has displaced some that are needed. */
 async function readBack(
   argv: readonly string[],
   needed: number | undefined,
@@ -197,7 +199,10 @@ async function readOlderStates(
   return older.ok ? older.value.lines : []
 }
 
-/** journald deletes its oldest files, so a quiet keepalived may have no line in a healthy journal. */
+/**
+ * Returns the time of the oldest entry in the journal. journald deletes its oldest files, so a quiet keepalived may have no
+ * line in a healthy journal.
+ */
 async function readFirstTime(
   request: LogRequest,
   withSudo: boolean,
@@ -209,7 +214,10 @@ async function readFirstTime(
   return read.value.last === undefined ? emptyJournal : success(read.value.last.time)
 }
 
-/** The journal may have contained older lines, which were deleted. */
+/**
+ * Returns the time since which the lines are known to be complete.
+ * The journal may have contained older lines, which were deleted.
+ */
 function findBeginning(own: Lines, others: readonly LogLine[], since: number): number | undefined {
   const times = (own.cut !== undefined ? own.lines : [...own.lines, ...others]).flatMap(
     ({ time }) => time ?? [],

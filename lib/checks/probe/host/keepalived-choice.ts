@@ -1,3 +1,5 @@
+/** Decides which keepalived a check means on a host that runs several, or reports that the choice is ambiguous. */
+
 import { joinWords, quote, quoteWord } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import { type Failure, failure } from '../outcome.ts'
@@ -12,7 +14,7 @@ import { isSameFile, isStartedByRoot } from './processes.ts'
 
 type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
 
-/** True if this keepalived can run beside that of the service, which has a file of its own. */
+/** True if the running keepalived can run beside that of keepalived.service, which has a configuration file of its own. */
 export async function hidesOwnKeepalived(
   running: Keepalived,
   ofService: string,
@@ -24,7 +26,7 @@ export async function hidesOwnKeepalived(
   return (await relate(running, { config: ofService }, probes)) !== 'owner'
 }
 
-/** True if the keepalived of the host starts at boot, or has left its pid file behind. */
+/** True if the host's own keepalived should run: it starts at boot, or has left its pid file behind. */
 export async function isOwnExpected(other: Keepalived | undefined, probes: NeededProbes): Promise<boolean> {
   const pids = await Promise.all(listPidFiles({}).map(file => readPid(file, probes)))
   // A container may share /run with the host.
@@ -38,7 +40,7 @@ export function explainTwoFiles({ arguments: { config = '' } }: Keepalived, ofSe
   ])
 }
 
-/** A failure if several keepaliveds fit equally well, but use different configurations. */
+/** Returns a failure if several keepaliveds fit equally well, but use different configurations. */
 export async function explainSeveral(
   running: Keepalived,
   configId: string | undefined,

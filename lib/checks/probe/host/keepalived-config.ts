@@ -1,3 +1,8 @@
+/**
+ * Finds the keepalived.conf that a check should read: from its options, the running keepalived, the systemd service, or the
+ * defaults.
+ */
+
 import { dirname, resolve } from 'node:path'
 import type { Deadline } from '@lvs/plugin'
 import { quote } from '@lvs/plugin/text'
@@ -29,7 +34,7 @@ export interface ConfigLocation {
   readonly path: string
   /** Where the check reads it: `path`, or a path in `/proc/PID/root` for a container. */
   readonly source: string
-  /** undefined for the default of keepalived: the name of this host. */
+  /** keepalived's -i. Undefined for its default, the name of this host. */
   readonly configId: string | undefined
   /** -s of keepalived, which replaces net_namespace of the file. */
   readonly namespace: string | undefined
@@ -37,21 +42,21 @@ export interface ConfigLocation {
   readonly origin: 'request' | 'process' | 'service' | 'default'
   /** Only for a given path: the file that keepalived or its service uses instead. */
   readonly other?: string
-  /** It uses this file if the origin is `process`. Otherwise it may use another one. */
+  /** The running keepalived. It uses this file if the origin is `process`. Otherwise it may use another one. */
   readonly running: Keepalived | undefined
   /** The paths that may lead to the program of the running keepalived. Its version decides how to read the file. */
   readonly programs?: readonly string[]
-  /** `path` is that in the running container. */
+  /** Set if `path` is the path in the running container. */
   readonly isInside?: true
-  /** The file is in a container that does not run. The host may have another one with this path. */
+  /** Set if the file is in a container that does not run. The host may have another file with this path. */
   readonly isGone?: true
   /** `/proc/PID/root` if the paths in this file are those of a container. */
   readonly root?: string
-  /** No keepalived uses this file, so `root` is only a guess. */
+  /** Set if no keepalived uses this file, so that `root` is only a guess. */
   readonly isDraft?: true
-  /** Of the keepalived that runs with this file, or did so last. undefined for keepalived.service. */
+  /** The container or unit of the keepalived that runs with this file, or did so last. Undefined for keepalived.service. */
   readonly manager?: Manager
-  /** keepalived.service would not start keepalived with this file. */
+  /** True if keepalived.service would not start keepalived with this file. */
   readonly isExtra?: boolean
 }
 
@@ -173,7 +178,7 @@ async function locateRunning(
   })
 }
 
-/** A keepalived runs, but with another file than the requested one. */
+/** Returns the location of a requested file while a keepalived runs with another one. */
 async function locateBeside(
   request: ConfigRequest & { readonly config: string },
   host: Host,
@@ -198,7 +203,7 @@ async function locateBeside(
   }
 }
 
-/** @param running a process whose arguments do not count */
+/** Returns the location of a file that no running keepalived uses. `running` is a process whose arguments do not count. */
 async function locateStopped(
   request: ConfigRequest,
   { service, ofService }: Host,
@@ -290,8 +295,9 @@ export async function findConfigAtBoot(path: string, probes: NeededProbes): Prom
 }
 
 /**
- * The paths that may lead to the program of a running keepalived. Only root may follow the link in /proc. It is also right
- * after an upgrade without a restart. The programs of this host say nothing about a container.
+ * Returns the paths that may lead to the program of a running keepalived.
+ * Only root may follow the link in /proc, which is right even after an upgrade without a restart.
+ * The programs of this host say nothing about a container.
  */
 async function listPrograms(
   { parent: { pid }, contained, root }: Keepalived,

@@ -1,3 +1,5 @@
+/** Finds the processes of keepalived in /proc: the parent and its children. */
+
 import { unique } from '#core/lists.ts'
 import { isKeepalived, readKeepalivedArguments } from '#parsers/host/keepalived-process.ts'
 import { isAlive, type Process } from '#parsers/host/processes.ts'
@@ -41,7 +43,10 @@ export async function readFamily(pid: number, probes: NeededProbes): Promise<Fam
   return { ...parent, children: children ?? (above === undefined ? [] : [named.process]) }
 }
 
-/** Without CONFIG_PROC_CHILDREN, the kernel does not list the children: then this searches all processes. */
+/**
+ * Returns the child processes of a keepalived.
+ * Without CONFIG_PROC_CHILDREN, the kernel does not list the children: then this searches all processes.
+ */
 async function readChildren(pid: number, probes: NeededProbes): Promise<readonly Process[] | undefined> {
   const listed = await readTextFile(`/proc/${pid}/task/${pid}/children`, 65_536, probes)
   if (!listed.ok || !/^[\d\s]*$/.test(listed.value)) {
@@ -80,7 +85,7 @@ export async function readAllCandidates(probes: NeededProbes): Promise<Outcome<r
   return success(await readShared('command lines', () => select(programs), probes))
 }
 
-/** keepalived needs root. In a container, root may have another user id outside. */
+/** True if the process may run as root, which keepalived needs. In a container, root may have another user id outside. */
 async function mayBeRoot(pid: number, probes: NeededProbes): Promise<boolean> {
   const { user, depth } = await readProcessStatus(pid, probes)
   return user === undefined || user === 0 || depth > 1

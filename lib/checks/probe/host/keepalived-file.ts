@@ -12,7 +12,7 @@ import { readTextFile } from './text-file.ts'
 
 type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
 
-/** The file that a keepalived of root uses. */
+/** Returns the configuration file of a running keepalived that root has started. */
 export async function findFileOf(
   running: Keepalived,
   usual: string,
@@ -24,7 +24,7 @@ export async function findFileOf(
   return path.ok ? success({ path: path.value, source: path.value }) : path
 }
 
-/** The file of a keepalived without -f. */
+/** Returns the configuration file that keepalived uses without -f. */
 export async function findDefaultConfig(probes: Pick<Probes, 'describeFile'>): Promise<string> {
   const [packaged, selfBuilt] = defaultConfigs
   const about = await probes.describeFile(packaged)
@@ -33,8 +33,9 @@ export async function findDefaultConfig(probes: Pick<Probes, 'describeFile'>): P
 }
 
 /**
- * The absolute path for -f of a process. A relative path begins in the folder in which keepalived was started. As a daemon
- * it has left this folder, but a shell has put it into PWD. Only root can read both.
+ * Returns the absolute path for the -f of a process.
+ * A relative path begins in the directory in which keepalived was started.
+ * As a daemon it has left this directory, but a shell has put it into PWD. Only root can read both.
  */
 export async function resolveConfig(
   pid: number,

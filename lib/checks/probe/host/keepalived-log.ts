@@ -1,3 +1,8 @@
+/**
+ * Finds and reads the log of one keepalived, on the host or in a container, and finds settings of systemd that drop its
+ * messages. A quiet log looks the same as one whose messages are dropped.
+ */
+
 import { dirname } from 'node:path'
 import type { Deadline } from '@lvs/plugin'
 import { quoteWord } from '@lvs/plugin/text'
@@ -55,7 +60,7 @@ export async function readLogOf(
     const log = await readLog({ ...own, ...place, isApart: true }, probes, deadline)
     if (log.ok && log.value.knowsKeepalived) return success({ ...log.value, isOfContainer: true })
     if (log.ok || log.kind === 'missing') continue
-    // The container may log to the journal. If not, the way out leads there too.
+    // The container may log to the journal. If it does not, the advised fix leads there too.
     if ('matches' in place && log.kind === 'denied') failures.unshift(log)
     else failures.push(log.kind === 'denied' ? { ...log, hint: [toJournal] } : log)
   }
@@ -79,7 +84,10 @@ async function readOnHost(
     : success({ ...log.value, completeSince: undefined, filter: route.syslog })
 }
 
-/** Whoever may enter the folders of an engine can read the secrets of all its containers. */
+/**
+ * The hint for a container log that this user may not read. Access is not granted instead, because whoever may enter the
+ * directories of an engine can read the secrets of all its containers.
+ */
 const toJournal = fix('Let the container log to the journal, or mount /dev/log into it')
 
 function explainMissing(running: Keepalived | undefined): Failure {
@@ -94,7 +102,10 @@ function explainMissing(running: Keepalived | undefined): Failure {
   ])
 }
 
-/** The alternatives of journalctl. Any user can send the name of a container, but journald itself sets the fields with _. */
+/**
+ * Returns the alternative journalctl filters for a container.
+ * Any user can send the name of a container, but journald itself sets the fields that begin with _.
+ */
 function listMatches({ id, unit }: Manager): string[][] {
   return [
     ...(id === undefined ? [] : [[`CONTAINER_ID_FULL=${id}`, '_UID=0']]),
@@ -123,7 +134,10 @@ async function listFiles(
   return about.ok && about.value.type === 'file' ? [...files, output] : files
 }
 
-/** An engine mounts files such as /etc/hosts from the folder of the container, which also has its log. */
+/**
+ * Returns the directory in which the engine keeps the files of a container, including its log.
+ * The engine mounts files such as /etc/hosts from there.
+ */
 async function findEngineFolder(pid: number, id: string, probes: Probes): Promise<string | undefined> {
   const [own, ofHost] = await Promise.all([readMounts(pid, probes), readMounts('self', probes)])
   const files = own.filter(({ folder }) => folder.includes(`containers/${id}/`))
@@ -137,10 +151,13 @@ const podFolder = '/var/log/pods'
 const linkFolder = '/var/log/containers'
 const nameLimit = 20_000
 
-/** `/var/log/pods/NAMESPACE_POD_UID/CONTAINER/RESTARTS.log`. The name of a link shows which container of the pod it is. */
+/**
+ * Returns the log files of a Kubernetes pod: `/var/log/pods/NAMESPACE_POD_UID/CONTAINER/RESTARTS.log`.
+ * The name of a link shows which container of the pod it is.
+ */
 async function listPodLogs(pod: string, id: string | undefined, probes: Probes): Promise<string[]> {
   const pods = await probes.listFolder(podFolder, nameLimit)
-  // Reading the folder as a log reports why it is closed.
+  // Reading the directory as a log reports why it is unreadable.
   if (!pods.ok) return pods.kind === 'denied' ? [podFolder] : []
   const name = pods.value.find(each => each.endsWith(`_${pod}`))
   if (name === undefined) return []
@@ -166,16 +183,18 @@ async function sharesSyslog(root: string, pid: number, probes: Probes): Promise<
   return findMount(syslogSocket, await readMounts(pid, probes))?.place === syslogSocket
 }
 
-/** Any user can call a program keepalived, and let it crash. The real one has logged with this process id. */
+/**
+ * True if a kernel message about a crash concerns another program named keepalived.
+ * Any user can give a program that name and let it crash, but the real one has logged with its process id.
+ */
 export function isOfNamesake({ source, text }: LogLine, { pids }: LogReading): boolean {
   const pid = source === 'kernel' ? /^(?:traps: )?keepalived\[(\d+)\]/.exec(text)?.[1] : undefined
   return pid !== undefined && pids?.includes(Number(pid)) === false
 }
 
-/** Where journald puts the messages of keepalived, and whether it drops them. A quiet log looks the same either way. */
-
 type NeededProbes = Pick<Probes, 'command' | 'describeFile' | 'listFolder' | 'readFile' | 'noteGap'>
 
+/** Where journald puts the messages of keepalived, and whether it drops them. A quiet log looks the same either way. */
 interface LogRoute {
   /** LogNamespace= of the unit. */
   readonly namespace?: string
@@ -188,7 +207,10 @@ interface LogRoute {
 const sockets = '/run/systemd/journal'
 const namespaceName = /^[\w.:][\w.:-]{0,220}$/
 
-/** Empty if journald does not receive the messages of this host. */
+/**
+ * Finds out how journald handles the messages of keepalived.
+ * The result is empty if journald does not receive the messages of this host.
+ */
 export async function findLogRoute(
   running: Keepalived | undefined,
   unit: string,
@@ -218,22 +240,28 @@ export async function findLogRoute(
   return { namespace, journal, syslog: forwarding.ok ? (ofUnit ?? find('MaxLevelSyslog')) : journal }
 }
 
-/** A question to systemd costs more than reading its files. */
+/** True if the unit may have LogFilterPatterns=, judged from its files. A query to systemd costs more than reading them. */
 async function mayHavePatterns(unit: string, probes: NeededProbes): Promise<boolean> {
   const main = await readSystemdFile(`system/${unit}`, probes)
-  // These names have further folders for drop-ins.
+  // These names have further directories for drop-ins.
   if (main === undefined || /[-@]/.test(unit)) return true
   const dropIns = await Promise.all([unit, 'service'].map(name => readDropIns(`system/${name}`, probes)))
   return [main, ...dropIns.flat()].some(({ text }) => text?.includes('LogFilterPatterns') !== false)
 }
 
-/** The unit may have been changed since the start. systemd has mounted the sockets of the namespace over the usual ones. */
+/**
+ * Returns the journal namespace of a running keepalived from its mounts, because the unit may have changed since the start.
+ * systemd has mounted the sockets of the namespace over the usual ones.
+ */
 async function readNamespace({ parent }: Keepalived, probes: NeededProbes): Promise<string | undefined> {
   const mount = findMount(sockets, await readMounts(parent.pid, probes))
   return /\/systemd\/journal\.([^/]+)$/.exec(mount?.folder ?? '')?.[1]
 }
 
-/** journald takes LogLevelMax= from a link that lasts until the unit stops. `systemctl show` forgets it at a daemon-reload. */
+/**
+ * Finds a LogLevelMax= of the unit that drops keepalived's messages. journald takes it from a link that lasts until the unit
+ * stops. `systemctl show` forgets it at a daemon-reload.
+ */
 async function findUnitLimit(
   unit: string,
   probes: NeededProbes,
@@ -253,7 +281,7 @@ async function findUnitLimit(
   }
 }
 
-/** Such patterns usually drop only noise, so they are not worth an alarm. */
+/** Records LogFilterPatterns= as a gap. Such patterns usually drop only noise, so they are not worth an alarm. */
 function notePatterns(unit: string, probes: NeededProbes): void {
   const text = `${unit} has LogFilterPatterns=, which may drop errors and changes of role`
   const hint = [inspect('Find the file with this setting', `systemctl cat ${quoteWord(unit)}`)]
@@ -284,7 +312,10 @@ function explainSetting({ text, path }: JournaldSetting, namespace: string | und
   return { cause: 'filtered', text: `journald drops them because of ${text} in ${path}`, hint: [action] }
 }
 
-/** A reload is not enough: keepalived would not log the changes of role again that the log has missed. */
+/**
+ * Returns the hint to change a setting and restart keepalived. A reload is not enough:
+ * keepalived would not log the changes of role again that the log has missed.
+ */
 function adviseRestart(change: string, command: string): Action {
   return fix(`${change}. Then run`, [command, daemon.restart])
 }

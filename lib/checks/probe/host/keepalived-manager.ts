@@ -1,3 +1,5 @@
+/** Finds out what runs a keepalived: a container engine, or a systemd unit other than keepalived.service. */
+
 import { resolve } from 'node:path'
 import type { Deadline } from '@lvs/plugin'
 import { keepalivedUnit } from '#core/systems.ts'
@@ -14,7 +16,7 @@ export interface Manager extends Partial<ContainerName> {
   readonly isContainer?: true
   /** Its own unit of systemd. */
   readonly unit?: string
-  /** The container has a copy of keepalived.conf, so only a restart loads a change. */
+  /** Set if the container has a copy of keepalived.conf, so that only a restart loads a change. */
   readonly isCopied?: true
   /** Its parent process, if it runs. */
   readonly pid?: number
@@ -22,20 +24,20 @@ export interface Manager extends Partial<ContainerName> {
   readonly words?: readonly string[]
   /** Its keepalived.conf, if the checks need --config to find it. */
   readonly config?: string
-  /** In a container: the folder on the host that contains its keepalived.conf. */
+  /** In a container: the directory on the host that contains its keepalived.conf. */
   readonly folder?: string
   /** LogNamespace= of its unit. */
   readonly logNamespace?: string
   /** What keepalived appends to its tags in the log. */
   readonly instance?: string
-  /** It does not run, and no boot starts its unit. */
+  /** Set if keepalived does not run, and its unit is not started at boot. */
   readonly unstarted?: Unstarted
 }
 
-/** Their control groups contain containers, but these units do not start them. */
+/** Matches the units of container engines. Their control groups contain containers, but these units do not start them. */
 const engineUnit = /^(?:docker|containerd|crio|cri-o|kubelet|k3s|rke2|podman|user@)/
 
-/** undefined for a keepalived of the host without a unit of its own. */
+/** Returns the container or unit of a running keepalived. Undefined for a keepalived of the host without a unit of its own. */
 export async function readManager(
   { parent: { pid }, contained }: Keepalived,
   probes: NeededProbes,
@@ -61,7 +63,7 @@ export async function guessManager(path: string, probes: NeededProbes): Promise<
   return isPod ? { isContainer: true, engine: 'cri' } : undefined
 }
 
-/** For a keepalived that does not run. */
+/** For a keepalived that does not run, sets `unstarted` if its unit is not started at boot. */
 export async function addUnstarted(
   manager: Manager | undefined,
   probes: Probes,

@@ -1,3 +1,8 @@
+/**
+ * Saves the container, unit and options of a running keepalived for later runs, because a keepalived that has ended leaves
+ * no trace of them.
+ */
+
 import { resolve } from 'node:path'
 import { openStored, type StoredFile, type Storing } from '../files/stored-file.ts'
 import { storedFiles } from '../files/stored-files.ts'
@@ -9,17 +14,17 @@ import { readTextOrEmpty } from './text-file.ts'
 
 type ProbesWithState = Pick<Probes, 'readFile'> & Storing
 
-/** What the user has given. */
+/** The options with which the user selects a keepalived. */
 export interface ConfigRequest {
   readonly config?: string | undefined
   readonly configId?: string | undefined
   readonly pidFile?: string | undefined
 }
 
-/** A keepalived that has ended leaves no trace of its container, unit or options. So the checks remember them. */
+/** What the checks save about a keepalived while it runs. */
 export interface Known {
   readonly path: string
-  /** `path` is that in the container. */
+  /** Set if `path` is the path in the container. */
   readonly isInside?: true
   readonly manager?: Manager
   /** Its option -s. */
@@ -28,11 +33,14 @@ export interface Known {
 
 interface Stored extends Partial<Known> {
   readonly boot: string
-  /** Systems that share a kernel and a cache differ in their first process. */
+  /** The start time of process 1. Systems that share a kernel and a state directory differ in it. */
   readonly system: number | undefined
 }
 
-/** Several keepaliveds may share a file, so all options that select one count. */
+/**
+ * Opens the state file for a request.
+ * Several keepaliveds may share a keepalived.conf, so all options that select one are in the key.
+ */
 function openFile({ config, configId, pidFile }: ConfigRequest, probes: Storing): StoredFile<Stored> {
   const parts = [config === undefined ? 'this-host' : resolve(config), configId, pidFile]
   return openStored<Stored>(
@@ -61,10 +69,10 @@ export async function loadKeepalivedState(
   return boot === now.boot && system !== now.system ? undefined : { path, isInside, manager, namespace }
 }
 
-/** The other keys of a Manager describe one process. */
+/** The keys of a `Manager` that are saved. The others describe one process. */
 const lastingKeys: readonly string[] = ['engine', 'id', 'pod', 'unit', 'isContainer', 'isCopied']
 
-/** Writes only after a change. A plain keepalived needs no entry, but it replaces an earlier one. */
+/** Saves the state, but only after a change. A plain keepalived needs no entry, but it replaces an earlier one. */
 export async function saveKeepalivedState(
   request: ConfigRequest,
   seen: Known,

@@ -1,3 +1,5 @@
+/** Decides whether a running keepalived is the one that belongs to a requested keepalived.conf. */
+
 import { quote } from '@lvs/plugin/text'
 import { fix, orElse } from '#core/action.ts'
 import { defaultConfigs, type KeepalivedArguments } from '#parsers/host/keepalived-process.ts'
@@ -16,7 +18,7 @@ export interface KeepalivedRequest extends Names {
   /** The path of keepalived.conf. It selects one of several keepaliveds. */
   readonly config?: string
   readonly configId?: string
-  /** This file has a container or a unit of its own, so a keepalived with another file does not replace it. */
+  /** True if this file has a container or a unit of its own, so that a keepalived with another file does not replace it. */
   readonly isApart?: boolean
   /** Without `config`, any keepalived of this host fits. Then this path selects one of several. */
   readonly preferred?: string

@@ -35,7 +35,10 @@ export async function readPid(path: string, probes: Pick<Probes, 'readFile'>): P
   return failure('malformed', `${quote(path)} does not contain a process id`, hint)
 }
 
-/** The network namespace that a keepalived has entered itself. It then mounts a folder with this name for its pid files. */
+/**
+ * Returns the network namespace that a keepalived has entered itself.
+ * It then mounts a directory with this name for its pid files.
+ */
 export function findEntered(mounts: readonly Mount[]): string | undefined {
   const own = mounts.findLast(({ place }) => place === pidFolder)
   return /^(?:\/run)?\/keepalived\/([^/]+)$/.exec(own?.folder ?? '')?.[1]
@@ -51,8 +54,7 @@ const roleNames: readonly ChildRole[] = ['vrrp', 'checkers', 'bfd']
 
 /**
  * Reads the pid files of the command line and the usual ones. The keys are process ids as keepalived knows them.
- * @param from the pid file of the parent, if it is known
- * @param root `/proc/PID/root` for a container
+ * `from` is the pid file of the parent, if it is known. `root` is `/proc/PID/root` for a container.
  */
 export async function readOwners(
   from: string,

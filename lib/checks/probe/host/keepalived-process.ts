@@ -18,7 +18,7 @@ import { isStartedByRoot, readMounts, readNetwork, readProcessStatus } from './p
 type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
 
 export interface KeepalivedChild extends Process {
-  /** According to its pid file; undefined without this file. */
+  /** The role according to its pid file; undefined without this file. */
   readonly role: ChildRole | undefined
 }
 
@@ -43,7 +43,10 @@ export interface Keepalived extends Names {
   readonly others: readonly number[]
 }
 
-/** @param from where it was found */
+/**
+ * Collects the facts about a running keepalived: options, namespaces, container, and the roles of its children.
+ * `from` says where it was found.
+ */
 export async function describeKeepalived(
   { process, children, words }: Family,
   from: string,
@@ -92,7 +95,7 @@ async function readOwnPids(
   return Object.fromEntries(await Promise.all(processes.map(read)))
 }
 
-/** The child with a role. If no pid file shows the roles, the parent, which is in the same namespaces. */
+/** Returns the child with a role. If no pid file shows the roles, returns the parent, which is in the same namespaces. */
 export function processOf({ parent, children }: Keepalived, role: ChildRole): Process {
   return children.find(child => child.role === role) ?? parent
 }

@@ -1,3 +1,5 @@
+/** Reads how keepalived.service starts keepalived, from the files of systemd. */
+
 import { resolve } from 'node:path'
 import { keepalivedUnit } from '#core/systems.ts'
 import { readKeepalivedArguments } from '#parsers/host/keepalived-process.ts'

@@ -1,3 +1,5 @@
+/** Finds the running keepalived that fits the options of a check, by its pid files or by a search of all processes. */
+
 import { quote } from '@lvs/plugin/text'
 import { type Failure, failure, type Outcome, success, valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
@@ -9,7 +11,7 @@ import { explainHiding, isRunning } from './processes.ts'
 
 type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
 
-/** Without `running`, no keepalived that fits the request is running. */
+/** The result of the search for keepalived. Without `running`, no keepalived that fits the request is running. */
 export interface KeepalivedReading {
   readonly running: Keepalived | undefined
   /** A stale pid file: keepalived removes its pid files when it shuts down cleanly. */
@@ -80,12 +82,15 @@ function found(running: Keepalived | undefined): Outcome<KeepalivedReading> {
   return success({ running, leftBehind: undefined, elsewhere: [] })
 }
 
-/** In our network namespace, or in that of the configuration. */
+/** True if the keepalived is in the network namespace of the check, or in one that its configuration or options name. */
 function isExpected({ network, arguments: options }: Keepalived, { namespace }: KeepalivedRequest): boolean {
   return network !== 'other' || namespace !== undefined || options.namespace !== undefined
 }
 
-/** The pid file of a container may be invisible on the host, and its number means nothing there. */
+/**
+ * Finds the keepalived of a container by its pid file.
+ * That file may be invisible on the host, and its number means nothing there.
+ */
 async function searchContainers(
   pidFile: string,
   request: KeepalivedRequest,
@@ -125,7 +130,7 @@ async function listKeepaliveds(
       const children = childrenOf(parent.process.pid, all.value)
       const each = await describeKeepalived({ ...parent, children }, '/proc', probes)
       const relation = await relate(each, request, probes)
-      // A process that has ended meanwhile has left wrong answers.
+      // The facts about a process that has ended meanwhile are wrong.
       return (await isRunning(each.parent.pid, probes)) ? [{ each, relation }] : []
     }),
   )

@@ -2,7 +2,10 @@ import { formats } from '#parsers/host/formats.ts'
 import type { Probes } from '../probes.ts'
 import { understandFile } from './sources.ts'
 
-/** A property of an interface, such as `mtu` or `statistics/rx_packets`. undefined if it has none: then reading fails. */
+/**
+ * Returns a property of an interface from /sys/class/net, such as `mtu` or `statistics/rx_packets`.
+ * Undefined if the interface lacks it, which makes the read fail.
+ */
 export async function readLink(
   name: string,
   file: string,

@@ -20,10 +20,10 @@ export interface ListeningProgram {
   readonly suspended?: readonly number[]
 }
 
-/** The most processes that share a port. */
+/** Maximum number of processes of one port to examine. */
 export const processLimit = 20
 
-/** Empty if ss is missing or fails. */
+/** Returns the TCP sockets that listen on these ports. Empty if ss is missing or fails. */
 export async function listListeners(
   ports: ReadonlySet<number>,
   probes: Pick<Probes, 'command' | 'noteGap'>,
@@ -34,7 +34,7 @@ export async function listListeners(
   return output.ok ? parseListeners(output.value).filter(({ port }) => ports.has(port)) : []
 }
 
-/** A port that different programs share has none. */
+/** Returns the program that listens on each port. A port that different programs share is left out. */
 export async function findPrograms(
   ports: ReadonlySet<number>,
   probes: NeededProbes,

@@ -8,9 +8,8 @@ import { readKernelFile, understandFile } from './sources.ts'
 const limit = 16 * 1024 * 1024
 
 /**
- * The addresses of a network namespace: IPv4 from its local routing table, IPv6 from its list of addresses. Every user may
- * read both.
- * @param net `/proc/net`, or `/proc/PID/net` of a process
+ * Returns the addresses of a network namespace: IPv4 from its local routing table, IPv6 from its list of addresses.
+ * Every user may read both. `net` is `/proc/net`, or `/proc/PID/net` of a process.
  */
 export async function readLocalAddresses(
   net: string,
@@ -26,12 +25,12 @@ export async function readLocalAddresses(
   ])
 }
 
-/** Each address has its own line, followed by its type: `/32 host LOCAL`. */
+/** Parses the local addresses in /proc/net/fib_trie. Each address has its own line, followed by its type: `/32 host LOCAL`. */
 function readFibTrie(text: string): string[] {
   return [...text.matchAll(/\|-- ([\d.]{7,15})\n +\/32 host LOCAL$/gm)].map(([, address = '']) => address)
 }
 
-/** `20010db8000000000000000000000010 02 40 00 80     eth0` */
+/** Parses the addresses in /proc/net/if_inet6, whose lines look like `20010db8000000000000000000000010 02 40 00 80 eth0`. */
 function readIfInet6(text: string): string[] {
   return [...text.matchAll(/^([0-9a-f]{32}) /gm)].flatMap(([, digits = '']) => {
     const address = parseAddress(formatHexAddress(digits))
@@ -44,8 +43,8 @@ function formatHexAddress(digits: string): string {
 }
 
 /**
- * Those of the addresses whose packets stay on this host: they are on an interface, even one that is down, or a local route
- * covers them (`ip route add local 192.0.2.0/24 dev lo`). Nothing if that is unknown.
+ * Selects the addresses whose packets stay on this host: they are on an interface, even one that is down, or a local route
+ * covers them (`ip route add local 192.0.2.0/24 dev lo`). Selects nothing if that is unknown.
  */
 export async function selectLocal(
   addresses: readonly string[],
@@ -73,7 +72,7 @@ async function readNetworks(family: 4 | 6, probes: Pick<Probes, 'readFile' | 'no
   return networks
 }
 
-/** Many checks may get the same bytes: see sharedRoutes. */
+/** Caches the parsed routes of a file, because many checks may get the same bytes: see `sharedRoutes`. */
 const parsed = new WeakMap<Buffer, Network[]>()
 
 function selectCovered(addresses: readonly string[], networks: readonly Network[]): string[] {
@@ -89,7 +88,10 @@ interface Network {
   readonly prefix: number
 }
 
-/** Routes of other tables count only for marked packets: a transparent proxy has a local route for everything there. */
+/**
+ * Parses the local routes in /proc/net/fib_trie. It skips the numbered tables, whose routes count only for marked packets: a
+ * transparent proxy has a local route for everything there.
+ */
 function readLocalRoutes4(text: string): Network[] {
   const tables = text.split(/^(?=\S)/m).filter(table => !table.startsWith('Id '))
   const leaves = tables.flatMap(table => [...table.matchAll(/\|-- ([\d.]{7,15})\n((?: +\/\d.*\n)+)/g)])
@@ -101,7 +103,10 @@ function readLocalRoutes4(text: string): Network[] {
   )
 }
 
-/** RTF_LOCAL of linux/ipv6_route.h is the highest bit of the flags. The file does not show the table of a route. */
+/**
+ * Parses the local routes in /proc/net/ipv6_route. RTF_LOCAL of linux/ipv6_route.h is the highest bit of the flags.
+ * The file does not show the table of a route.
+ */
 function readLocalRoutes6(text: string): Network[] {
   const lines = text.matchAll(/^([0-9a-f]{32}) ([0-9a-f]{2}) (?:[0-9a-f]{2,32} ){6}[89a-f][0-9a-f]{7} /gm)
   return [...lines].flatMap(([, digits = '', prefix = '']) =>

@@ -1,3 +1,5 @@
+/** Reads and parses the end of a log file, and of its rotated files if the requested time goes back further. */
+
 import type { Deadline } from '@lvs/plugin'
 import { count, quote } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
@@ -19,7 +21,7 @@ import { listRotated, maxRotations } from './log-rotation.ts'
 /** The end of a log file. If it begins too late, it is continued by the previous files of the rotation. */
 export interface LogFileEnd {
   readonly path: string
-  /** `/var/log/syslog and /var/log/syslog.1`. */
+  /** The files in words, such as `/var/log/syslog and /var/log/syslog.1`. */
   readonly from: string
   /** Oldest first. Some may be older than requested. */
   readonly lines: readonly LogLine[]
@@ -30,12 +32,12 @@ export interface LogFileEnd {
   readonly knowsKeepalived: boolean
   /** Where the oldest line begins; undefined if a search cannot continue there. */
   readonly place: LogPlace | undefined
-  /** Milliseconds since the epoch. */
+  /** The last change of the file, in milliseconds since the epoch. */
   readonly modified: number
 }
 
 export interface FileRequest {
-  /** Milliseconds since the epoch. */
+  /** The start of the requested time, in milliseconds since the epoch. */
   readonly since: number
   /** For lines since then, the check reads up to 16 MiB, and more than one rotated file. */
   readonly needed?: number
@@ -48,7 +50,7 @@ interface NeededProbes {
   readonly deadline: Deadline
 }
 
-/** Usually enough for the last minutes. */
+/** Bytes of the first read, which is usually enough for the last minutes. */
 const usualBytes = 262_144
 const byteLimit = 4_194_304
 const maxPauseMs = 86_400_000
@@ -57,7 +59,7 @@ const useKnownFormat = [fix('Use --log with a file in the default format of sysl
 
 interface Part extends ParsedText, Omit<LogPiece, 'bytes'> {
   readonly path: string
-  /** With the time zone of its lines. */
+  /** The clock with the time zone of its lines. */
   readonly clock: LogClock
   /** The bytes that were read, and that could have been read. */
   readonly size: number
@@ -105,9 +107,9 @@ export async function readLogFile(path: string, asking: NeededProbes): Promise<O
 interface Series {
   /** Oldest first. */
   readonly parts: readonly Part[]
-  /** The file before them cannot be read. */
+  /** Set if the file before `parts` cannot be read. */
   readonly unread?: Gap
-  /** The log has older lines, but too many. */
+  /** True if the log has older lines, but too many to read. */
   readonly isCut: boolean
 }
 
@@ -139,7 +141,7 @@ async function addRotated(log: string, current: Part, asking: NeededProbes): Pro
   }
 }
 
-/** Reads a longer end as long as it lacks something. */
+/** Reads the end of a file, and a longer end if that does not reach the requested time or has no line of keepalived. */
 async function readEnough(
   path: string,
   least: number,
@@ -208,7 +210,10 @@ function findGap(part: Part, isCurrent: boolean): Gap | undefined {
   }
 }
 
-/** The beginning of the current file, if the previous one ended long before: the files between them may be elsewhere. */
+/**
+ * Returns the start time of the current file if the previous one ended long before, or else 0.
+ * The files between them may be elsewhere.
+ */
 function findBreak({ created, modified, begins = modified }: Part, previous: Part | undefined): number {
   const start = Math.min(created ?? begins, begins)
   return previous !== undefined && start - previous.modified > maxPauseMs ? start : 0

@@ -1,6 +1,7 @@
 /**
- * keepalived logs the state of a tracker only when it changes, and journald deletes old lines. A script that still fails
- * would then look healthy. So the check keeps the lines that begin or end a state.
+ * Saves the log lines that begin or end a state of keepalived.
+ * keepalived logs the state of a tracker only when it changes, and journald deletes old lines.
+ * A script that still fails would then look healthy.
  */
 
 import { admitLine } from '#parsers/log/errors.ts'
@@ -10,25 +11,25 @@ import { openStored, type Storing } from '../files/stored-file.ts'
 import { storedFiles } from '../files/stored-files.ts'
 import type { Keepalived } from './keepalived-process.ts'
 
+/** The content of the state file. */
 interface Stored {
   /** The process id and the start of keepalived. */
   readonly run: string
   /** The check has seen each line until then, in milliseconds since the epoch. */
   readonly until: number
-  /** As in LogReading. */
+  /** When this keepalived logged its start, as in `LogReading`. */
   readonly started: number | undefined
   readonly lines: readonly LogLine[]
 }
 
 const maxLines = 200
-/** Milliseconds after which the check stores unchanged lines again. */
+/** Milliseconds after which the check saves unchanged lines again. */
 const renewal = 60_000
 
 /**
- * Adds the stored lines that the journal has deleted, and stores the present ones. If the journal has also deleted lines that
- * no check has seen, the stored ones prove nothing.
- * @param started start of keepalived, in milliseconds since the epoch
- * @param now a time before the journal was read
+ * Adds the saved lines that the journal has deleted, and saves the current ones.
+ * If the journal has also deleted lines that no check has seen, the saved ones prove nothing.
+ * `started` is the start of keepalived, in milliseconds since the epoch. `now` is a time before the journal was read.
  */
 export async function addDeletedLines(
   journal: LogReading,
@@ -58,7 +59,10 @@ export async function addDeletedLines(
   return whole
 }
 
-/** Each user has a file: root does not trust that of the agent, and would replace it with a shorter one. */
+/**
+ * Returns the key of the state file.
+ * Each user has a file: root does not trust that of the agent, and would replace it with a shorter one.
+ */
 function makeKey({ arguments: { config }, namespace, instance }: Keepalived): string {
   const parts = [process.getuid?.(), config, namespace, instance].filter(each => each !== undefined)
   return encodeURIComponent(parts.join(' ')).slice(0, 200)
@@ -70,7 +74,7 @@ function prependLines({ lines, started }: Stored, journal: LogReading): LogReadi
   return { ...journal, lines: [...deleted, ...journal.lines], started, knowsKeepalived: true }
 }
 
-/** Of equal lines, only the last one decides a state. */
+/** Selects the lines that begin or end a state since the start of keepalived. Of equal lines, only the last one decides a state. */
 function selectStates(lines: readonly LogLine[], started: number): LogLine[] {
   // The start of a process is exact to a tick, and the clock may have drifted.
   const states = lines.filter(

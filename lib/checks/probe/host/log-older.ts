@@ -21,20 +21,19 @@ export interface LogPlace {
 }
 
 const pieceBytes = 1_048_576
-/** The search is as fast as the page cache. */
+/** Maximum bytes to search. The search is as fast as the page cache. */
 const maxBytes = 256 * pieceBytes
 /** The share of the deadline that remains for the rest of the check, even on a slow disk. */
 const spared = 0.5
 const packedSizes = { packed: 4 * pieceBytes, unpacked: 32 * pieceBytes }
-/** Lines of keepalived that are tested, and that are kept. */
+/** Maximum numbers of keepalived's lines to test and to keep. */
 const maxTested = 300_000
 const maxKept = 5_000
 const maxRowLength = 8_000
 
 /**
- * Searches a log and its rotated files backwards for the lines that begin or end a state, until the last start of keepalived.
- * It ends at the first gap: a fault whose end is missing would last for ever.
- * @returns oldest first
+ * Searches a log and its rotated files backwards for the lines that begin or end a state, until the last start of
+ * keepalived. Returns them oldest first. The search ends at the first gap: a fault whose end is missing would last for ever.
  */
 export async function readOlderStates(
   from: LogPlace,
@@ -59,7 +58,7 @@ export async function readOlderStates(
   return found
 }
 
-/** The rows that may be from keepalived, newest first. Its own file does not name it. */
+/** Returns the rows that may be from keepalived, newest first. In keepalived's own log file, the rows do not contain its name. */
 function findOwnRows(piece: Buffer, max: number): string[] {
   // The search is fast if the first character is rare.
   const marks = /:\d\d[.\d]* \d{4}: /.test(piece.toString('latin1', 0, maxRowLength))

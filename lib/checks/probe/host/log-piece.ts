@@ -1,3 +1,5 @@
+/** Reads a chunk of whole lines from a log file, which may be compressed or UTF-16. */
+
 import { type Deadline, remaining, withinSeconds } from '@lvs/plugin'
 import { quote, quoteWord } from '@lvs/plugin/text'
 import { fix, runCommand } from '#core/action.ts'
@@ -10,7 +12,7 @@ import type { Probes } from '../probes.ts'
 export interface LogPiece extends Pick<FileEnd, 'bytes' | 'modified' | 'created' | 'target'> {
   /** Their position in the content of the file; 0 if it has no older lines. */
   readonly offset: number
-  /** The file is compressed or not UTF-8, so the reading cannot continue at `offset`. */
+  /** True if the file is compressed or not UTF-8, so that the next read cannot continue at `offset`. */
   readonly isConverted: boolean
   /** The effort, as the number of bytes that a search would read in the same time. */
   readonly cost: number
@@ -28,7 +30,7 @@ export interface PieceRequest {
 }
 
 const signatureBytes = 16
-/** A compressed file may contain so many times its greatest size. */
+/** A compressed file may unpack to at most this many times the size limit of compressed files. */
 const maxRatio = 16
 /** Unpacking a byte takes as long as searching so many. */
 const packedCost = 8
@@ -79,7 +81,7 @@ function explainPacked(path: string, packer: Packer, { kind, text }: Failure): F
   return failure('malformed', `cannot unpack ${quote(path)}: ${text}`, [action])
 }
 
-/** @param start the first bytes of the file */
+/** Converts a chunk to UTF-8, and drops its incomplete first line. `start` are the first bytes of the file. */
 function toLines({ bytes, offset, ...file }: FileEnd, start: Buffer): Omit<LogPiece, 'cost'> {
   const wide = decodeUtf16(bytes.subarray(offset % 2), start)
   const text = wide ?? bytes
@@ -93,7 +95,10 @@ function toLines({ bytes, offset, ...file }: FileEnd, start: Buffer): Omit<LogPi
   return { ...about, bytes: text.subarray(skipped), offset: offset + skipped }
 }
 
-/** undefined for another encoding. Without a byte order mark, each second byte of a time is zero. */
+/**
+ * Converts UTF-16 to UTF-8. Returns undefined for another encoding.
+ * Without a byte order mark, each second byte of a timestamp is zero.
+ */
 function decodeUtf16(bytes: Buffer, start: Buffer): Buffer | undefined {
   const hex = start.toString('hex', 0, 8)
   const isLittle = /^(?:fffe|(?:(?!00)..00){4})/.test(hex)

@@ -20,9 +20,9 @@ export interface LogRequest {
   readonly family?: LogFamily
   /** Reads only these entries of the journal: alternatives, each with all its fields. */
   readonly matches?: readonly (readonly string[])[]
-  /** `file` has no messages of the kernel. */
+  /** Set if `file` has no messages of the kernel. */
   readonly isApart?: true
-  /** A folder with journal files, instead of this host's journal. */
+  /** A directory with journal files, instead of this host's journal. */
   readonly journal?: string
   /** The namespace of the journal to which keepalived logs. */
   readonly namespace?: string
@@ -32,8 +32,9 @@ export interface LogRequest {
   readonly filter?: Silence
 }
 
+/** The current or last run of keepalived, whose lines are read however old they are. */
 export interface LastRun {
-  /** Its processes. If the log shows others after the last start, the older lines are ignored. */
+  /** Its process ids. If the log shows others after the last start, the older lines are ignored. */
   readonly pids: readonly number[]
   /** Milliseconds since the epoch: even older lines are ignored. */
   readonly since: number

@@ -8,16 +8,16 @@ type NeededProbes = Pick<Probes, 'listFolder' | 'describeFile' | 'readFile'>
 /** An older file of a log. */
 export interface Rotated {
   readonly path: string
-  /** Milliseconds since the epoch. It contains no later line: compression and renaming keep this time. */
+  /** The last change, in milliseconds since the epoch. The file contains no later line: compression and renaming keep this time. */
   readonly modified: number
 }
 
 export const maxRotations = 8
 const nameLimit = 5_000
 const compression = /\.(?:gz|zst|zstd|xz|bz2|lz4|lzma|lzo|lz|zip|br|Z)$/
-/** `.1`, and `.old` of OpenWrt. BusyBox and savelog begin with `.0`. */
+/** Matches the suffixes `.1`, and `.old` of OpenWrt. BusyBox and savelog begin with `.0`. */
 const numbered = /^\.(\d{1,3}|old)$/
-/** `-20261125` of logrotate with any dateformat, `.20261125-100000` of the kubelet. */
+/** Matches the suffixes `-20261125` of logrotate with any dateformat, and `.20261125-100000` of the kubelet. */
 const dated = /^[-._]\d[-._:TW\d]{5,30}$/
 const yearFirst = /^.(?:20\d\d\D?[01]\d|1\d{9}$)/
 
@@ -37,7 +37,7 @@ export async function listRotated(log: string, probes: NeededProbes): Promise<re
   return newest.slice(0, maxRotations)
 }
 
-/** Where logrotate may move the files of this folder. */
+/** Returns the directories to which logrotate may move the files of this directory. */
 async function listOldFolders(folder: string, probes: NeededProbes): Promise<readonly string[]> {
   const names = await listNames(logrotateFolder, maxConfigs, probes)
   const paths = [logrotateFile, ...names.map(name => join(logrotateFolder, name))]
@@ -45,7 +45,7 @@ async function listOldFolders(folder: string, probes: NeededProbes): Promise<rea
   return files.flatMap(parseOldFolders).map(old => resolve(folder, old))
 }
 
-/** The files beside this path, for each kind of rotation. */
+/** Returns the rotated files beside this path, in one list for each kind of rotation. */
 async function listSeries(log: string, probes: NeededProbes): Promise<readonly (readonly Rotated[])[]> {
   const listed = await probes.listFolder(dirname(log), nameLimit)
   const guessed = ['.0', '.1', '.1.gz'].map(ending => basename(log) + ending)

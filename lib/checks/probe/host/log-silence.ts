@@ -1,3 +1,5 @@
+/** Tells a log that is quiet from one that no longer gets keepalived's messages. */
+
 import { dirname } from 'node:path'
 import type { Deadline } from '@lvs/plugin'
 import { quoteWord } from '@lvs/plugin/text'
@@ -14,9 +16,10 @@ type NeededProbes = Pick<Probes, 'command' | 'describeFile' | 'describeSpace' | 
 const syslogSocket = '/dev/log'
 
 /**
+ * Returns why new messages of keepalived do not reach the log.
  * A healthy keepalived logs nothing for days, so the age of the last line means nothing. These signs are certain: the disk
- * cannot be written, nobody reads what keepalived sends, or the log has messages of an earlier keepalived, but not of this one.
- * @param started start of keepalived, in milliseconds since the epoch
+ * cannot be written, nobody reads what keepalived sends, or the log has messages of an earlier keepalived, but not of this
+ * one. `started` is the start of keepalived, in milliseconds since the epoch.
  */
 export async function explainSilence(
   log: LogReading,
@@ -36,7 +39,10 @@ export async function explainSilence(
   )
 }
 
-/** Such a log needs no syslog daemon. Lines of the console name neither a host nor a process. */
+/**
+ * True if keepalived writes the log itself, so that it needs no syslog daemon.
+ * Lines of the console name neither a host nor a process.
+ */
 export function isWrittenDirectly(
   { file, lines, pids = [] }: LogReading,
   running: Keepalived | undefined,
@@ -65,7 +71,10 @@ async function findDeadDaemon(
   return { cause: 'no syslog', text: `the syslog daemon, which writes ${file.path}, is not running`, hint }
 }
 
-/** rsyslogd removes its socket when it ends. But a container of the monitoring agent never had it, as it has no kernel log. */
+/**
+ * True if no program reads /dev/log. rsyslogd removes that socket when it ends.
+ * But a container of the monitoring agent never had it, as it has no kernel log.
+ */
 async function isUnread(probes: NeededProbes, deadline: Deadline): Promise<boolean> {
   const isRead = await probes.hasReader(syslogSocket, deadline)
   if (isRead.ok) return !isRead.value
@@ -75,7 +84,10 @@ async function isUnread(probes: NeededProbes, deadline: Deadline): Promise<boole
 /** Milliseconds in which a daemon has been started, and its first messages have been written. */
 const startTime = 60_000
 
-/** keepalived logs a lot when it starts. Process ids are safer than times, because the clock may have been set since. */
+/**
+ * Reports a log that has no message of the running keepalived, which logs a lot when it starts.
+ * Process ids are safer than times, because the clock may have been set since.
+ */
 function findMissingStart(
   { from, file, lines, pids, completeSince, knowsKeepalived }: LogReading,
   running: Keepalived | undefined,
@@ -100,10 +112,13 @@ function findMissingStart(
   }
 }
 
-/** journald may have been stopped, or have had a filter, when keepalived started. */
+/** The hint to reload keepalived. journald may have been stopped, or have had a filter, when keepalived started. */
 const logAgain: Action = fix('Make keepalived log again', daemon.reload)
 
-/** Without this, the journal would look as if it had only dropped the old lines. */
+/**
+ * Reports a keepalived that was started with --no-syslog or --log-file.
+ * Without this, the journal would look as if it had only dropped the old lines.
+ */
 function findOwnLog(
   { file, knowsKeepalived }: LogReading,
   running: Keepalived | undefined,
@@ -120,8 +135,8 @@ function findOwnLog(
 type DiskProbes = Pick<Probes, 'describeFile' | 'describeSpace' | 'readFile'>
 
 /**
- * Why nothing can be added to a log file; undefined if nothing speaks against it. journald needs no such question: if it
- * cannot write to /var/log/journal, it continues in /run, and journalctl shows both.
+ * Returns why nothing can be added to a log file: its file system is read-only or full. The journal needs no such test: if
+ * journald cannot write to /var/log/journal, it continues in /run, and journalctl shows both.
  */
 async function explainDisk({ file }: LogReading, probes: DiskProbes): Promise<Silence | undefined> {
   if (file === undefined) return undefined
@@ -143,16 +158,17 @@ async function explainDisk({ file }: LogReading, probes: DiskProbes): Promise<Si
 }
 
 /**
- * Only root can use the last blocks. But ext4 keeps up to 2 % and 4096 blocks even from root (ext4_calculate_resv_clusters).
- * @param isUser the syslog daemon does not run as root, as on Ubuntu: its files have another owner
+ * True if the syslog daemon has no space left.
+ * Only root can use the last blocks, but ext4 keeps up to 2 % and 4096 blocks even from root (ext4_calculate_resv_clusters).
+ * `isUser` is true if the daemon does not run as root, as on Ubuntu: its files have another owner.
  */
 function isFullFor({ total, free, available }: Space, isUser: boolean): boolean {
   return total > 0 && available === 0 && (isUser || free <= Math.min(total / 50, 4096 * 4096))
 }
 
 /**
- * Whether the file system of a folder is read-only: `ro`, or `emergency_ro` in new kernels, among its own options. Those of the
- * mount do not count: systemd often hides from an agent that it could write (ProtectSystem).
+ * True if the file system of a directory has `ro`, or `emergency_ro` in new kernels, among its own options.
+ * The options of the mount do not count: systemd often hides from an agent that it could write (ProtectSystem).
  */
 async function isReadOnly(folder: string, probes: DiskProbes): Promise<boolean> {
   const mounts = await readTextOrEmpty('/proc/self/mountinfo', 16 * 1024 * 1024, probes)

@@ -201,7 +201,10 @@ function findNewestGap(
   return isNewer && unclear?.isLast !== true ? loss : unclear
 }
 
-/** Process ids are safer than times, because the clock may have been set since the start. */
+/**
+ * Returns the time from which lines are relevant, and when the last run of keepalived began.
+ * Process ids are safer than times, because the clock may have been set since the start.
+ */
 function findRun(
   lines: readonly LogLine[],
   { since, lastRun }: LogRequest,
@@ -254,7 +257,7 @@ function unreadKernel({ kind, text, hint }: Failure): Unread {
   return { what: "the kernel's log", kind, text, hint }
 }
 
-/** The lines since a time, oldest first. Notices about dropped messages have become a gap. */
+/** Merges two lists to the lines since a time, oldest first. It omits notices about dropped messages, which have become a gap. */
 function merge(lines: readonly LogLine[], others: readonly LogLine[], since: number): readonly LogLine[] {
   const recent = [...lines, ...others].filter(
     ({ source, time = since }) => source !== 'logger' && time >= since,
@@ -263,7 +266,7 @@ function merge(lines: readonly LogLine[], others: readonly LogLine[], since: num
   return recent.toSorted((one, other) => (one.time ?? 0) - (other.time ?? 0))
 }
 
-/** Times without a zone need the offset of the local time, which may have changed since `since`. */
+/** Returns the clock for log times without a zone. They need the offset of the local time, which may have changed since `since`. */
 function clockOf({ since }: LogRequest, deadline: Deadline): LogClock {
   const now = deadline.today()
   const offsets = [now, since].map(time => -new Date(time).getTimezoneOffset())
@@ -289,7 +292,10 @@ const child = /_(vrrp|check|bfd)(?=[_.]|$)/
 const children = { vrrp: 'vrrp', check: 'checkers', bfd: 'bfd' } as const
 const nameLimit = 5_000
 
-/** With --log-file, each process of keepalived writes its own file: the roles are in `keepalived_vrrp.log`. */
+/**
+ * Adds the log files of keepalived's child processes.
+ * With --log-file, each process writes its own file: the roles are in `keepalived_vrrp.log`.
+ */
 async function addChildren(
   parent: LogFileEnd,
   read: (path: string) => Promise<Outcome<LogFileEnd>>,

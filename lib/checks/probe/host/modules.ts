@@ -2,8 +2,8 @@ import type { Probes } from '../probes.ts'
 import { readTextOrEmpty } from './text-file.ts'
 
 /**
- * The loaded modules of the kernel, each with the number of its users. A rule of the packet filter is a user of its target.
- * undefined if the kernel has no such list. A module that is built in is never in it.
+ * Returns the loaded modules of the kernel, each with the number of its users. A firewall rule is a user of its target.
+ * Undefined if the kernel has no such list. A module that is built in is never in it.
  */
 export async function readModules(
   probes: Pick<Probes, 'readFile'>,

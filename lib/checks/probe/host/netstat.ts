@@ -1,5 +1,8 @@
 /// <reference path="netstat-package.d.ts" />
-/** Few hosts lack ss, and node-netstat reads files when it loads. So only those hosts load this file. */
+/**
+ * Parses the output of netstat, for the few hosts that lack ss.
+ * Only those hosts load this file, because node-netstat reads files when it loads.
+ */
 import nodeNetstat from 'node-netstat'
 import { toSocket } from '#parsers/host/parse-sockets.ts'
 import type { Socket } from '#parsers/host/socket.ts'

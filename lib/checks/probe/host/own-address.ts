@@ -1,3 +1,5 @@
+/** Finds out whether a checked address is on this host itself, so that a test request never leaves the host. */
+
 import type { Deadline } from '@lvs/plugin'
 import { isOfLoopback, parseAddress } from '#core/address.ts'
 import { type Holding, holdingsOf, type Interface, isLoopback } from '#parsers/host/interface.ts'
@@ -9,16 +11,16 @@ export interface OwnAddress {
   readonly address: string
   /** undefined if only a route leads to it: `ip route add local 192.0.2.0/24 dev lo`. */
   readonly interface: string | undefined
-  /** On lo, on a dummy interface or by a route: as a real server has its VIPs. */
+  /** True if the address is on lo, on a dummy interface or in a local route, as the VIPs of a real server are. */
   readonly quiet: boolean
-  /** The address by which the host itself is known, so it is not a VIP. */
+  /** True if the host itself is known by this address, so that it is not a VIP. */
   readonly ordinary: boolean
 }
 
 /**
- * Finds those of the addresses that are on this host. Loopback addresses do not count: who asks 127.0.0.1 wants to ask this
- * host.
- * @param asked addresses in canonical form; names are ignored
+ * Finds those of the addresses that are on this host.
+ * Loopback addresses do not count: whoever checks 127.0.0.1 means this host.
+ * `asked` must be in canonical form; names are ignored.
  */
 export async function findOwnAddresses(
   asked: readonly string[],
@@ -50,8 +52,9 @@ function isQuiet(device: Interface): boolean {
 }
 
 /**
- * An interface has its own address before keepalived adds VIPs, and usually without /32. But clouds give hosts such an
- * address too: by DHCP, or as their only one.
+ * True if the address is the host's own, not a VIP.
+ * An interface has its own address before keepalived adds VIPs, and usually without /32.
+ * But clouds give hosts a /32 too: by DHCP, or as their only address.
  */
 function isOrdinary({ interface: device, address }: Holding, interfaces: readonly Interface[]): boolean {
   const listGlobal = (each: Interface) =>
@@ -65,8 +68,8 @@ function isOrdinary({ interface: device, address }: Holding, interfaces: readonl
 }
 
 /**
- * The address at which a host check has got its answer, if that looks like a VIP of this host. A host may check itself
- * by its ordinary address.
+ * Returns the address at which a host check has got its response, if that looks like a VIP of this host.
+ * A host may check itself by its own primary address.
  */
 export async function findAskedVip(
   address: string | undefined,

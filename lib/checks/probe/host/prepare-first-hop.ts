@@ -6,13 +6,13 @@ import type { FirstHop } from './first-hop.ts'
 
 export type FindFirstHop = (address: string) => Promise<FirstHop | undefined>
 
-/** Milliseconds. By then the kernel has found the neighbour, or has given up. */
+/** Milliseconds after which the kernel has resolved the neighbour, or has given up. */
 const searchMs = 3_100
 
 /**
- * Prepares the look at the first hop of a target that may stay silent. The look takes a second, so a check in a hurry begins it
- * during the last second of its pings.
- * @param answer ends when the target has answered, or has had all its time
+ * Returns a function that examines the first hop to a target that may not respond.
+ * That takes a second, so a check in a hurry starts it during the last second of its pings.
+ * `answer` ends when the target has responded, or has had all its time.
  */
 export function prepareFirstHop(
   target: string | undefined,
@@ -25,7 +25,7 @@ export function prepareFirstHop(
   const known = deadline.isHurried && target !== undefined ? parseAddress(target)?.text : undefined
   if (known === undefined) return look
   const early = waitAtMost(searchMs, answer).then(ended => (ended === undefined ? look(known) : undefined))
-  // A target that answers late leaves the look unused.
+  // If the target responds late, the result stays unused.
   early.catch(() => undefined)
   return async address => (await early) ?? look(address)
 }

@@ -9,9 +9,10 @@ import type { Probes } from '../probes.ts'
 import { type CommandOutcome, type CommandResult, explainTimeout } from '../programs/command.ts'
 
 /**
- * Runs a program that may need root: first as the user of the check, then with `sudo -n`. If both are refused, the hint of
- * the failure is a line for sudoers that allows exactly this command. If earlier runs have needed sudo, it begins with that.
- * @param isRefusal whether the program failed because the user lacks a permission
+ * Runs a program that may need root: first as the user of the check, then with `sudo -n`.
+ * If both are refused, the hint of the failure is a line for sudoers that allows exactly this command.
+ * If earlier runs have needed sudo, it tries sudo first.
+ * `isRefusal` says whether the program failed because the user lacks a permission.
  */
 export async function runPrivileged(
   program: string,
@@ -52,7 +53,7 @@ export async function askSudo(
   return run
 }
 
-/** No line for sudoers would help then. */
+/** The hint for a unit with NoNewPrivileges, where no line for sudoers would help. */
 const allowSudo = [fix('Set NoNewPrivileges=no in the unit that runs this check, with systemctl edit')]
 
 export function explainRefusal(program: string, hint: Hint | undefined): Failure {

@@ -17,10 +17,10 @@ import { parseTextFile, readTextOrEmpty } from './text-file.ts'
 type NeededProbes = Pick<Probes, 'readFile'>
 
 const fileLimit = 65_536
-/** A director never has this many processes. */
+/** Maximum number of processes to list. A director never has this many. */
 const processLimit = 200_000
 
-/** `missing` if the process does not exist, or if /proc hides it: see explainHiding(). */
+/** Reads /proc/PID/stat. The failure is `missing` if the process does not exist, or if /proc hides it: see `explainHiding`. */
 export async function readProcess(pid: number, probes: NeededProbes): Promise<Outcome<Process>> {
   return parseTextFile(`/proc/${pid}/stat`, fileLimit, parseProcessStat, probes)
 }
@@ -59,7 +59,7 @@ export async function readProcessStatus(pid: number, probes: NeededProbes): Prom
   return parseProcessStatus(await readTextOrEmpty(`/proc/${pid}/status`, 1_000_000, probes))
 }
 
-/** Empty if they cannot be read. */
+/** Returns the mounts of a process. Empty if they cannot be read. */
 export async function readMounts(pid: number | 'self', probes: NeededProbes): Promise<readonly Mount[]> {
   return parseMounts(await readTextOrEmpty(`/proc/${pid}/mountinfo`, 16 * 1024 * 1024, probes))
 }
@@ -85,7 +85,7 @@ export async function isStartedByRoot(
   return !program.ok || (program.value.mode & 0o4000) === 0
 }
 
-/** The folder in which a shell has started a process. Only root can read it. */
+/** Returns the directory in which a shell has started a process. Only root can read it. */
 export async function readStartFolder(pid: number, probes: NeededProbes): Promise<string | undefined> {
   return parseStartFolder(await readTextOrEmpty(`/proc/${pid}/environ`, 1_000_000, probes))
 }
@@ -113,8 +113,8 @@ export async function readUptime(probes: NeededProbes): Promise<Outcome<number>>
 }
 
 /**
- * A failure if this user cannot see the processes of other users, because a process may then exist unseen. Process 1 always
- * exists, so it shows whether that is the case.
+ * Returns a failure if this user cannot see the processes of other users, because a process may then exist unseen.
+ * Process 1 always exists, so it shows whether that is the case.
  */
 export async function explainHiding(probes: NeededProbes): Promise<Failure | undefined> {
   const first = await readProcess(1, probes)
@@ -130,8 +130,8 @@ export async function explainHiding(probes: NeededProbes): Promise<Failure | und
 }
 
 /**
- * Whether a process is in our network namespace, or in that of another process. Every user may compare these files, but not
- * /proc/PID/ns/net.
+ * Compares the network namespace of a process with that of the check, or of another process.
+ * It compares the inodes of /proc/PID/net/dev, which every user may do, unlike those of /proc/PID/ns/net.
  */
 export async function readNetwork(
   pid: number,
@@ -155,7 +155,7 @@ export async function isOutsideNamespace(
   return (await isSameInode(`/run/netns/${name}`, '/proc/self/ns/net', probes)) === false
 }
 
-/** undefined if one of the files cannot be read. */
+/** True if both paths have the same inode. Undefined if one of the files cannot be read. */
 async function isSameInode(
   path: string,
   other: string,

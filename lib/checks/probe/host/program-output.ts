@@ -12,7 +12,10 @@ export function readOutput(command: string, result: CommandResult): Outcome<stri
   return failure('malformed', `the output of ${command} is longer than the limit of ${limit}`)
 }
 
-/** `nft -j list ruleset ended with exit code 1: 'Could not process rule'`. */
+/**
+ * Returns the failure for a program that has failed, such as
+ * `nft -j list ruleset ended with exit code 1: 'Could not process rule'`.
+ */
 export function explainExit(command: string, { exitCode, signal, stdout, stderr }: CommandResult): Failure {
   const message = stderr.trim() || stdout.trim()
   const end = `${command} ended with ${signal ?? `exit code ${exitCode}`}`

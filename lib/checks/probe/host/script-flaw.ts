@@ -1,13 +1,10 @@
 import { type Flaw, findTextFlaw, type Runner, readInterpreter } from '#parsers/host/script/script-flaw.ts'
 import type { Probes } from '../probes.ts'
 
-/** A longer file is not a script that somebody has written. */
+/** Maximum bytes of a script. A longer file is not a script that somebody has written. */
 export const scriptLimit = 1_000_000
 
-/**
- * Why a script cannot run; undefined if nothing shows that.
- * @param text in latin1
- */
+/** Returns why a script cannot run, or undefined if nothing shows that. `text` is its content in latin1. */
 export async function findFlaw(
   text: string,
   mode: number,

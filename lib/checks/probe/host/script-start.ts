@@ -1,4 +1,4 @@
-/** How keepalived finds and starts a script. */
+/** Imitates how keepalived finds and starts a script. */
 
 import { baseName } from '#parsers/host/processes.ts'
 import type { Account, Model, Script } from '#parsers/keepalived/model.ts'
@@ -8,7 +8,7 @@ import type { Outcome } from '../outcome.ts'
 
 export type DescribeFile = (path: string) => Promise<Outcome<FileFacts>>
 
-/** The folders in which keepalived looks for a program without a path, in its order. */
+/** The directories in which keepalived searches for a program without a path, in its order. */
 export const searched = [
   '/usr/local/sbin',
   '/usr/local/bin',
@@ -18,7 +18,7 @@ export const searched = [
   '/bin',
 ] as const
 
-/** The first place that has this program, or that this user cannot see. */
+/** Returns the first path in `searched` that has this program, or that this user cannot see. */
 export async function searchProgram(
   program: string,
   describeFile: DescribeFile,
@@ -50,7 +50,7 @@ export async function findStartedPath(
   if (!found.ok || changesOf(version).has('keepsProgramName')) return path
   const { target, direct = path, inode } = found.value
   if (target === undefined) return direct
-  // The name survives if the folder of the target has it too, as with pkill and pgrep.
+  // The name survives if the directory of the target has it too, as with pkill and pgrep.
   const beside: string = target.replace(/[^/]*$/, () => baseName(path))
   const twin = await describe(beside)
   return twin.ok && twin.value.inode === inode ? beside : target

@@ -1,3 +1,5 @@
+/** Finds other keepaliveds that run in the same network namespace, and reads their configuration. */
+
 import type { Deadline } from '@lvs/plugin'
 import { shorten } from '@lvs/plugin/text'
 import { parseStarter } from '#parsers/host/cgroup.ts'
@@ -19,9 +21,9 @@ export interface Launch {
   readonly pid: number
   /** Seconds between the start of the host and that of the process. */
   readonly started: number
-  /** Options of keepalived contain no secrets. */
+  /** The command line. Options of keepalived contain no secrets. */
   readonly command: string
-  /** `hand`, `keepalived.service`; undefined if unknown. */
+  /** What has started it, such as `hand` or `keepalived.service`. Undefined if unknown. */
   readonly startedBy?: string
 }
 
@@ -31,9 +33,9 @@ export interface OtherKeepalived {
 }
 
 /**
- * The parent processes of other keepaliveds in the network namespace of this one. One that only runs VRRP (-P) and one that
- * only runs checkers (-C) complete each other, so they do not count.
- * @param running undefined: all keepaliveds in the network namespace of the check
+ * Returns the parent processes of other keepaliveds in the network namespace of `running`.
+ * Without `running`, it returns all in that of the check.
+ * One that only runs VRRP (-P) and one that only runs checkers (-C) complete each other, so they do not count.
  */
 export async function findOthers(
   running: Keepalived | undefined,

@@ -25,12 +25,13 @@ export interface SocketReading {
   readonly withoutSs?: Failure
 }
 
-/** A busy host has tens of thousands of connections in these files, with 150 bytes each. */
+/** Maximum bytes of a socket list in /proc/net. A busy host has tens of thousands of connections there, with 150 bytes each. */
 const procLimit = 64 * 1024 * 1024
 
 /**
- * All listening sockets of this network namespace. Only ss asks the kernel for these alone: for netstat and /proc/net, it prints
- * each connection. So these two are for hosts on which ss is missing or fails. Only /proc/net contains SCTP. Needs no privilege.
+ * Returns all listening sockets of this network namespace.
+ * Only ss queries the kernel for these alone: for netstat and /proc/net, the kernel prints each connection.
+ * So these two are for hosts on which ss is missing or fails. Only /proc/net contains SCTP. Needs no privilege.
  */
 export async function readSockets(probes: NeededProbes, deadline: Deadline): Promise<Outcome<SocketReading>> {
   const [ss, sctp] = await Promise.all([askSs(probes, deadline), readSctp(probes)])
@@ -42,7 +43,7 @@ export async function readSockets(probes: NeededProbes, deadline: Deadline): Pro
   return read.ok ? success({ from: '/proc/net', sockets: [...read.value, ...sctp], withoutSs: ss }) : read
 }
 
-/** A failure is not a gap, because other sources follow. */
+/** Returns the listening sockets from ss. A failure is not a gap, because other sources follow. */
 export async function askSs(
   { command }: NeededProbes,
   deadline: Deadline,
@@ -50,15 +51,16 @@ export async function askSs(
   const output = await askProgram(['ss', '-Hlntu'], formats.openSockets, { command }, deadline)
   if (!output.ok) return output
   const sockets = parseOpenSockets(output.value)
-  // ss also prints nothing if it cannot ask the kernel.
+  // ss also prints nothing if it cannot query the kernel.
   if (sockets !== undefined && sockets.length > 0) return success(sockets)
   const problem: string = sockets === undefined ? 'has an unknown format' : 'is empty'
   return failure('malformed', `the output of ss -Hlntu ${problem}`, [inspect('Look at it', 'ss -Hlntu')])
 }
 
 /**
- * undefined if netstat is missing or fails, or if one of its lines has an unknown format. node-netstat only parses: its own
- * call searches PATH, has no limit for the output, and ignores the exit code.
+ * Returns the listening sockets from netstat. Undefined if netstat is missing or fails, or if one of its lines has an
+ * unknown format. node-netstat only parses: its own call searches PATH, has no limit for the output, and ignores the exit
+ * code.
  */
 export async function askNetstat(
   probes: NeededProbes,
@@ -72,7 +74,7 @@ export async function askNetstat(
   return sockets?.length === 0 ? undefined : sockets
 }
 
-/** All sockets or a failure: with half of them, a service would seem to be stopped. */
+/** Returns all listening sockets from /proc/net, or a failure: with half of them, a service would seem to be stopped. */
 export async function readProcNet(probes: NeededProbes): Promise<Outcome<readonly Socket[]>> {
   const sockets: Socket[] = []
   for (const [name, protocol] of [
@@ -90,13 +92,13 @@ export async function readProcNet(probes: NeededProbes): Promise<Outcome<readonl
   return success(sockets)
 }
 
-/** A kernel without SCTP does not have this file. */
+/** Returns the SCTP endpoints. A kernel without SCTP does not have their file. */
 async function readSctp(probes: NeededProbes): Promise<readonly Socket[]> {
   const read = await parseTextFile('/proc/net/sctp/eps', procLimit, parseSctpEndpoints, probes)
   return valueIfOk(read) ?? []
 }
 
-/** About 25,000 connections. With more, reading them twice takes too long. */
+/** Maximum bytes to read, enough for about 25,000 connections. With more, reading them twice takes too long. */
 const answeredLimit: number = 4 * 1024 * 1024
 
 /** The TCP connections of this host, also those that have just ended. undefined if the check cannot read all of them. */

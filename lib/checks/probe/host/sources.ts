@@ -1,4 +1,7 @@
-/** Reads files of the kernel and the output of programs. A text is understood, or it is a gap in the result. */
+/**
+ * Reads files of the kernel and the output of programs, and validates their format.
+ * A text that does not match its format becomes a gap in the result.
+ */
 
 import type { Deadline } from '@lvs/plugin'
 import { formatSize, quoteWord } from '@lvs/plugin/text'
@@ -10,12 +13,15 @@ import type { Probes } from '../probes.ts'
 import type { CommandResult } from '../programs/command.ts'
 import { readOutput } from './program-output.ts'
 
-/** The folder with the network files of a process, or of the check itself. */
+/** Returns the directory with the network files of a process, or of the check itself. */
 export function netFolder(pid: number | undefined): string {
   return pid === undefined ? '/proc/net' : `/proc/${pid}/net`
 }
 
-/** A missing file is not a gap: this kernel lacks the feature, or the process has ended. */
+/**
+ * Reads a file of the kernel and validates its format.
+ * A missing file is not a gap: this kernel lacks the feature, or the process has ended.
+ */
 export async function readKernelFile(
   path: string,
   limit: number,
@@ -25,7 +31,7 @@ export async function readKernelFile(
   return understandFile(path, await probes.readFile(path, limit), format, probes)
 }
 
-/** The same for the whole lines within the first bytes of a file. The rest is a gap, unless a sample is enough. */
+/** Like `readKernelFile`, for the whole lines within the first bytes of a file. The rest is a gap, unless a sample is enough. */
 export async function readKernelFileStart(
   path: string,
   bytes: number,
@@ -48,7 +54,7 @@ export async function readKernelFileStart(
   )
 }
 
-/** The text of a file that has already been read. */
+/** Validates the format of a file that has already been read, and returns its text. */
 export function understandFile(
   path: string,
   file: Outcome<Buffer>,
@@ -59,7 +65,7 @@ export function understandFile(
   return understand(file.value.toString('latin1'), path, `head ${quoteWord(path)}`, format, probes)
 }
 
-/** The output of a program that needs no privilege. */
+/** Runs a program that needs no privilege, and returns its validated output. */
 export async function askProgram(
   [program = '', ...argv]: readonly string[],
   format: Format,
@@ -69,7 +75,7 @@ export async function askProgram(
   return understandOutput([program, ...argv], await probes.command(program, argv, deadline), format, probes)
 }
 
-/** The output of a program that has already run. */
+/** Validates the output of a program that has already run, and returns it. */
 export function understandOutput(
   words: readonly string[],
   answer: Outcome<CommandResult>,

@@ -7,9 +7,10 @@ import type { Probes } from '../probes.ts'
 import { readTextFile } from './text-file.ts'
 
 /**
- * A numeric setting of the kernel in this network namespace. Every user may read it. `missing` if the kernel does not have
- * this setting.
- * @param words `net`, `ipv4`, `conf`, `eth0.5`, `arp_ignore`: separate, because names of interfaces may contain dots
+ * Returns a numeric sysctl of this network namespace. Every user may read it.
+ * The failure is `missing` if the kernel does not have this setting.
+ * `words` are the parts of its name, such as `net`, `ipv4`, `conf`, `eth0.5`, `arp_ignore`.
+ * They are separate because names of interfaces may contain dots.
  */
 export async function readSysctl(
   words: readonly string[],
@@ -26,7 +27,7 @@ export async function readSysctl(
   return noteGap(topic, failure('malformed', text), probes)
 }
 
-/** A setting of IPv4 with a value for all interfaces and one for each, such as rp_filter. */
+/** Returns an IPv4 sysctl that has a value for all interfaces and one for each, such as rp_filter. */
 export async function readSetting(
   link: string,
   setting: string,

@@ -5,8 +5,8 @@ import type { Probes } from '../probes.ts'
 import { listNames } from './text-file.ts'
 
 /**
- * The time of the last reload of a unit, in milliseconds since the epoch; null if it was not reloaded since its start. Every
- * user may ask. `missing` if this host has no systemd, or if systemd does not run the unit.
+ * Returns the time of the last reload of a unit, in milliseconds since the epoch, or null if it was not reloaded since its
+ * start. Needs no privilege. Fails with `missing` if this host has no systemd, or if systemd does not run the unit.
  */
 export async function readLastReload(
   unit: string,
@@ -27,7 +27,10 @@ export async function readLastReload(
   return success(times.length === 0 ? null : Math.max(...times))
 }
 
-/** `active`, `inactive`, `failed`. `missing` if this host has no systemd, or no such unit. Every user may ask. */
+/**
+ * Returns the state of a unit, such as `active`, `inactive` or `failed`. Needs no privilege.
+ * Fails with `missing` if this host has no systemd, or no such unit.
+ */
 export async function readServiceState(
   unit: string,
   probes: Pick<Probes, 'command'>,
@@ -45,7 +48,10 @@ export async function readServiceState(
   return success(state)
 }
 
-/** Empty if this user cannot ask systemd. An older systemd omits the properties that it does not have. */
+/**
+ * Reads the named properties of a unit. The map is empty if this user cannot query systemd.
+ * An older systemd omits the properties that it does not have.
+ */
 export async function readUnitProperties(
   unit: string,
   names: readonly string[],
@@ -56,12 +62,17 @@ export async function readUnitProperties(
   return new Map(answer.ok ? listAssignments(answer.value.stdout) : [])
 }
 
-/** Why no boot starts a unit. */
+/** Why systemd does not start a unit at boot. */
 export type Unstarted = 'disabled' | 'masked'
 
+/** The unit properties that name other units which start this one. */
 const starters: readonly string[] = ['WantedBy', 'RequiredBy', 'UpheldBy', 'BoundBy', 'TriggeredBy']
 
-/** undefined if a boot may start the unit, or without systemd. The usual link spares the call of systemctl. */
+/**
+ * Returns why systemd would not start the unit at boot.
+ * Returns undefined if it may start the unit, or if this host has no systemd.
+ * The usual link in multi-user.target.wants saves the call of systemctl.
+ */
 export async function findUnstarted(
   unit: string,
   isRunning: boolean,
@@ -90,13 +101,13 @@ export const unitFolders: readonly string[] = ['/etc', '/usr/lib', '/lib'].map(
   root => `${root}/systemd/system`,
 )
 
-/** A package or the administrator has installed this unit. */
+/** True if a package or the administrator has installed this unit. */
 export async function hasUnitFile(unit: string, probes: Pick<Probes, 'describeFile'>): Promise<boolean> {
   const files = unitFolders.map(folder => probes.describeFile(`${folder}/${unit}`))
   return (await Promise.all(files)).some(({ ok }) => ok)
 }
 
-/** `Tue 2023-11-14 22:13:20 UTC`: `runCommand` gives systemctl this time zone. */
+/** Parses a time such as `Tue 2023-11-14 22:13:20 UTC`. `runCommand` sets this time zone for systemctl. */
 function readTime(text: string): number | undefined {
   const [, date, time] = /^\w{3} (\d{4}-\d\d-\d\d) (\d\d:\d\d:\d\d) UTC$/.exec(text) ?? []
   return date === undefined ? undefined : Date.parse(`${date}T${time}Z`)

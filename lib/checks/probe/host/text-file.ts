@@ -13,7 +13,7 @@ export async function readTextFile(
   return content.ok ? success(content.value.toString('utf8')) : content
 }
 
-/** A value from a file. `parse` returns undefined if the text has an unknown format. */
+/** Reads a file and parses its text. If `parse` returns undefined, the format is unknown, and this is recorded as a gap. */
 export async function parseTextFile<T>(
   path: string,
   limit: number,

@@ -1,3 +1,5 @@
+/** Reads the traffic control settings of this host with `tc`: the qdiscs that drop or delay packets, and the filters. */
+
 import type { Deadline } from '@lvs/plugin'
 import { quoteWord } from '@lvs/plugin/text'
 import { inspect } from '#core/action.ts'
@@ -12,13 +14,17 @@ import { understandOutput } from './sources.ts'
 
 type NeededProbes = Pick<Probes, 'command' | 'noteGap'>
 
-/** A host with containers may have filters on hundreds of interfaces. Its network cards come first. */
+/**
+ * The maximum number of interfaces whose filters are read.
+ * A host with containers may have filters on hundreds of interfaces. Its network cards come first.
+ */
 const limit = 4
 
-/** A part of traffic control that drops or delays packets. */
+/** A qdisc of traffic control that drops or delays packets. */
 export interface Shaper extends Shaping {
+  /** The name of the interface. */
   readonly name: string
-  /** `netem`, `tbf`, `htb` */
+  /** The type of the qdisc, such as `netem`, `tbf` or `htb`. */
   readonly kind: string
   /** The command that removes it. */
   readonly removal: string
@@ -43,7 +49,7 @@ export async function readShapers(
   return found.filter(({ delay, loss, rate }) => (delay ?? loss ?? rate) !== undefined)
 }
 
-/** The filters of traffic control, as rules of a packet filter. Needs no privilege. */
+/** Reads the filters of traffic control as firewall rules. Needs no privilege. */
 export async function readTcFilters(probes: NeededProbes, deadline: Deadline): Promise<Ruleset> {
   const queues = (await readQueues(probes, deadline)).filter(
     ({ kind }) => kind === 'ingress' || kind === 'clsact',
@@ -70,7 +76,7 @@ async function readQueues(probes: NeededProbes, deadline: Deadline): Promise<Que
   return parseQueues(await askTc(['qdisc', 'show'], formats.queues, probes, deadline))
 }
 
-/** The class of htb for all packets that no filter selects. */
+/** Returns the line of `tc class show` for the default class of htb, which gets all packets that no filter selects. */
 async function readDefaultClass(
   { device, handle, options }: Queue,
   probes: NeededProbes,
@@ -81,7 +87,10 @@ async function readDefaultClass(
   return classes.split('\n').find(line => line.startsWith(`class htb ${handle}${number} `)) ?? ''
 }
 
-/** Red Hat has tc in a package of its own. Without it, nobody has used it. */
+/**
+ * Runs `tc` and returns its output, or '' on failure. A missing tc is not a gap:
+ * Red Hat has it in a separate package, and without it nobody has configured traffic control.
+ */
 async function askTc(
   argv: readonly string[],
   format: Format,

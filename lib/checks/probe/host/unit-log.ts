@@ -1,4 +1,4 @@
-/** The last lines of a unit in the journal. */
+/** Reads the last journal lines of a systemd unit, and finds the last or the most frequent error in them. */
 
 import type { Deadline } from '@lvs/plugin'
 import { looksLikeError, nameError, unknownError } from '#parsers/foreign/errors.ts'
@@ -6,11 +6,12 @@ import { readJournalValue } from '#parsers/log/formats/fields.ts'
 import { readFields } from '#parsers/log/parse-journal.ts'
 import type { Probes } from '../probes.ts'
 
+/** One journal line of a unit. */
 export interface UnitLine {
   /** Milliseconds since the epoch. */
   readonly time: number
   readonly text: string
-  /** journald reports that it has dropped lines of the unit. */
+  /** True if this line is a notice of journald that it has dropped lines of the unit. */
   readonly isLoss: boolean
   readonly isError: boolean
 }
@@ -18,15 +19,15 @@ export interface UnitLine {
 /** The kind of an error that a program has logged. */
 export interface LoggedError {
   readonly text: string
-  /** Its age. */
+  /** The age of the last line with this error. */
   readonly seconds: number
   /** The pools whose servers these lines name, if they name any. */
   readonly pools?: readonly string[] | undefined
 }
 
 /**
- * Newest first. Empty if this user may not read the journal.
- * @param isPrinted only what the program has printed: a proxy sends each request to syslog
+ * Reads the last 300 journal lines of a unit, newest first. Returns none if this user may not read the journal.
+ * With `isPrinted`, it reads only the standard output of the program, because a proxy sends each request to syslog.
  */
 export async function readUnitLog(
   unit: string,
@@ -50,7 +51,10 @@ export async function readUnitLog(
   })
 }
 
-/** The errors since a time. A proxy that fails to start begins with the reason, and ends with a summary. */
+/**
+ * Returns the error lines since a time, without summary lines and without errors that the checks cause.
+ * A proxy that fails to start logs the reason first, and then a summary.
+ */
 export function selectErrors(lines: readonly UnitLine[], since: number): UnitLine[] {
   const isSummary =
     /Error\(s\) found|Fatal errors|Some protocols failed|test failed|still could not|Loading failure|exit-on-failure|Failed to load worker/
@@ -70,12 +74,12 @@ export function findLastError(
   return findFrequentError(selectErrors(lines, since).slice(0, 1), now, declared)
 }
 
-/** Only so many errors count, so that a new kind soon replaces an older one. */
+/** Only this many of the newest errors are counted, so that a new kind soon replaces an older one. */
 export const maxErrors: number = 50
 
 /**
- * The most frequent kind, with the age of its last line. Any known kind comes before the unknown ones.
- * @param errors the newest first
+ * Returns the most frequent kind of error, with the age of its last line.
+ * Any known kind takes precedence over the unknown ones. `errors` must be sorted newest first.
  */
 export function findFrequentError(
   errors: readonly Pick<UnitLine, 'time' | 'text'>[],

@@ -11,27 +11,27 @@ import { Finder } from './stream-search.ts'
 
 const usualLimits = { lines: 400, bytes: 65_536 }
 const beginningBytes = 4_096
-/** The objects for one piece. */
+/** The estimated garbage, in bytes, of the objects that are created for one piece of the body. */
 const pieceBytes = 400
 /** The content codings of IANA. Clients ignore others, such as `none` or `UTF-8`. */
 const compressions = /\b(?:aes128gcm|br|compress|dcb|dcz|deflate|exi|gzip|zstd)\b/i
 
-/** Collects one answer within the limits of its request, for each version of HTTP. */
+/** Collects one HTTP response within the limits of its request. HTTP/1 and HTTP/2 both use it. */
 export class HttpAnswer {
   /** 0 until the headers are complete. */
   status = 0
   statusLine = ''
   headers: readonly Header[] = []
-  /** Its Content-Encoding, if the body is compressed. */
+  /** The Content-Encoding, if the body is compressed. */
   encoding: string | undefined
   readonly flaws = new Set<Flaw>()
-  /** All bytes that have come, and those of the body. */
+  /** All bytes received. `bodyBytes` counts only those of the body. */
   bytes = 0
   bodyBytes = 0
   isCut = false
   /** The server has begun the connection as HTTP/2 requires. */
   isHttp2 = false
-  /** Enough was read. */
+  /** True if the response has ended, or if the rest of it is not needed. */
   isComplete = false
   problem: Pick<Failure, 'kind' | 'text' | 'hint'> | undefined
   readonly headLimits: HeadLimits
@@ -53,13 +53,13 @@ export class HttpAnswer {
     return this.#finder && this.#asked.sought?.filter((_, at) => this.#finder?.found[at])
   }
 
-  /** How far the answer has come. */
+  /** Says how much of the response has arrived, for an error message. */
   get progress(): string {
     if (this.status > 0) return `after ${this.bodyBytes} bytes of the body`
     return this.bytes > 0 ? 'before the end of the headers' : 'without an answer'
   }
 
-  /** Returns false if the body is not needed. */
+  /** Stores the status and the headers. Returns false if the body is not needed. */
   takeHead({ status, statusLine, headers }: Head): boolean {
     Object.assign(this, { status, statusLine, headers })
     const encoding = headers.find(header => header[0] === 'content-encoding')?.[1] ?? 'identity'
@@ -73,7 +73,7 @@ export class HttpAnswer {
     return !this.isComplete
   }
 
-  /** Returns false if the body has reached its limit. */
+  /** Adds a piece of the body. Returns false if the body has exceeded its limit. */
   addBody(piece: Buffer): boolean {
     countGarbage(pieceBytes)
     const room = this.#limit - this.bodyBytes
@@ -95,11 +95,11 @@ export class HttpAnswer {
   }
 }
 
-/** One version of HTTP on an open connection. It sends the request, and fills an HttpAnswer. */
+/** A client for one version of HTTP on an open connection. It sends the request, and fills an `HttpAnswer`. */
 export interface Speaker {
   /** Gets each part that the server sends. */
   add(part: Buffer): void
-  /** The connection has ended. Resolves when the answer has all that has come. */
+  /** Called when the connection has ended. Resolves when all received data has been added to the response. */
   finish(isReset: boolean): Promise<void> | void
   close?(): void
 }

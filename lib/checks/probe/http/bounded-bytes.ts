@@ -2,11 +2,14 @@ import { release } from '../force-gc.ts'
 
 export const noBytes: Buffer = Buffer.alloc(0)
 
-/** Keeps the first bytes of a stream in one buffer. A list of its parts would need a hundred times more if each is one byte. */
+/**
+ * Keeps the first bytes of a stream in one buffer.
+ * A list of its parts would need a hundred times more memory if each part is one byte.
+ */
 export class BoundedBytes {
   #buffer = noBytes
   readonly #limit: number
-  /** All bytes, including those that were not kept. */
+  /** The number of bytes added, including those that were not kept. */
   total = 0
 
   constructor(limit: number) {
@@ -27,7 +30,7 @@ export class BoundedBytes {
     part.copy(this.#buffer, at)
   }
 
-  /** The bytes as text. It frees a large buffer at once, so it must be the last use of the bytes. */
+  /** Returns the bytes as text. It frees a large buffer at once, so it must be the last use of the bytes. */
   takeText(): string {
     const text = this.bytes.toString()
     if (this.total > 65_536) release(this.#buffer)

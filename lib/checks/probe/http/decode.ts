@@ -1,3 +1,5 @@
+/** Decompresses the body of an HTTP response (gzip, deflate, Brotli) within a size limit. */
+
 import type { Transform } from 'node:stream'
 import { constants, createBrotliDecompress, createGunzip, createInflate, createInflateRaw } from 'node:zlib'
 import { quote } from '@lvs/plugin/text'
@@ -15,8 +17,8 @@ interface Decoded {
 }
 
 /**
- * Decodes a body, up to `limit` bytes: a small answer may unpack to gigabytes.
- * @param cut the body is incomplete: decode as much as possible
+ * Decodes a body, up to `limit` bytes, because a small response may unpack to gigabytes.
+ * If `cut` is true, the body is incomplete, and as much as possible is decoded.
  */
 export function decode(body: Buffer, encoding: string, limit: number, cut: boolean): Promise<Decoded> {
   const decoded = queue.then(() => decodeNow(body, encoding, limit, cut))
@@ -24,7 +26,7 @@ export function decode(body: Buffer, encoding: string, limit: number, cut: boole
   return decoded
 }
 
-/** One body after the other, because a few bytes of Brotli can demand a window of 16 MB. */
+/** Bodies are decoded one at a time, because a few bytes of Brotli can demand a window of 16 MB. */
 let queue = Promise.resolve()
 
 function decodeNow(body: Buffer, encoding: string, limit: number, cut: boolean): Promise<Decoded> {
@@ -60,8 +62,9 @@ function createDecoder(name: string, body: Buffer, cut: boolean): Transform | un
 }
 
 /**
- * Brotli fills its whole window before it returns anything. The first four bits of a stream set the size (RFC 7932, 9.1), which
- * has no effect on the bytes before the window is full.
+ * Reduces the window size of a Brotli stream to what `limit` needs, because Brotli fills its whole window before it returns
+ * anything.
+ * The first four bits of a stream set the size (RFC 7932, 9.1), which has no effect on the bytes before the window is full.
  */
 function narrowWindow(body: Buffer, limit: number): Buffer {
   const [first = 0] = body

@@ -12,12 +12,12 @@ import { speakHttp1 } from './http1.ts'
 import { findRequestProblem, type HttpRequest } from './request.ts'
 
 /**
- * An answer. Times in ms, from the start of the connection: resolving the name and loading TLS or HTTP/2
- * are not the server's time.
+ * An HTTP response. Times are in ms from the start of the connection, because resolving the name and loading the code for
+ * TLS or HTTP/2 are not the server's time.
  */
 export interface HttpReply extends Timed {
   readonly connection: ConnectionFacts
-  /** `HTTP/1.1 200 OK` */
+  /** Such as `HTTP/1.1 200 OK`. */
   readonly statusLine: string
   readonly status: number
   /** In the order they came, with names in lower case. */
@@ -34,11 +34,11 @@ export interface HttpReply extends Timed {
   /** Why the body could not be decoded. */
   readonly decodeProblem?: string
   readonly lacksDecoder?: boolean
-  /** The answer breaks these rules of HTTP, but clients accept it. */
+  /** The rules of HTTP that the response breaks, although clients accept it. */
   readonly flaws?: readonly Flaw[]
 }
 
-/** Sends one request and reads the answer, up to `maxBody` bytes of it. It does not follow redirects. */
+/** Sends one request and reads the response, up to `maxBody` bytes of it. It does not follow redirects. */
 export async function request(asked: HttpRequest, deadline: Deadline): Promise<Outcome<HttpReply>> {
   const problem = findRequestProblem(asked)
   if (problem !== undefined) return failure('denied', `the request cannot be sent: ${problem}`)
@@ -105,7 +105,7 @@ async function exchange(
     })
     socket.on('end', () => close('closed'))
     socket.on('error', error => {
-      // HTTP/2 may still write after the server has sent its whole answer and closed the connection.
+      // HTTP/2 may still write after the server has sent its whole response and closed the connection.
       if (['ECONNRESET', 'EPIPE'].includes(codeOf(error))) void close('reset')
       else end(explainSocketError(error, deadline, facts))
     })

@@ -9,6 +9,7 @@ const tlsAlert = 0x15
 /** The type, the flags and the stream of the first frame of HTTP/2: SETTINGS. */
 const http2Settings = '\x04\0\0\0\0\0'
 
+/** Sends the request with HTTP/1, and returns the client that parses the response into `answer`. */
 export function speakHttp1(asked: HttpRequest, answer: HttpAnswer, socket: Socket): Speaker {
   let beginning: string | undefined
   const listener: Listener = {

@@ -8,12 +8,13 @@ import type { Header } from '#parsers/http/head.ts'
 import type { HttpAnswer, Speaker } from './answer.ts'
 import type { HttpRequest } from './request.ts'
 
-/** Node.js accepts 128 including the status, and undici has no option for that. */
+/** The maximum number of headers in a response. Node.js accepts 128 including the status, and undici has no option for that. */
 const maxHttp2Headers = 127
 
 /**
- * The client of undici on our own connection, which has the address, the PROXY header and the TLS of the check.
- * @param update is called after each change of the answer
+ * Sends the request with the HTTP/2 client of undici.
+ * It uses the connection of the check, which has the right address, PROXY header and TLS settings.
+ * `update` is called after each change of `answer`.
  */
 export function speakHttp2(
   asked: HttpRequest,
@@ -48,7 +49,10 @@ export function speakHttp2(
   }
 }
 
-/** The client gets only the bytes that are within our limits. Like a TLS socket, the stream names its protocol. */
+/**
+ * Creates the stream between the socket and undici, so that undici gets only the bytes that are within the limits.
+ * Like a TLS socket, the stream names its protocol.
+ */
 function openChannel(socket: Socket): Duplex {
   socket.setNoDelay()
   const channel = new Duplex({

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto'
 import { BoundedBytes } from './bounded-bytes.ts'
 
-/** The buffer of keepalived, which must hold the status line and all headers. */
+/** The size of keepalived's buffer, which must hold the status line and all headers. */
 export const maxHeadBytes = 4_095
 
-/** Reads an HTTP answer as keepalived does, without keeping its body. */
+/** Reads an HTTP response as keepalived does, and computes the MD5 digest of its body without keeping the body. */
 export class PageDigest {
   /** The status line and the headers, as soon as they are complete. */
   head: string | undefined
@@ -12,7 +12,7 @@ export class PageDigest {
   readonly #hash = createHash('md5')
   #left = Number.POSITIVE_INFINITY
 
-  /** The first bytes of the answer, also if its headers never end. */
+  /** The first bytes of the response, also if its headers never end. */
   get start(): string {
     return this.#start.bytes.toString('latin1')
   }

@@ -3,12 +3,12 @@ import { fix } from '#core/action.ts'
 import { countGarbage } from '../force-gc.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 
-/** Each context needs memory, and a check may search hundreds of pages. */
+/** The `vm` context that all matches share. Each context needs memory, and a check may search hundreds of pages. */
 let shared: Context | undefined
 
 /**
- * Whether a regular expression matches, with a time limit. On the wrong text, a pattern such as `(a+)+$` runs for years,
- * and no timer of this process can stop it.
+ * Tests a regular expression with a time limit.
+ * On the wrong text, a pattern such as `(a+)+$` runs for years, and no timer of this process can stop it.
  */
 export function matchWithin(pattern: RegExp, text: string, ms: number): Outcome<boolean> {
   const began = process.threadCpuUsage()

@@ -14,21 +14,21 @@ export interface HttpRequest {
   readonly body?: string
   /** False: the connection is closed after the headers. */
   readonly readBody: boolean
-  /** The limit for the body, as it comes and when it is decoded. */
+  /** The size limit for the body, both before and after decoding. */
   readonly maxBody: number
   /** A lower limit for a body that has to be in memory as a whole. */
   readonly maxKept?: number
   readonly maxHead?: HeadLimits
-  /** Only the beginning of the body is needed, and whether it contains these texts. */
+  /** Texts to search for in the body. If this is set, only the beginning of the body is kept. */
   readonly sought?: readonly string[]
 }
 
 /** Servers expect a length with these methods, even without a body. */
 const methodsWithBody = ['POST', 'PUT', 'PATCH', 'QUERY', 'PROPFIND', 'PROPPATCH']
-/** RFC 9113, 8.2.2. The check refuses the others of their kind for each version. */
+/** Headers that HTTP/2 forbids (RFC 9113, 8.2.2). The check refuses the other such headers for every version. */
 const notForHttp2 = /^(?:proxy-connection:|http2-settings:|te:(?!trailers$)|host:$)/i
 
-/** Why a request cannot be sent. No part of it may add a line. */
+/** Returns why a request cannot be sent, or undefined if it is valid. No part of it may inject a line. */
 export function findRequestProblem({ version, method, path, headers }: HttpRequest): string | undefined {
   if (!token.test(method)) return 'invalid method'
   if (!/^(?:https?:)?\/[\x21-\xff]*$/i.test(path)) return 'invalid path'
@@ -43,7 +43,7 @@ export function findRequestProblem({ version, method, path, headers }: HttpReque
     : undefined
 }
 
-/** The bytes of a request of HTTP/1, one character for each. */
+/** Formats an HTTP/1 request as a string with one character for each byte. */
 export function formatRequest({ version, method, path, headers, body = '' }: HttpRequest): string {
   let [host, others] = ['', '']
   for (const [name, value] of headers) {

@@ -2,7 +2,7 @@ import { noBytes } from './bounded-bytes.ts'
 
 /** Finds texts in a stream of bytes without keeping it. */
 export class Finder {
-  /** For each text, whether it has come. */
+  /** For each text, whether it was found. */
   readonly found: boolean[]
   readonly #needles: readonly Buffer[]
   readonly #overlap: number

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net'
 import type { Hint } from '#core/action.ts'
-/** A connection. Times in ms. */
+/** The endpoint, the timing and the TLS details of a connection. Times are in ms. */
 export interface ConnectionFacts {
   readonly address: string
   readonly port: number
@@ -41,14 +41,14 @@ export interface Connection {
   readonly facts: ConnectionFacts
 }
 
-/** How long an answer has taken. */
+/** The time that a response took. */
 export interface Timed {
   readonly totalMs: number
-  /** An overloaded host has taken this time from `totalMs`, but the server may have needed it too. */
+  /** Time that was subtracted from `totalMs` because this host was overloaded. The server may have needed it too. */
   readonly lostMs?: number
 }
 
-/** The certificate of the chain that expires first. */
+/** Returns the expiry of the certificate in the chain that expires first. */
 export function endOf(tls: TlsFacts): Expiry {
   return tls.expiringIssuer ?? tls
 }

@@ -1,3 +1,5 @@
+/** Opens TCP and TLS connections for the probes, and explains why a connection fails. */
+
 import { readFileSync } from 'node:fs'
 import { connect as connectSocket, type Socket } from 'node:net'
 import { type Deadline, raceDeadline } from '@lvs/plugin'
@@ -23,7 +25,7 @@ export function connect(target: Target, deadline: Deadline): Promise<Outcome<Con
 
 const ignore = () => undefined
 
-/** A TLS connection leaves about so much garbage. */
+/** The estimated garbage of one TLS connection, in bytes. */
 const tlsBytes = 80_000
 
 async function connectTo(address: string, target: Target, deadline: Deadline): Promise<Outcome<Connection>> {
@@ -83,7 +85,7 @@ async function openSocket(address: string, target: Target, deadline: Deadline): 
   return success({ socket, facts: opened.value })
 }
 
-/** The server did not answer because it was never asked. */
+/** Builds the failure for a server that did not respond because this host dropped its own outgoing packets. */
 function explainOwnDrops(seconds: number): Failure {
   return failure(
     'denied',
@@ -92,7 +94,10 @@ function explainOwnDrops(seconds: number): Failure {
   )
 }
 
-/** A reset comes from a server that had accepted the connection. */
+/**
+ * Converts an error of connect() into a failure with a hint.
+ * A reset counts as a connection, because it comes from a server that had accepted it.
+ */
 function explainConnectError(error: Error, reached: ConnectionFacts, deadline: Deadline): Failure {
   const failed = explainSocketError(error, deadline)
   const code = codeOf(error)
@@ -117,9 +122,10 @@ const beforeRepeatMs = 900
 const afterRepeatMs = 350
 
 /**
- * If the packet filter of this host drops the packets of connect(), the server seems not to answer. But the kernel
- * counts them, as segments that could not be sent again. Connections that open within a second cost nothing. Drops of
- * other connections are mistaken for ours only in this third of a second.
+ * Detects whether the firewall of this host drops the packets of connect(), which looks like a server that does not respond.
+ * The kernel counts these packets as segments that could not be retransmitted.
+ * Connections that open within a second cost nothing.
+ * Drops of other connections can be mistaken for ours only during a third of a second.
  */
 function watchOwnDrops(): { readonly seen: boolean; stop(): void } {
   const watch = { seen: false, stop: () => clearTimeout(timer) }
@@ -132,7 +138,7 @@ function watchOwnDrops(): { readonly seen: boolean; stop(): void } {
   return watch
 }
 
-/** Milliseconds. Thousands of connections may wait at once, and they share a reading. */
+/** How long a value of the drop counter is cached, in milliseconds. Thousands of connections may wait at once. */
 const sharedMs = 20
 let last: { readonly time: number; readonly drops: number | undefined } | undefined
 

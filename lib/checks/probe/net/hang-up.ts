@@ -9,25 +9,38 @@ import { closing } from './closing.ts'
 import type { Target } from './target.ts'
 import { findPortConvention, nrpePort } from './usual-ports.ts'
 
-/** Milliseconds for each answer after the greeting, and for a server that owes none to close its side. */
+/**
+ * Timeouts in milliseconds. `answer`: for each response after the greeting.
+ * `close`: for a server that owes no response to close its side.
+ */
 const waits = { answer: 2_000, close: 500 }
-/** Beyond these limits, a connection just ends: bytes of a greeting, bytes to skip, turns, and goodbyes at the same time. */
+/**
+ * Limits of a clean close, beyond which a connection just ends: the bytes of a greeting, the bytes to skip, the protocol
+ * steps, and the connections that are being closed at the same time.
+ */
 export const limits = { greeting: 4_096, bytes: 65_536, turns: 4, connections: 500 }
 
 /**
- * Ends a connection on which the probe has sent nothing. The greeting of the server chooses the last words, or else the port.
- * @param heard what the probe has read already
+ * Ends a connection on which the probe has sent nothing.
+ * The server's greeting, or else the port, decides which closing commands are sent.
+ * `heard` is what the probe has already read.
  */
 export function hangUp(socket: Socket, target: Target, heard: Buffer = Buffer.alloc(0)): void {
   finish(socket, () => takeLeave(socket, target, heard))
 }
 
-/** Ends a connection on which the probe has spoken. With unread data, the kernel would send a reset. */
+/**
+ * Ends a connection on which the probe has sent data.
+ * It reads the rest first, because the kernel sends a reset if unread data remains.
+ */
 export function closeCleanly(socket: Socket, lastWords?: string): void {
   finish(socket, () => shutDown(socket, lastWords))
 }
 
-/** A closed socket stays in memory until a full collection. Without its listeners, the rest of the check does not. */
+/**
+ * Destroys a socket and removes its listeners. A closed socket stays in memory until a full garbage collection, and its
+ * listeners would keep the rest of the check there too.
+ */
 export function disconnect(socket: Socket): void {
   socket.destroy()
   forget(socket)
@@ -75,7 +88,7 @@ async function leaveNrpe(plain: Socket, target: Target): Promise<void> {
   await shutDown(socket)
 }
 
-/** Accepts each certificate, because a goodbye contains no secret. */
+/** Starts TLS on a plain socket. It accepts any certificate, because the closing commands contain no secret. */
 async function addTls(plain: Socket, { host, tls }: Target): Promise<Socket> {
   const { prepare, startTls } = await import('./tls.ts')
   const request = tls ?? { serverName: host, verify: false }
@@ -116,7 +129,7 @@ async function shutDown(socket: Socket, lastWords?: string | Buffer): Promise<vo
   socket.destroy()
 }
 
-/** Reads until `isEnough` is true. It must not keep the part. */
+/** Reads from the socket until `isEnough` returns true, or for at most `ms`. `isEnough` must not keep the buffer that it gets. */
 async function read(socket: Socket, ms: number, isEnough: (part: Buffer) => boolean): Promise<void> {
   let bytes = 0
   await waitFor(socket, ms, done => {
@@ -133,7 +146,7 @@ async function read(socket: Socket, ms: number, isEnough: (part: Buffer) => bool
   forget(socket)
 }
 
-/** Also ends when the connection does, and after so many milliseconds. */
+/** Waits until `done` is called, the connection closes, or `ms` milliseconds have passed. */
 async function waitFor(socket: Socket, ms: number, start: (done: () => void) => void): Promise<void> {
   if (socket.destroyed) return
   const { promise, resolve } = Promise.withResolvers<void>()

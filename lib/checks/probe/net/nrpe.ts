@@ -2,8 +2,9 @@ import { crc32 } from 'node:zlib'
 import type { Target } from './target.ts'
 
 /**
- * Asks an NRPE agent for its version, as check_nrpe does without -c: NRPE logs an error if a client connects and asks
- * nothing. Its TLS usually has no certificates, which TLS 1.3 does not know.
+ * Builds the request that queries an NRPE agent for its version, as check_nrpe does without -c.
+ * NRPE logs an error if a client connects and sends nothing.
+ * Its TLS usually has no certificates, which TLS 1.3 does not support.
  */
 export function askNrpeVersion(target: Target): { target: Target; send: Buffer; expect: string[] } {
   const tls = {
@@ -15,7 +16,10 @@ export function askNrpeVersion(target: Target): { target: Target; send: Buffer; 
   return { target: { ...target, tls }, send: versionPacket(), expect: ['NRPE'] }
 }
 
-/** Version 2 of the protocol: version, type, checksum, result, a text of 1024 bytes, and two bytes of padding. */
+/**
+ * Builds the query in version 2 of the protocol: version, type, checksum, result, a text of 1024 bytes, and two bytes of
+ * padding.
+ */
 function versionPacket(): Buffer {
   const packet = Buffer.alloc(1036)
   packet.writeInt16BE(2, 0)

@@ -29,7 +29,7 @@ export interface PingRequest {
   readonly direct?: true
 }
 
-/** The answers. Times in milliseconds; absent if no packet was answered. */
+/** The result of one run of ping. Times are in milliseconds, and absent if no packet was answered. */
 export interface PingReply {
   /** The address that was pinged. */
   readonly address?: string
@@ -77,12 +77,18 @@ export async function ping(
   return known && !lacksTimes(request, reply) ? success(reply) : explainSilence(outcome)
 }
 
-/** Each whole answer has a time if the packet has room for it. Without one, a slow host would look well. */
+/**
+ * True if replies arrived, but no round trip time was read. Each undamaged reply has a time if the packet has room for it.
+ * Without times, a slow host would look healthy.
+ */
 export function lacksTimes({ size }: PingRequest, { received, damaged, times }: PingReply): boolean {
   return size >= 16 && received > 0 && damaged === 0 && times.length === 0
 }
 
-/** iputils counts a redirect as an error, and with -w it ends at the first error: most packets are never sent. */
+/**
+ * True if redirects made ping end early. iputils counts a redirect as an error, and with -w it ends at the first error, so
+ * most packets are never sent.
+ */
 function isCutShort({ packets }: PingRequest, { sent = packets, redirects, notices }: PingOutput): boolean {
   return sent < packets && redirects.length > 0 && notices.length === 0
 }
@@ -106,9 +112,12 @@ function explainSilence(outcome: CommandOutcome): Outcome<never> {
   )
 }
 
-/** Without -w, iputils ends after -c answers and errors: count one redirect for each packet. */
+/**
+ * The value of -c for a run that tolerates redirects.
+ * Without -w, iputils ends after -c replies and errors, so one redirect is counted for each packet.
+ */
 const eventsBeside = ({ packets }: PingRequest) => 2 * packets
-/** The longest time this takes, in seconds: no more redirects come. */
+/** The maximum duration of a run that tolerates redirects, in seconds. It takes this long if no more redirects come. */
 const secondsBeside = (request: PingRequest) => (eventsBeside(request) - 1) * request.interval + 1
 
 /** The arguments of ping. `--` comes last, so that no target can be taken for an option. */
@@ -133,7 +142,10 @@ export function describeReply(request: PingRequest, output: PingOutput): PingRep
   return { ...reply, ...readTimes(request, output) }
 }
 
-/** The figures of ping, if they are only about our packets. The package does not read those of busybox. */
+/**
+ * Returns the round trip times. It uses the summary of ping if that covers only our packets, and otherwise computes it.
+ * The npm package does not read the summary of busybox.
+ */
 function readTimes(
   request: PingRequest,
   output: PingOutput,

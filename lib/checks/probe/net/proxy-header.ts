@@ -10,7 +10,7 @@ const signature = Buffer.from('\r\n\r\n\0\r\nQUIT\n', 'latin1')
 const command = 0x21
 const [tcp4, tcp6] = [0x11, 0x21]
 
-/** Names this host as the client, and the other end of the socket as the server. curl does the same. */
+/** Builds a PROXY header that names this host as the client, and the other end of the socket as the server. curl does the same. */
 export function formatProxyHeader(version: ProxyVersion, ends: Ends): Buffer {
   const addresses = [ends.localAddress, ends.remoteAddress].map(trimAddress)
   const ports = [ends.localPort ?? 0, ends.remotePort ?? 0]
@@ -21,7 +21,10 @@ export function formatProxyHeader(version: ProxyVersion, ends: Ends): Buffer {
   return Buffer.of(...signature, command, isIpv6 ? tcp6 : tcp4, ...splitWord(bytes.length), ...bytes)
 }
 
-/** The header has no place for an interface. A connection to a mapped address uses IPv4. */
+/**
+ * Removes the interface and the prefix `::ffff:` from an address.
+ * The header has no place for an interface, and a connection to a mapped address uses IPv4.
+ */
 function trimAddress(address = ''): string {
   return address.replace(/%.*|^::ffff:(?=\d+\.)/g, '')
 }

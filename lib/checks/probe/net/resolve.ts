@@ -22,7 +22,10 @@ export async function resolve(
   return answers.getOrInsertComputed(`${host} ${family ?? 'any'}`, () => lookUp(host, family, deadline))
 }
 
-/** As in check_tcp: if an address of the host refuses or is unreachable, the next one is tried. */
+/**
+ * Resolves the host and calls `ask` with its addresses in turn.
+ * As in check_tcp, the next address is tried only if one refuses or is unreachable.
+ */
 export async function tryEachAddress<T>(
   { host, family }: { readonly host: string; readonly family?: 4 | 6 },
   deadline: Deadline,
@@ -41,7 +44,7 @@ export async function tryEachAddress<T>(
 
 type Addresses = Promise<Outcome<string[]>>
 
-/** A check resolves a name once, however many connections it opens. */
+/** The lookups of each check run. A check resolves a name once, however many connections it opens. */
 const asked = new WeakMap<Deadline, Map<string, Addresses>>()
 
 async function lookUp(host: string, family: 4 | 6 | undefined, deadline: Deadline): Addresses {

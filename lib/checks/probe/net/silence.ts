@@ -1,3 +1,5 @@
+/** Lets a check that is in a hurry (`isHurried` of its deadline) give up early on a port that responds to no connection attempt. */
+
 import { connect as connectSocket, type Socket } from 'node:net'
 import { type Deadline, remaining } from '@lvs/plugin'
 import { limitWaiting, type Timer } from '@lvs/plugin/runner'
@@ -8,22 +10,28 @@ interface WatchedPort {
   readonly host: string
   readonly port: number
   readonly source: string | undefined
-  /** Ends a connection that was only a try. */
+  /** Closes the extra connection that only tested whether the port responds. */
   leave(socket: Socket): void
 }
 
-/** Seconds after which a check in a hurry gives up a port that answers no connection at all. */
+/** Seconds after which a check in a hurry gives up on a port that responds to no connection at all. */
 export const silentSeconds = 4
-/** Milliseconds. A BACKUP takes the VIP of a dead MASTER within 3.6 s, but many kernels repeat a SYN after 3 s and then after 7 s. */
+/**
+ * Milliseconds after which one more connection is tried.
+ * A BACKUP takes the VIP of a dead MASTER within 3.6 s, but many kernels repeat a SYN after 3 s and then after 7 s.
+ */
 export const lastTryMs = 3_700
 
-/** A connection that waits for its first answer. */
+/** Watches a connection that waits for its first response. */
 export interface SilenceWatch {
-  /** @param isAnswered the port has accepted or refused it: then the other connections get all their time */
+  /**
+   * Ends the watch. `isAnswered` means that the port has accepted or refused the connection.
+   * The other connections then get their full timeout.
+   */
   stop(isAnswered: boolean): void
 }
 
-/** The connections of one check to one port. */
+/** Watches all pending connections of one check to one port. */
 class PortWatch {
   readonly #target: WatchedPort
   readonly #waiting = new Set<() => void>()
@@ -73,8 +81,8 @@ class PortWatch {
 const portsOfChecks = new WeakMap<Deadline, Map<string, PortWatch>>()
 
 /**
- * In a hurry, calls `giveUp` if a port has answered none of the connections of this check, nor a last try. Any answer shows a
- * lossy or slow service, which is worth the whole time limit.
+ * If the check is in a hurry, calls `giveUp` when a port has responded to none of its connections, nor to one last try.
+ * Any response shows a lossy or slow service, which is worth the full timeout.
  */
 export function watchSilence(
   target: WatchedPort,

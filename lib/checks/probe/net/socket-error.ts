@@ -4,7 +4,7 @@ import { elsewhere, type Hint, inspect } from '#core/action.ts'
 import { type Failure, failure } from '../outcome.ts'
 import type { ConnectionFacts } from './connection-facts.ts'
 
-/** The server did not answer before the deadline. */
+/** Builds the failure for a server that did not respond before the deadline, or before the check was stopped. */
 export function noAnswer(deadline: Deadline, connection?: ConnectionFacts): Failure {
   if (remaining(deadline) <= 50) return noAnswerWithin(deadline.seconds, connection)
   return failure('timeout', 'no answer before the check was stopped', undefined, connection)
@@ -48,7 +48,7 @@ export function explainSocketError(error: Error, deadline: Deadline, connection?
   return kind === 'denied' ? { ...failed, code } : failed
 }
 
-/** The hint to run a command on the host of the check. */
+/** Builds a hint to run a command on the host of the check. */
 export function inspectThisHost(command: string): Hint {
   return [elsewhere(inspect('Run on this host', command))]
 }

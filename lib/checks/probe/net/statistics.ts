@@ -1,3 +1,5 @@
+/** Reads the statistics of HAProxy on this host, from its stats socket or its stats page. */
+
 import { connect } from 'node:net'
 import { type Deadline, raceDeadline } from '@lvs/plugin'
 import { formatSize, quote } from '@lvs/plugin/text'
@@ -7,13 +9,13 @@ import { BoundedBytes } from '../http/bounded-bytes.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import { explainSystemError } from '../system-error.ts'
 
-/** Where HAProxy shows its statistics: at a socket for commands, or on a page. */
+/** Where HAProxy serves its statistics: at a stats socket, or on an HTTP page if `page` is set. */
 export interface Statistics {
   readonly address: string
   readonly page?: string | undefined
 }
 
-/** The statistics of HAProxy on this host, as CSV. These are the only words that a check ever sends to it. */
+/** Reads the statistics of HAProxy on this host, as CSV. These are the only commands that a check ever sends to HAProxy. */
 export async function askStatistics(
   { address, page }: Statistics,
   deadline: Deadline,
@@ -40,7 +42,10 @@ export async function askStatistics(
   return outcome
 }
 
-/** HAProxy 2 sends chunks even to a client of HTTP/1.0. The CSV itself has no carriage returns. */
+/**
+ * Removes the chunk markers from an HTTP response. HAProxy 2 sends chunks even to a client of HTTP/1.0.
+ * The CSV itself has no carriage returns.
+ */
 function joinChunks(text: string): string {
   return /^HTTP\/.*?^transfer-encoding: chunked/ims.test(text.slice(0, 1_000))
     ? text.replace(/\r\n[\dA-F]{1,8}\r\n(?:\r\n$)?/gi, '')

@@ -1,7 +1,7 @@
 import type { Protocol } from '#parsers/exchange/standing.ts'
 import type { ProxyVersion } from './proxy-header.ts'
 
-/** Where to connect to, and with which TLS. */
+/** Where to connect to, and with which TLS settings. */
 export interface Target {
   /** An address or a name. */
   readonly host: string
@@ -14,17 +14,17 @@ export interface Target {
   readonly proxyProtocol?: ProxyVersion
   /** The server speaks HTTP, so it sends no greeting. */
   readonly isHttp?: boolean
-  /** Is called when the server has accepted the connection. */
+  /** Called when the server has accepted the connection. */
   readonly onOpen?: () => void
 }
 
-/** The first exchange with a database or a mail server. With a password, it logs in. */
+/** The settings for a protocol handshake with a database or a mail server. With a password, the probe logs in. */
 export interface Exchange {
   readonly protocol: Protocol
   readonly user?: string
   readonly password?: string
   readonly database?: string
-  /** Also asks a database about its limits, its locks and its replication. */
+  /** Also queries a database about its limits, its locks and its replication. */
   readonly asksCondition?: boolean
 }
 
@@ -33,7 +33,7 @@ export interface TlsRequest {
   readonly serverName: string
   /** False: any certificate is accepted. */
   readonly verify: boolean
-  /** Use the roots of the system at once. With `verify`, a second connection tries them anyway. */
+  /** Uses the root certificates of the system from the start. With `verify`, a second connection tries them anyway. */
   readonly usesAllRoots?: true
   readonly minVersion?: TlsVersion
   readonly maxVersion?: TlsVersion

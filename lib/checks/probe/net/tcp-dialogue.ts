@@ -3,12 +3,12 @@ import { type Failure, type Outcome, success } from '../outcome.ts'
 import type { Connection } from './connection-facts.ts'
 import { closedSilently, explainSocketError, noAnswer } from './socket-error.ts'
 
-/** The longest answer that is read before the next line is sent. */
+/** The maximum number of bytes that are kept of one response. */
 const maxAnswer = 4_000
 
 /**
- * Waits for a line, sends the next one, and so on, as SMTP requires. Returns the beginning of each answer. They are
- * fewer than expected if the server closes the connection or stops answering.
+ * Waits for a line, sends the next one, and so on, as SMTP requires. Returns the beginning of each response.
+ * There are fewer responses than expected if the server closes the connection or stops responding.
  */
 export async function takeTurns(
   { socket, facts }: Connection,

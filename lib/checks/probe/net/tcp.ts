@@ -13,25 +13,25 @@ import { closeCleanly, hangUp, limits } from './hang-up.ts'
 import { closedSilently, explainSocketError, noAnswer } from './socket-error.ts'
 import type { Exchange, Target } from './target.ts'
 
-/** One TCP conversation. */
+/** What the TCP probe sends and reads on one connection. */
 export interface TcpRequest {
   readonly target: Target
-  /** Replaces all other settings. Its result is `standing`. */
+  /** Runs a protocol handshake, and ignores the settings below. Its result is in `standing` of the reply. */
   readonly exchange?: Exchange
   /** Sent as soon as the connection is open. */
   readonly send?: string | Buffer
-  /** Reading ends when one of these texts has come, or all of them with `all`. Without any, nothing is read. */
+  /** Reading ends when one of these texts has arrived, or all of them with `all`. Without any text, nothing is read. */
   readonly expect?: readonly string[]
   readonly all?: boolean
   /** Reads until the server closes the connection, and returns the first bytes as `content`. */
   readonly toEnd?: boolean
-  /** Closes its own side at once. A server that has accepted the connection then closes the other one. */
+  /** Closes the sending side at once. A server that has accepted the connection then closes the other side. */
   readonly endsAtOnce?: boolean
-  /** Gets each part of the answer, and must not keep it. */
+  /** Gets each part of the response, and must not keep it. */
   readonly watch?: (part: Buffer) => void
-  /** Reading ends as soon as this is true. It is asked after `watch`. */
+  /** Reading ends as soon as this returns true. It is called after `watch`. */
   readonly isComplete?: () => boolean
-  /** Sent one after the other, each after a line of the server. Their answers are `answers`. */
+  /** Lines to send one by one, each after a line of the server. The responses are in `answers` of the reply. */
   readonly turns?: readonly string[]
   /** Sent before the connection is closed. */
   readonly quit?: string
@@ -41,31 +41,37 @@ export interface TcpRequest {
   readonly delay?: number
 }
 
-/** The conversation. Times in ms: connecting and waiting for the server, without `delay` and without our own work. */
+/**
+ * The result of the TCP probe.
+ * Times are in ms, and cover connecting and waiting for the server, without `delay` and without the work of this process.
+ */
 export interface TcpReply extends Timed {
   readonly connection: ConnectionFacts
-  /** The beginning of the answer, as UTF-8 with U+FFFD for invalid bytes. */
+  /** The beginning of the response, as UTF-8 with U+FFFD for invalid bytes. */
   readonly received: string
   readonly bytes: number
   /** Which of `expect` were found, in their order. */
   readonly found: readonly boolean[]
-  /** Why reading ended. `silent`: the server paused for two seconds after it had begun to answer. */
+  /** Why reading ended. `silent`: the server paused for two seconds after it had begun to respond. */
   readonly ended: 'not read' | 'found' | 'closed' | 'limit' | 'silent'
-  /** With `toEnd`: the server has reset the connection after it had begun to answer. */
+  /** With `toEnd`: the server reset the connection after it had begun to respond. */
   readonly isReset?: true
   /** The first 16,000 bytes, with `toEnd`. */
   readonly content?: Buffer
-  /** The answers before and after each of `turns`. */
+  /** The server's greeting, and its response to each of `turns`. */
   readonly answers?: readonly string[]
   readonly standing?: Standing
 }
 
-/** After a pause of this length the answer counts as complete, as in check_tcp. */
+/** After a pause of this length the response counts as complete, as in check_tcp. */
 const pauseMs = 2_000
 const keptCharacters = 4_000
 const unheard = { received: '', bytes: 0, found: [] } as const
 
-/** Connects, sends, reads until the expected text has come, and closes. A request that sends nothing gets a goodbye that fits the server. */
+/**
+ * Connects, sends, reads until the expected text has arrived, and closes.
+ * If the request sends nothing, the connection is closed in the way that the server's protocol expects.
+ */
 export async function converse(request: TcpRequest, deadline: Deadline): Promise<Outcome<TcpReply>> {
   if (request.exchange !== undefined) {
     const { runExchange } = await import('./exchange/exchange.ts')
@@ -90,8 +96,8 @@ export async function converse(request: TcpRequest, deadline: Deadline): Promise
 }
 
 /**
- * A reset right after the TCP handshake can be seen before the handshake, and then looks like a failed connection. If
- * nothing was to be read, the connection was made, which is all that was asked for.
+ * Turns a reset during connect into a success if nothing was to be read, because the connection was made.
+ * A reset right after the TCP handshake can be reported before the handshake, and then looks like a failed connection.
  */
 function wasConnected(request: TcpRequest, problem: Failure): Outcome<TcpReply> | undefined {
   const { connection } = problem
@@ -127,7 +133,10 @@ async function talk(
   return success({ ...unheard, ended: 'not read' })
 }
 
-/** Reads until there is a reason to stop. @param greeting gets the first bytes, whatever `maxBytes` is */
+/**
+ * Reads the response until there is a reason to stop (see `ended` of `TcpReply`).
+ * `greeting` gets the first bytes, whatever `maxBytes` is.
+ */
 async function listen(
   { socket, facts }: Connection,
   request: TcpRequest,

@@ -1,3 +1,5 @@
+/** Starts TLS on an open connection, verifies the server's certificate, and finds when its chain expires. */
+
 import { X509Certificate } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import type { Socket } from 'node:net'
@@ -31,7 +33,10 @@ const issuerProblems = new Set([
 
 const handshakeBytes = 100_000
 
-/** Prepares keys, roots and versions: this takes time, and it finds out whether our own files are valid. */
+/**
+ * Returns a cached TLS context with the keys, roots and versions of a request. Creating one takes time.
+ * It fails if the client certificate or the CA file is invalid.
+ */
 export function prepare(given: TlsRequest): Outcome<SecureContext> {
   const request: TlsRequest = given.usesAllRoots ? { ...given, ca: systemRoots() } : given
   const known = prepared.find(each => settings.every(name => each.request[name] === request[name]))
@@ -42,7 +47,7 @@ export function prepare(given: TlsRequest): Outcome<SecureContext> {
 }
 
 const settings = ['minVersion', 'maxVersion', 'ciphers', 'ca', 'certificate', 'key'] as const
-/** Connections share a context, because one with the roots of the system needs 2 MB. */
+/** The most recently created contexts. Connections share a context, because one with the roots of the system needs 2 MB. */
 let prepared: readonly { request: TlsRequest; context: Outcome<SecureContext> }[] = []
 
 function makeContext(request: TlsRequest): Outcome<SecureContext> {
@@ -66,9 +71,9 @@ function makeContext(request: TlsRequest): Outcome<SecureContext> {
 }
 
 /**
- * TLS over an open socket. Node's own root certificates are tried first, because they are in memory. If they do not
- * include the issuer, the caller must try again with those of the system, which take 100 ms to read.
- * @param leave ends a connection with a server that is not trusted
+ * Starts TLS on an open socket. Node's own root certificates are tried first, because they are in memory.
+ * On 'issuer unknown', the caller must try again with those of the system, which take 100 ms to read.
+ * `leave` closes the connection to a server that is not trusted.
  */
 export async function secure(
   plain: Connection,
@@ -97,7 +102,10 @@ export function systemRoots(): string {
   return roots
 }
 
-/** On a host without certificates, Node would complain on stderr. It looks in the places of OpenSSL. */
+/**
+ * Reads the root certificates of the system, if one of OpenSSL's locations exists.
+ * On a host without certificates, Node would print a warning on stderr.
+ */
 function readSystemRoots(): string[] {
   const { SSL_CERT_DIR = '/etc/ssl/certs', SSL_CERT_FILE = '/etc/ssl/cert.pem' } = process.env
   const places: string[] = [...SSL_CERT_DIR.split(':'), SSL_CERT_FILE]
@@ -241,7 +249,7 @@ function explainProblem(
   certificate: DetailedPeerCertificate,
   request: TlsRequest,
 ): { problem: string; hint?: Hint } {
-  // Clients may fail in the same way, so the server comes first.
+  // Clients may fail in the same way, so the advice for the server comes first.
   const ca = [
     fix(
       code === 'UNABLE_TO_VERIFY_LEAF_SIGNATURE'
@@ -292,7 +300,7 @@ function nameOf(name: DetailedPeerCertificate['subject'] | undefined): string {
   return String(Array.isArray(shown) ? shown.join(', ') : shown)
 }
 
-/** Converts OpenSSL's `Jan  2 03:04:05 2026 GMT`. A Date would load the time zones, which cost 1 MB. */
+/** Converts OpenSSL's `Jan  2 03:04:05 2026 GMT` to RFC 3339. A Date would load the time zones, which cost 1 MB. */
 function isoDate(printed = ''): string {
   const [name = '', day = '', time = '', year = ''] = printed.split(' ').filter(word => word !== '')
   const month = months.indexOf(name) + 1
@@ -303,15 +311,15 @@ function isoDate(printed = ''): string {
 /** A path from the certificate of a server towards a root. */
 interface Path {
   readonly last: X509Certificate
-  /** Its certificate that expires first. */
+  /** The certificate of this path that expires first. */
   readonly end: X509Certificate
 }
 
 /**
- * The certificate whose expiry makes clients reject the server. They need only one valid path to a root that they trust.
+ * Returns the certificate whose expiry makes clients reject the server.
+ * Clients need only one valid path to a root that they trust.
  * So a superfluous or cross-signed certificate has no effect, as long as another path lasts longer.
- * @param sent the other certificates that the server has sent
- * @param trusted the certificates of this host
+ * `sent` are the other certificates that the server has sent, and `trusted` are those of this host.
  */
 function findChainEnd(
   own: X509Certificate,

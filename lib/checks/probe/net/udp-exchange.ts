@@ -1,3 +1,8 @@
+/**
+ * Sends a UDP request with retransmissions, as a client does.
+ * It measures the response time and the lost datagrams, and detects a response from the wrong address.
+ */
+
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram'
 import { once } from 'node:events'
 import { type Deadline, raceDeadline, remaining } from '@lvs/plugin'
@@ -13,24 +18,24 @@ import { lastTryMs, silentSeconds } from './silence.ts'
 import { explainSocketError, inspectThisHost, noAnswer, noAnswerWithin } from './socket-error.ts'
 import type { Target } from './target.ts'
 
-/** A request as a client sends it: again and again, until an answer comes. */
+/** A UDP request that is repeated until a response arrives, as a client does it. */
 export interface ExchangeRequest {
   readonly target: Pick<Target, 'host' | 'port' | 'family'>
-  /** @param turn counts the datagrams of this exchange, from 0 */
+  /** Builds a datagram. `turn` counts the datagrams of this exchange, from 0. */
   readonly compose: (turn: number) => Buffer
-  /** The turn that a datagram answers, or why it answers none. Absent: each datagram is an answer. */
+  /** Returns the turn that a datagram responds to, or the reason why it is no response. Absent: each datagram is a response. */
   readonly identify?: (datagram: Buffer) => number | string
-  /** The service need not answer. It gets one datagram, and one second to refuse it. */
+  /** The service need not respond. It gets one datagram, and one second to refuse it. */
   readonly isOneWay?: boolean
 }
 
-/** Its time begins with the datagram that got the answer. */
+/** The response to a UDP request. Its time counts from the datagram that got the response. */
 export interface ExchangeReply extends Timed {
   readonly connection: ConnectionFacts
   readonly answer: Buffer
-  /** `192.0.2.11:53`, if the answer came from another address or port than the one that was asked. */
+  /** The sender, such as `192.0.2.11:53`, if it differs from the address or port that the request was sent to. */
   readonly answeredFrom?: string
-  /** So many datagrams were lost before the one that got the answer. */
+  /** The number of datagrams that were lost before the one that got the response. */
   readonly lost: number
 }
 
@@ -39,12 +44,15 @@ const firstResendMs: number = 1_000
 const resendMs: readonly number[] = [firstResendMs, 2_000, lastTryMs, 6_000, 8_500]
 const laterResendMs: number = 5_000
 const oneWaySeconds: number = 1
-/** Milliseconds that an answer may come later than expected. */
+/** Milliseconds by which a response may be later than expected. */
 const graceMs: number = 300
-/** After so many useless datagrams, a socket is no longer worth reading. */
+/** A socket is not read any further after this many useless datagrams. */
 const maxIgnored: number = 1_000
 
-/** Asks from one source port, so that a director sends all datagrams to the same real server. */
+/**
+ * Sends a UDP request and waits for the response.
+ * It uses one source port, so that a director sends all datagrams to the same real server.
+ */
 export function exchange(request: ExchangeRequest, deadline: Deadline): Promise<Outcome<ExchangeReply>> {
   return tryEachAddress(request.target, deadline, async address => {
     const { port } = request.target
@@ -64,7 +72,7 @@ export function exchange(request: ExchangeRequest, deadline: Deadline): Promise<
   })
 }
 
-/** The servers that have answered a check. In a hurry, it waits only for these beyond `silentSeconds`. */
+/** The servers that have responded to a check run. A check in a hurry waits longer than `silentSeconds` only for these. */
 const answeringServers = new WeakMap<Deadline, Set<string>>()
 
 interface Arrival {
@@ -88,7 +96,7 @@ class Conversation {
   #foreign: Arrival | undefined
   #ignored = 0
   #strays = 0
-  /** Why the last datagram of the server is not an answer. */
+  /** Why the last datagram of the server is not a valid response. */
   #flaw: string | undefined
 
   constructor(request: ExchangeRequest, server: ConnectionFacts, sockets: SocketPair, deadline: Deadline) {
@@ -152,14 +160,14 @@ class Conversation {
     this.#answering.add(this.#endpoint)
     this.#resend?.stop()
     const isSecond: boolean = this.#first !== undefined
-    // Only a slow server answers twice. Then no datagram was lost.
+    // Only a slow server responds twice. In that case no datagram was lost.
     this.#first =
       this.#first === undefined ? { answer, time, turn } : { ...this.#first, turn: this.#first.turn ?? 0 }
     if (isSecond || turn !== undefined || this.#sendTimes.length === 1) this.#end()
     else this.#awaitSecondAnswer(time - (this.#sendTimes[0] ?? 0))
   }
 
-  /** If the server is slow, the answer to the repeated datagram takes at most as long as the first one. */
+  /** Waits for a response to the repeated datagram. If the server is only slow, it takes at most as long as the first one. */
   #awaitSecondAnswer(tookMs: number): void {
     this.#endAfter(Math.min(tookMs, this.#deadline.isHurried ? firstResendMs : tookMs) + graceMs)
   }
@@ -172,7 +180,7 @@ class Conversation {
     if (typeof turn === 'string' || this.#first !== undefined) return
     const earlier: Arrival | undefined = this.#foreign
     this.#foreign ??= { answer, time, turn, answeredFrom: formatEndpoint(address, port) }
-    // Without an id, it may be a stray datagram. A real answer comes again after the next request.
+    // Without an id, it may be a stray datagram. A real response comes again after the next request.
     const isRepeated: boolean = earlier !== undefined && earlier.time < (this.#sendTimes.at(-1) ?? 0)
     if (isRepeated || (earlier === undefined && turn !== undefined)) this.#endAfter(graceMs)
   }
@@ -189,16 +197,17 @@ class Conversation {
     this.#settle(this.#conclude(problem))
   }
 
-  /** @param problem counts if nothing has come */
+  /** Builds the result from what has arrived. Returns `problem` if nothing has. */
   #conclude(problem: Failure): Outcome<ExchangeReply> {
     const first: Arrival | undefined = this.#first
-    // If only a repetition got the right answer, another real server has answered the first datagram.
+    // If only a retransmission got the right response, another real server has responded to the first datagram.
     const arrival = first === undefined || this.#countLost(first) > 0 ? (this.#foreign ?? first) : first
     if (arrival === undefined)
       return this.#flaw === undefined ? problem : failure('malformed', this.#flaw, undefined, this.#server)
     const { answer, answeredFrom, time, turn } = arrival
     const lost: number = this.#countLost(arrival)
-    // A slow server that ignores repetitions looks the same. So without an id, only one loss is excused.
+    // A slow server that ignores retransmissions looks the same as packet loss.
+    // So without an id, the time of only one lost datagram is subtracted.
     const totalMs: number = time - (this.#sendTimes[turn ?? Math.min(lost, 1)] ?? time)
     return success({ connection: this.#server, answer, answeredFrom, lost, totalMs })
   }
@@ -208,7 +217,7 @@ class Conversation {
   }
 }
 
-/** The error of a socket that reads has come from the network. */
+/** Explains an error of a receiving socket. Such an error comes from the network, as ICMP. */
 function explainIcmpError(error: Error, deadline: Deadline): Failure {
   const code: string = codeOf(error)
   if (code === 'ECONNREFUSED') return failure('refused', 'datagram refused')
@@ -220,7 +229,7 @@ function explainIcmpError(error: Error, deadline: Deadline): Failure {
     : explainSocketError(error, deadline)
 }
 
-/** This host has not sent the datagram. */
+/** Explains an error that kept this host from sending the datagram. */
 function explainOwnError(error: Error, address: string, deadline: Deadline): Failure {
   const code: string = codeOf(error)
   // The refusal of an earlier datagram.
@@ -243,10 +252,10 @@ interface SocketPair extends Disposable {
   closeOthers(): void
 }
 
-/** Another program may take the port in the moment in which it is free. */
+/** Attempts to bind a socket pair. Another program may take the port in the moment in which it is free. */
 const maxTries: number = 3
 
-/** Throws the error of the system if this host cannot send to the address. */
+/** Opens a socket pair on a free port. Throws the system error if this host cannot send to the address. */
 async function openSocketPair(address: string, port: number, tries = 1): Promise<SocketPair> {
   const type = `udp${familyOf(address)}` as const
   const own: number = await findFreePort(type)
@@ -273,7 +282,10 @@ async function openSocketPair(address: string, port: number, tries = 1): Promise
 
 const ignore = (): undefined => undefined
 
-/** For a socket that can share its port, the kernel may choose the port of another pair. */
+/**
+ * Finds a free port with a socket that does not share it.
+ * For a socket that can share its port, the kernel may choose the port of another pair.
+ */
 async function findFreePort(type: 'udp4' | 'udp6'): Promise<number> {
   const socket: Socket = createSocket(type)
   try {

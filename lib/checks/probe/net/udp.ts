@@ -4,7 +4,7 @@ import { familyOf } from '#core/address.ts'
 import { type Outcome, success } from '../outcome.ts'
 import { explainSocketError, noAnswer } from './socket-error.ts'
 
-/** One datagram, and the answer to it. */
+/** A single UDP datagram to send, and how to recognize the response. */
 export interface UdpRequest {
   /** An address, not a name. */
   readonly address: string
@@ -12,13 +12,13 @@ export interface UdpRequest {
   readonly payload: Buffer
   /** The address of this host that the datagram comes from. Absent: the kernel chooses. */
   readonly source?: string
-  /** Answers that do not belong to the request are ignored. Absent: any answer counts. */
+  /** Selects the response to the request. Other datagrams are ignored. Absent: any datagram counts. */
   readonly isAnswer?: (answer: Buffer) => boolean
 }
 
 /**
- * Sends a datagram and waits for the answer. The socket is connected, so an ICMP error is a failure: `refused` if no service
- * has the port.
+ * Sends a datagram and waits for the response. The socket is connected, so an ICMP error is a failure:
+ * `refused` if no service listens on the port.
  */
 export async function askByUdp(request: UdpRequest, deadline: Deadline): Promise<Outcome<Buffer>> {
   const { address, port, payload, source, isAnswer = () => true } = request

@@ -1,3 +1,5 @@
+/** Runs external programs for the probes, with a fixed PATH, a time limit and a limit on their output. */
+
 import type { ChildProcess } from 'node:child_process'
 import { spawn } from 'node:child_process'
 import { accessSync, constants, existsSync } from 'node:fs'
@@ -20,7 +22,7 @@ export interface CommandResult {
   readonly stderr: string
   /** True if the output was too long and its end is missing. */
   readonly cut: boolean
-  /** Only for sudo: why the next run will not know its answer. */
+  /** Only for sudo: why its permissions could not be cached for the next run. */
   readonly unsaved?: Failure
 }
 
@@ -29,7 +31,7 @@ export type CommandOutcome =
   | { readonly ok: true; readonly value: CommandResult }
   | (Failure & { readonly said?: Pick<CommandResult, 'stdout' | 'stderr'>; readonly seconds?: number })
 
-/** Used instead of the caller's PATH, which is not trusted. */
+/** The directories that are searched instead of the caller's PATH, which is not trusted. */
 const folders: readonly string[] = [
   '/usr/local/sbin',
   '/usr/local/bin',
@@ -41,7 +43,7 @@ const folders: readonly string[] = [
 
 export const environment = { PATH: folders.join(':'), LC_ALL: 'C', LANG: 'C' } as const
 
-/** These programs usually answer at once. If one hangs, the check needs time to report what it knows without it. */
+/** Programs that usually finish at once. If one hangs, the check needs time to report what it knows without it. */
 const quick =
   /(?:^|\/)(?:ip|ss|tc|nft|ip6?tables\S*|ipvsadm|netstat|journalctl|dmesg|systemctl|getent|keepalived)$/
 
@@ -49,19 +51,18 @@ type RunCommand = (program: string, argv: readonly string[], deadline: Deadline)
 
 let start: RunCommand = runChild
 
-/** From now on, runCommand() leaves each program of this process to this function. */
+/** Makes `runCommand` pass each further program of this process to `delegate`. */
 export function delegateCommands(delegate: RunCommand): void {
   start = delegate
 }
 
 /**
- * Runs a program without a shell, with the C locale, a clean environment, no stdin and its own process group. At the
- * deadline, it kills the whole group.
- * @param program a name in one of the system's folders, or an absolute path
+ * Runs a program without a shell, with the C locale, a clean environment, no stdin and its own process group.
+ * At the deadline, it kills the whole group. `program` is a name in one of the system directories, or an absolute path.
  */
 export const runCommand: RunCommand = (program, argv, deadline) => start(program, argv, deadline)
 
-/** The same, but always as a child of this process. */
+/** Like `runCommand`, but always runs the program as a child of this process. */
 export async function runChild(
   program: string,
   argv: readonly string[],
@@ -89,13 +90,13 @@ export async function runChild(
   return outcome
 }
 
-/** A program that only asks this host gets half of the remaining time. */
+/** Returns the deadline for a program. One that only queries this host gets half of the remaining time. */
 export function limitTime(program: string, deadline: Deadline): Deadline {
   const half: number = Math.max(0.1, Math.round(remaining(deadline) / 200) / 10)
   return quick.test(program) ? withinSeconds(half, deadline) : deadline
 }
 
-/** A program under sudo needs a moment to end. */
+/** Waits up to 0.3 s for a killed child to exit. A program under sudo needs a moment to end. */
 async function waitForExit(child: ChildProcess, deadline: Deadline): Promise<void> {
   if (hasEnded(child)) return
   const moment = withinSeconds(Math.min(0.3, remaining(deadline) / 2000), deadline)
@@ -110,7 +111,10 @@ export function hasEnded({ exitCode, signalCode }: ChildProcess): boolean {
   return exitCode !== null || signalCode !== null
 }
 
-/** SIGKILL would only end sudo, and leave its program behind: see withTimeout(). */
+/**
+ * Returns the signal that stops a program. sudo gets SIGTERM, because SIGKILL would end only sudo and leave its program
+ * running: see withTimeout().
+ */
 function signalFor(program: string): NodeJS.Signals {
   return program === 'sudo' ? 'SIGTERM' : 'SIGKILL'
 }
@@ -125,7 +129,7 @@ function listCandidates(program: string): string[] {
 }
 
 function hasAccess(path: string, mode: number): boolean {
-  // Most folders lack the program, and an exception costs more than the question.
+  // Most directories lack the program, and an exception costs more than this test.
   if (!existsSync(path)) return false
   try {
     accessSync(path, mode)
@@ -183,7 +187,7 @@ function collect(
   })
 }
 
-/** The id of the process group is the child's pid, because it was started detached. */
+/** Kills the process group of a child. Its id is the child's pid, because the child was started detached. */
 export function killGroup(child: ChildProcess, program: string): void {
   if (child.pid === undefined) return
   try {

@@ -1,15 +1,20 @@
+/** Finds the version of keepalived by searching its binary, without running it. */
+
 import { readSync, type Stats } from 'node:fs'
 import { unknownVersion } from '#parsers/keepalived/version.ts'
 import { withFile } from '../files/file.ts'
 import { success } from '../outcome.ts'
 
-/** The keepalived that reads a file: its version, or the paths that may lead to its program, the best one first. */
+/**
+ * Identifies the keepalived that reads a configuration file: by its version, or by the possible paths of its binary, the
+ * best one first.
+ */
 export type Reader = string | readonly string[]
 
 /** Where packages and `make install` put keepalived. */
 export const installedPrograms: readonly string[] = ['/usr/local/sbin/keepalived', '/usr/sbin/keepalived']
 
-/** keepalived has less than 1 MB, with debugging symbols less than 5 MB. */
+/** Only this many bytes are searched. keepalived has less than 1 MB, with debugging symbols less than 5 MB. */
 const sizeLimit = 16 * 1024 * 1024
 
 export interface ProgramVersion {
@@ -20,8 +25,8 @@ export interface ProgramVersion {
 }
 
 /**
- * The version of the first of these programs that shows one. A program contains the text that `keepalived --version` prints.
- * Reading it takes a millisecond, running it ten.
+ * Returns the version of the first of these binaries that shows one.
+ * A binary contains the text that `keepalived --version` prints. Reading it takes a millisecond, running it ten.
  */
 export function readVersion(programs: readonly string[]): ProgramVersion {
   let exists = false
@@ -33,7 +38,7 @@ export function readVersion(programs: readonly string[]): ProgramVersion {
   return exists ? { version: unknownVersion, isVersionUnreadable: true } : { version: unknownVersion }
 }
 
-/** The checks of an agent ask for the same program, each by another path. */
+/** The cached last search. The checks of an agent look up the same binary, each by another path. */
 let last: { readonly identity: string; readonly version: string | undefined } | undefined
 
 function searchOnce(descriptor: number, { dev, ino, size, ctimeMs }: Stats): string | undefined {
@@ -43,7 +48,7 @@ function searchOnce(descriptor: number, { dev, ino, size, ctimeMs }: Stats): str
 }
 
 const title = 'Keepalived v'
-/** Bytes. New memory for the whole program would cost more time than the search. */
+/** The bytes that are read at a time. Allocating memory for the whole binary would cost more time than the search. */
 const step = 32_768
 
 function searchProgram(descriptor: number, size: number): string | undefined {

@@ -2,21 +2,26 @@ import type { ChildProcess } from 'node:child_process'
 import type { Socket } from 'node:net'
 
 /**
- * Monitoring systems end a late check with SIGKILL, so the check cannot kill its programs. The guard does it: a shell that keeps
- * each running program in a numbered variable. If its stdin ends, it kills them. A shell reads byte by byte, so it only gets the changes.
+ * The script of the guard, a shell that kills the child programs when this process ends.
+ * Monitoring systems end a late check with SIGKILL, so the check cannot do that itself.
+ * The guard keeps each running program in a numbered variable, and kills them when its stdin ends.
+ * A shell reads byte by byte, so it gets only the changes.
  */
 const script =
   'n=0; while read -r at each; do eval "p$at=\\$each"; n=$((at < n ? n : at + 1)); done; ' +
   'while [ $((n -= 1)) -ge 0 ]; do eval "each=\\$p$n"; [ -z "$each" ] || kill -s "${each%:*}" -- "-${each#*:}"; done'
 
-/** All checks of a process share one guard, because it waits for the end of this process. */
+/** The guard process. All checks of a process share one, because it waits for the end of this process. */
 let guard: ChildProcess | undefined
 let isWanted = false
 let isOwnGuard = false
 /** `KILL:1234` for each variable of the guard; empty if it is free. */
 const running: string[] = []
 
-/** Runs the whole work of a process. The guard starts with its first program. */
+/**
+ * Runs the whole work of a process, so that its child programs are killed when it ends.
+ * The guard starts with the first program.
+ */
 export async function withGuard<T>(work: () => Promise<T> | T): Promise<T> {
   isWanted = true
   const result = await work()
@@ -24,7 +29,10 @@ export async function withGuard<T>(work: () => Promise<T> | T): Promise<T> {
   return result
 }
 
-/** For a process that no monitoring system kills, such as one behind sshd. It ends its programs itself, which costs less. */
+/**
+ * Makes this process kill its child programs itself at exit, which costs less than a guard.
+ * Use it in a process that no monitoring system kills, such as one behind sshd.
+ */
 export function guardSelf(): void {
   isOwnGuard = true
   process.once('exit', () => {
@@ -39,8 +47,8 @@ export function guardSelf(): void {
 }
 
 /**
- * Starts a program. Inside withGuard(), it gets a signal when this process ends.
- * @param start must give the program its own process group
+ * Starts a program. Inside `withGuard`, the program gets `signal` when this process ends.
+ * `start` must give the program its own process group.
  */
 export function startGuarded(start: () => ChildProcess, signal: NodeJS.Signals): ChildProcess {
   if (!isWanted) return start()
@@ -69,7 +77,7 @@ function notifyGuard(at: number, entry: string): void {
   guard?.stdin?.write(`${at} ${entry}\n`)
 }
 
-/** Returns undefined on a host without a shell. The programs still run there. */
+/** Starts the guard. Returns undefined on a host without a shell, where the programs still run. */
 function startGuard(): ChildProcess | undefined {
   // Not imported: checks that run no program load this file too.
   const { spawn } = process.getBuiltinModule('node:child_process')

@@ -1,3 +1,5 @@
+/** Runs commands with sudo, and caches what sudo allows, so that refusals do not send e-mails to root. */
+
 import { readdirSync, statSync } from 'node:fs'
 import type { Deadline } from '@lvs/plugin'
 import { asksForPassword, isForbidden, isUnlisted } from '#parsers/host/sudo-messages.ts'
@@ -10,9 +12,9 @@ import { storedFiles } from '../files/stored-files.ts'
 import { success } from '../outcome.ts'
 import { type CommandOutcome, runCommand } from './command.ts'
 
-/** What sudo has answered to this user. */
+/** The cached permissions that sudo has reported for this user. */
 interface Answers {
-  /** The answers only count while describeRules() returns this. */
+  /** The cache is only valid while `describeRules` returns this value. */
   readonly rules?: string
   /** The user has no rule without a password. */
   readonly isRefused?: boolean
@@ -25,9 +27,9 @@ interface Answers {
 const needsPassword = 'sudo: a password is required\n'
 
 /**
- * Runs `sudo -n COMMAND` only if sudo will allow it: by default, sudo reports each refusal to root by mail.
- * It first asks questions that send no mail, and remembers the answers. Only a user whose rules need a password causes a mail, once a day.
- * @param subject the name of the command in the memory
+ * Runs `sudo -n COMMAND` only if sudo will allow it, because by default sudo reports each refusal to root by e-mail.
+ * It first uses queries that send no e-mail, and caches the results.
+ * Only a user whose rules need a password causes an e-mail, once a day. `subject` is the key of the command in the cache.
  */
 export async function runSudo(
   argv: readonly string[],
@@ -64,7 +66,10 @@ async function runIfAllowed(
   return run
 }
 
-/** `sudo -v` sends no mail about a user without any rule, but `sudo -l` does. For administrators it is the other way round. */
+/**
+ * Tests whether sudoers has a rule for this user, and returns the refusal if not.
+ * `sudo -v` sends no e-mail about a user without any rule, but `sudo -l` does. For administrators it is the other way round.
+ */
 async function askIfListed(
   file: StoredFile<Answers>,
   deadline: Deadline,
@@ -77,7 +82,7 @@ async function askIfListed(
   return refuse()
 }
 
-/** @returns the refusal, if there is one */
+/** Tests with `sudo -l` whether the command is allowed. Returns the refusal, if there is one. */
 async function askIfAllowed(
   argv: readonly string[],
   subject: string,
@@ -116,7 +121,7 @@ async function loadAnswers(file: StoredFile<Answers>): Promise<Answers> {
   return saved?.rules === describeRules() ? saved : {}
 }
 
-/** Several commands run at once. Each waits for this, so that it does not overwrite the answer of another. */
+/** Serializes the writes to the cache. Several commands run at once, and one must not overwrite the result of another. */
 let saving: Promise<unknown> = Promise.resolve()
 
 function addAnswers(file: StoredFile<Answers>, news: Answers): Promise<unknown> {
@@ -128,7 +133,10 @@ function addAnswers(file: StoredFile<Answers>, news: Answers): Promise<unknown> 
   return saving
 }
 
-/** The result changes each day, and with the rules and the groups. Users can see the times of these files, but not their content. */
+/**
+ * Returns a fingerprint that changes each day, and with the sudoers files and the user's groups.
+ * Users can see the times of these files, but not their content.
+ */
 function describeRules(): string {
   const folder: string = '/etc/sudoers.d'
   const included: string[] = (attempt(() => readdirSync(folder)) ?? []).map(name => `${folder}/${name}`)

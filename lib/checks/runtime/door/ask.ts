@@ -1,4 +1,7 @@
-/** One request to the door. It needs no check, so that `lvs-checks ssh-command` can start without them. */
+/**
+ * Sends one request to the privileged helper.
+ * This file imports no check, so that `lvs-checks ssh-command` can start without them.
+ */
 
 import { statSync } from 'node:fs'
 import { connect } from 'node:net'
@@ -12,7 +15,7 @@ import { pause } from '#probe/pause.ts'
 import { explainSystemError } from '#probe/system-error.ts'
 import { type DoorUser, findOwnUser, hasSystemd, nameDoor } from './settings.ts'
 
-/** What a caller sends to the reader, as JSON. */
+/** What a caller sends to the worker of the privileged helper, as JSON. */
 export interface DoorRequest {
   /** The name of a check, and its options. */
   readonly words: readonly string[]
@@ -22,26 +25,26 @@ export interface DoorRequest {
   readonly isNrpe: boolean
   /** The network namespace of the caller. A check is about that one. */
   readonly network?: number | undefined
-  /** The `--allow` of a key for ssh. The reader then only allows the further options that both the key and root allow. */
+  /** The `--allow` of an ssh key. The worker then accepts only those additional options that both the key and root allow. */
   readonly keyAllows?: readonly string[] | undefined
-  /** A caller of 0.12.0 would print the bytes of `progress`. */
+  /** True if the caller understands the bytes of `progress`. A caller of version 0.12.0 would print them. */
   readonly readsProgress?: boolean
 }
 
-/** A call for which the door has given no result. */
+/** A call for which the privileged helper has returned no result. */
 export interface Unanswered {
   readonly problem: Failure
   /** How long the caller has waited. */
   readonly seconds: number
-  /** The caller has answered earlier calls. */
+  /** True if the calling process has already served earlier calls. */
   readonly hasStayed?: boolean
 }
 
-/** Seconds beside -t: the reader must start, and a check ends a second after its limit. */
+/** Seconds to wait in addition to -t: the worker must start, and a check ends a second after its limit. */
 export const spareSeconds: number = 5
-/** Milliseconds before each further try. systemd starts a keeper again after a second. */
+/** Milliseconds before each retry. systemd restarts the supervisor after a second. */
 const pauses: readonly number[] = [100, 400, 1_500]
-/** Milliseconds in which a door must begin or queue a call. */
+/** Milliseconds in which the privileged helper must begin or queue a call. */
 const silentMs: number = 5_000
 /** Milliseconds that this process has needed to start. */
 const startMs: number = process.uptime() * 1000
@@ -50,7 +53,7 @@ export function identifyNetwork(): number | undefined {
   return statSync('/proc/self/ns/net', { throwIfNoEntry: false })?.ino
 }
 
-/** Asks the door of this user, from this network namespace. `seconds` is the -t of the check. */
+/** Calls the privileged helper of this user, from this network namespace. `seconds` is the -t of the check. */
 export async function callDoor(
   request: DoorRequest,
   seconds: number,
@@ -64,8 +67,10 @@ export async function callDoor(
 }
 
 /**
- * The failure is `denied` if the door is not meant for this call. Any other kind is a fault of the door, and has the way out.
- * @param deadline the -t of the check, and `spareSeconds`
+ * Sends a request to the privileged helper, and retries while the helper is starting.
+ * The failure is `denied` if the helper is not meant for this call.
+ * Any other kind is a fault of the helper, and has a hint on how to repair it.
+ * `deadline` is the -t of the check plus `spareSeconds`.
  */
 export async function askDoor(
   user: DoorUser,
@@ -86,7 +91,7 @@ function findCheckMs(deadline: Deadline): number {
   return Math.max(0, remaining(deadline) - spareSeconds * 1000)
 }
 
-/** Like askDoor(), but without waiting for a keeper that is starting. */
+/** Like `askDoor`, but without waiting for a supervisor that is starting. */
 export async function askOnce(
   user: DoorUser,
   request: DoorRequest,
@@ -97,7 +102,8 @@ export async function askOnce(
   let timer: NodeJS.Timeout | undefined
   const expire = (): Failure => explainDelay(text, Math.round(deadline.elapsed() / 1000), user)
   const answer = await raceDeadline<Outcome<Result>>(deadline, expire, settle => {
-    // A frozen door leaves time for a check without it. On an overloaded host, the reader starts as slowly as this process.
+    // If the helper is frozen, time must remain for a check without it.
+    // On an overloaded host, the worker starts as slowly as this process.
     const patience: number = Math.max(Math.min(silentMs, findCheckMs(deadline) / 2), 1_000, 5 * startMs)
     timer = setTimeout(() => setImmediate(() => text === '' && settle(expire())), patience)
     socket.on('data', (part: string) => {

@@ -1,4 +1,4 @@
-/** The caller's side of the door (ADR 0008). */
+/** Runs a check through the privileged helper, and falls back to the rights of the user if that fails (ADR 0008). */
 
 import { exitCodes, type Signal } from '@lvs/plugin'
 import {
@@ -22,10 +22,13 @@ import { callDoor, type Unanswered } from './ask.ts'
 import { listUnallowed } from './options.ts'
 import { reportDoor } from './result.ts'
 
-/** A file of options may contain any -t. */
+/** The timeout for a call with --extra-opts, because the options file may contain any -t. */
 const maxSeconds: number = 3_600
 
-/** Lets the reader run a check of this host. If it does not, the check uses the rights of this user. */
+/**
+ * Lets the privileged helper run a check of this host.
+ * If the helper does not run it, the check runs with the rights of this user.
+ */
 export async function runBehindDoor(
   check: Check,
   argv: readonly string[],
@@ -36,7 +39,7 @@ export async function runBehindDoor(
   const call = readCall(check, argv)
   if ('exitCode' in call || (check.name === 'check_lvs_cluster' && !argv.includes('--agent')))
     return run(check, argv, signal, surroundings)
-  // The door also allows the file of the running keepalived, which this user may not see.
+  // The helper also allows the file of the running keepalived, which this user may not see.
   const refused: string | undefined = listUnallowed(check.name, listGiven(call)).find(
     option => !option.startsWith('config='),
   )
@@ -53,7 +56,7 @@ export async function runBehindDoor(
   return 'problem' in answer ? runWithoutDoor(check, argv, signal, surroundings, answer) : answer
 }
 
-/** Runs a check with the rights of this user, in the time that the door has left. */
+/** Runs a check with the rights of this user, in the time that remains after the call to the privileged helper. */
 export async function runWithoutDoor(
   check: Check,
   argv: readonly string[],
@@ -77,7 +80,7 @@ export async function runWithoutDoor(
       isOwnProcess,
     })
   }
-  // The monitoring host shows only one line of an agent without an answer.
+  // If an agent returns no data, the monitoring host shows only one line of its output.
   if (check.name === 'check_lvs_cluster')
     return {
       exitCode: exitCodes.UNKNOWN,
@@ -86,7 +89,10 @@ export async function runWithoutDoor(
   return present(call, { finding: reportDoor(whyNoDoor) }, surroundings)
 }
 
-/** The keeper ends for this reason, so it cannot report it. */
+/**
+ * Returns a failure if the privileged helper distrusts the binary because its path is changeable.
+ * The supervisor exits for this reason, so it cannot report it itself.
+ */
 async function findDistrustedProgram(probes: Probes, { hint = [] }: Failure): Promise<Failure | undefined> {
   const about = await probes.describeFile(process.execPath)
   const [changeable] = about.ok ? about.value.changeable : []

@@ -3,7 +3,7 @@ import type { Result } from '@lvs/plugin/runner'
 import type { DoorRequest, Unanswered } from './ask.ts'
 import { hasDoor } from './settings.ts'
 
-/** Sends a call to the door without loading a check. Returns undefined if this user has no door. */
+/** Sends a call to the privileged helper without loading a check. Returns undefined if this user has no helper. */
 export async function forwardCall(
   request: DoorRequest,
   seconds: number,

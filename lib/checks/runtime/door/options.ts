@@ -1,9 +1,10 @@
-/** The options that the door and the restricted key only accept with `--allow`. */
+/** Decides which options the privileged helper and the restricted ssh key accept only with `--allow`. */
 
 import type { GivenOption } from '@lvs/plugin/runner'
 import { type AgentCheck, isAgentCheck } from '#core/ssh-call.ts'
 import { findOwnUser, nameDoor, readAllowed } from './settings.ts'
 
+/** A check and the options on its command line. */
 interface WrittenCall {
   readonly check: string
   readonly options: Readonly<Record<string, true | string | readonly string[]>>
@@ -26,8 +27,8 @@ const limits = (...kinds: readonly string[]): string[] =>
   kinds.flatMap(kind => [`${kind}warning`, `${kind}critical`])
 
 /**
- * The options that may have any value. None of them names a file, a program
- * or a host to ask. A new option is refused until it is listed here.
+ * The options that may have any value. None of them names a file, a program or a host to contact.
+ * A new option is refused until it is listed here.
  */
 const harmless: Readonly<Record<AgentCheck, readonly string[]>> = {
   check_lvs_cluster: ['agent', 'describe', 'boot', 'readiness', 'since', 'call', 'with'],
@@ -81,13 +82,19 @@ export function listRiskyOptions({ check, options }: WrittenCall): string[] {
   )
 }
 
-/** These options of check_lvs_cluster would make it ask other hosts, so a value for the other checks must not allow them. */
+/**
+ * Returns the name under which `--allow` lists an option. Options of check_lvs_cluster get a prefix: they would make it
+ * contact other hosts, so a value for the other checks must not allow them.
+ */
 function nameOption(check: string, name: string, value: string | true): string {
   const known: string = check === 'check_lvs_cluster' ? `${check} --${name}` : name
   return value === true ? known : `${known}=${value}`
 }
 
-/** The options on a command line that root has not allowed for the door of this user. None if that is unknown. */
+/**
+ * Returns the options on a command line that root has not allowed for the privileged helper of this user.
+ * Returns none if that is unknown.
+ */
 export function listUnallowed(check: string, given: readonly GivenOption[]): string[] {
   const risky: string[] = given.flatMap(({ name, value }) =>
     listRiskyOptions({ check, options: { [name]: value ?? true } }),

@@ -1,4 +1,4 @@
-/** What the result of a check says about a door that has not helped it. */
+/** Adds a failure of the privileged helper to the result of a check. */
 
 import { group, statementsOf, worst } from '@lvs/plugin'
 import { applyStates, listGiven } from '@lvs/plugin/runner'
@@ -14,7 +14,10 @@ import { doorRules, lackingRights } from './rules.ts'
 
 const report = makeReporter(doorRules)
 
-/** These checks read the packet filter or ipvsadm at each run. The others only need the door on a host that closes their sources. */
+/**
+ * The checks that read the firewall or run ipvsadm at each run.
+ * The others need the privileged helper only on a host that restricts access to their data sources.
+ */
 const alwaysNeedDoor: readonly string[] = ['check_lvs_director', 'check_lvs_realserver', 'check_ipvs_drift']
 
 export function reportDoor({ text, hint }: Failure): FindingOf {
@@ -27,7 +30,7 @@ export function reportDoor({ text, hint }: Failure): FindingOf {
   })
 }
 
-/** Adds the failure of the door to the result of a check that needs it. */
+/** Adds the failure of the privileged helper to the result of a check that needs the helper. */
 export async function addDoorFailure(
   call: Call,
   finding: FindingOf,
@@ -66,7 +69,7 @@ function needsDoor({ check, mode, values }: Call, finding: FindingOf): boolean {
   return statementsOf(finding).some(({ rule = '' }) => lackingRights.includes(rule))
 }
 
-/** Whether a working door would run this call. */
+/** True if a working privileged helper would run this call. */
 async function isAllowed(call: Call, probes: Probes): Promise<boolean> {
   const options: string[] = listUnallowed(call.check.name, listGiven({ ...call, fileWords: [] }))
   const used = options.length === 0 ? undefined : await locateConfig({}, probes)

@@ -1,6 +1,6 @@
 import type { Rules } from '#core/rule.ts'
 
-/** The rules that show that a check lacks a right of the door. */
+/** The rules that show that a check lacks a privilege which the privileged helper has. */
 export const lackingRights: readonly string[] = [
   'backup-unreadable',
   'config-unreadable',
@@ -17,7 +17,7 @@ export const lackingRights: readonly string[] = [
   'vip-script-unreadable',
 ]
 
-/** Each check of a director or a real server has this rule. */
+/** The rule for a failed privileged helper. Each check of a director or a real server has it. */
 export const doorRules = {
   'door-failed': {
     state: 'UNKNOWN',

@@ -1,13 +1,19 @@
-/** What root has set up for the user of a door. */
+/** Finds out whether and how root has set up the privileged helper for a user. */
+
+/** The user for whom a privileged helper runs. */
 import { existsSync, readFileSync } from 'node:fs'
 import { doorSettings, locateDoor } from '#core/door.ts'
 
+/** The user for whom a privileged helper runs. */
 export interface DoorUser {
   readonly name: string
   readonly uid: number
 }
 
-/** The instance of the unit, and the name of the file with the options. A directory server may have any name for a user. */
+/**
+ * Returns the name of the helper's systemd instance and of its options file: the user name, or the uid if the name is
+ * unusual. A directory server may have any name for a user.
+ */
 export function nameDoor({ name, uid }: DoorUser): string {
   return /^[a-z_][\w.-]*$/i.test(name) ? name : `${uid}`
 }
@@ -22,13 +28,13 @@ export function findOwnUser(): DoorUser {
   }
 }
 
-/** Whether root has opened a door for this process. A door that has not started since the boot has no socket. */
+/** True if root has set up a privileged helper for this user. A helper that has not started since the boot has no socket. */
 export function hasDoor(): boolean {
   if (existsSync(locateDoor(process.getuid?.() ?? 0))) return true
   return existsSync(doorSettings) && existsSync(`${doorSettings}/${nameDoor(findOwnUser())}`)
 }
 
-/** The options beside the usual ones that root has allowed for a door. undefined if this user cannot read them. */
+/** Reads the additional options that root has allowed for a privileged helper. Returns undefined if this user cannot read them. */
 export function readAllowed(door: string): string[] | undefined {
   try {
     return readFileSync(`${doorSettings}/${door}`, 'utf8').match(/^[^#\n].*/gm) ?? []

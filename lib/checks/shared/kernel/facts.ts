@@ -2,10 +2,10 @@ import type { BondedLink } from '#parsers/host/interface.ts'
 import type { Rise } from '#probe/host/counter-memory.ts'
 import type { Shaper } from '#probe/host/traffic-control.ts'
 
-/** `halfDuplex` is the speed in Mbit/s. */
+/** An interface that loses or delays packets, through traffic control or half duplex. `halfDuplex` is its speed in Mbit/s. */
 export type SlowLink = Shaper | { readonly name: string; readonly halfDuplex: number }
 
-/** What the counters of the kernel show, compared with earlier runs. */
+/** The drops and link failures that the kernel has counted since earlier runs. */
 export interface Losses {
   /** Packets and entries that a full connection tracking table has dropped. */
   readonly conntrack?: Rise & { readonly limit: number }
@@ -13,8 +13,8 @@ export interface Losses {
   readonly links: readonly (BondedLink & { readonly rise?: Rise })[]
 }
 
-/** RFC 8200. The kernel removes IPv6 from an interface whose MTU is smaller. */
+/** The minimum MTU of IPv6 (RFC 8200). The kernel removes IPv6 from an interface whose MTU is smaller. */
 export const smallestIpv6Mtu = 1280
 
-/** Percent of the connection tracking table. A table that is nearly full is full at the next peak. */
+/** Thresholds in percent of the connection tracking table. A table that is nearly full is full at the next peak. */
 export const conntrackLimits = { warning: 80, critical: 95 } as const

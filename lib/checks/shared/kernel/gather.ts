@@ -30,7 +30,7 @@ export async function readConntrack(
   return !count.ok && count.kind === 'missing' ? undefined : { count, max }
 }
 
-/** `missing` if the interface has no IPv6 at all. */
+/** Reads the sysctl `disable_ipv6` of an interface. Fails with `missing` if the interface has no IPv6 at all. */
 export function readDisableIpv6(link: string, probes: Reading): Promise<Outcome<number>> {
   return readSysctl(['net', 'ipv6', 'conf', link, 'disable_ipv6'], probes)
 }

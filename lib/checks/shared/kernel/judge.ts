@@ -32,7 +32,10 @@ export function judgeSlowLink(link: SlowLink): Finding[] {
   return [report('slow-link', `${name} ${harm} (${kind})`, { about, values, actions })]
 }
 
-/** @param others findings of the same run. A table that is still full has its own one */
+/**
+ * Reports drops of connection tracking and lost links of bonds.
+ * `others` are the findings of the same run: drops are omitted if one of them says that the table is still full.
+ */
 export function judgeLosses(
   { conntrack, links }: Losses = { links: [] },
   others: readonly Finding[],
@@ -64,9 +67,9 @@ function reportLink({ name, bond, isDown, failures, rise }: Losses['links'][numb
   })
 }
 
-/** A limit below this, in bytes per second, is not meant for a service: 10 Mbit/s. */
+/** 10 Mbit/s in bytes per second. A lower rate limit is not meant for a service. */
 const slowest = 1_250_000
-/** Seconds. Shorter ones may be meant for a service. */
+/** The shortest delay that is reported, in seconds. Shorter ones may be meant for a service. */
 const minDelay = 0.1
 
 function describeHarm({ delay = 0, loss = 0, rate = slowest }: Shaper): string | undefined {

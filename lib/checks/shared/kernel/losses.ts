@@ -1,4 +1,7 @@
-/** The kernel counts since the start of the host, so only a comparison with an earlier run shows a present fault. */
+/**
+ * Detects drops of connection tracking and lost links of bonds.
+ * The kernel counts since the boot, so only a comparison with an earlier run shows a current fault.
+ */
 
 import type { Deadline } from '@lvs/plugin'
 import type { BondedLink } from '#parsers/host/interface.ts'
@@ -8,12 +11,12 @@ import type { Outcome } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { Losses } from './facts.ts'
 
-/** The kernel also counts rare races of TCP as drops. */
+/** Fewer drops are ignored, because the kernel also counts rare races of TCP as drops. */
 const minDrops = 5
 
 /**
- * undefined if nothing was lost.
- * @param limit nf_conntrack_max; undefined if the kernel does not track connections
+ * Compares the kernel's counters with earlier runs. Returns undefined if nothing was lost.
+ * `limit` is nf_conntrack_max, or undefined if the kernel does not track connections.
  */
 export async function findLosses(
   bonded: readonly BondedLink[] | undefined = [],
@@ -40,7 +43,10 @@ export async function findLosses(
   return conntrack === undefined && links.length === 0 ? undefined : { conntrack, links }
 }
 
-/** A full table drops the packet, or an older entry. Two packets that race for one entry count as `drop` and `insert_failed`. */
+/**
+ * Counts the drops of a full connection tracking table, which drops the packet or an older entry.
+ * Two packets that race for one entry count as both `drop` and `insert_failed`, and are subtracted.
+ */
 async function countDrops(probes: Probes): Promise<number | undefined> {
   const all = await readKernelCounters(['stat/nf_conntrack'], probes)
   if (all.size === 0) return undefined

@@ -1,6 +1,6 @@
 import type { Rules } from '#core/rule.ts'
 
-/** What the kernel of a director or of a real server may do wrong. The table of each check adds the links. */
+/** The rules about the kernel of a director or of a real server. The rule table of each check adds the links to other rules. */
 export const kernelRules = {
   'slow-link': {
     state: 'WARNING',

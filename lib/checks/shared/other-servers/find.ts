@@ -1,4 +1,7 @@
-/** ipvsadm, a notify script or ldirectord may fill the IPVS table too. These virtual servers are not in keepalived.conf. */
+/**
+ * Finds the virtual servers that are not in keepalived.conf. ipvsadm, a notify script or ldirectord may fill the IPVS table
+ * too.
+ */
 
 import type { Deadline } from '@lvs/plugin'
 import { formatService } from '#core/service.ts'
@@ -17,7 +20,7 @@ import { findOtherKeepalived } from './other-keepalived.ts'
 
 export const kernelTable: string = '/proc/net/ip_vs'
 
-/** A director as far as it is known. Without keepalived, its model is empty. */
+/** The configuration and the running keepalived of a director. Without keepalived, the model is empty. */
 export interface DirectorSetup {
   readonly model: Model
   readonly running: Keepalived | undefined
@@ -25,7 +28,7 @@ export interface DirectorSetup {
 
 export const noKeepalived: DirectorSetup = { model: toModel([]), running: undefined }
 
-/** `--no-keepalived` has no effect while keepalived runs. */
+/** True if `--no-keepalived` is given and no running keepalived is found. The option has no effect while keepalived runs. */
 export async function lacksKeepalived(isDeclared: boolean, probes: Probes): Promise<boolean> {
   if (!isDeclared) return false
   const reading = await findKeepalived({}, probes)
@@ -33,26 +36,32 @@ export async function lacksKeepalived(isDeclared: boolean, probes: Probes): Prom
   return !reading.ok || reading.value.running === undefined
 }
 
-/** keepalived has no virtual server: neither in its file, nor from an earlier load, nor behind a mistake. */
+/**
+ * True if keepalived has no virtual server: none in its file, none from an earlier load, and none hidden by a mistake in the
+ * file.
+ */
 export function leavesTableToOthers({ model, running }: DirectorSetup): boolean {
   const hasCheckers: boolean = running?.children.some(({ role }) => role === 'checkers') === true
   return model.virtualServers.length === 0 && !hasCheckers && sharesTable({ model, running })
 }
 
-/** The table in the network namespace of the check is that of this director. */
+/** True if the IPVS table in the network namespace of the check is that of this director. */
 export function sharesTable({ model: { global, mayHideInstances }, running }: DirectorSetup): boolean {
   const namespace: string | undefined = global.netNamespace ?? global.ipvsNamespace
   return namespace === undefined && running?.network !== 'other' && !mayHideInstances
 }
 
 export interface OtherServers {
-  /** Those of the rules file that the boot loads. */
+  /** The virtual servers of the rules file that is loaded at boot. */
   readonly declared: readonly VirtualServer[]
   /** The entries of the table that no file declares. */
   readonly entries: readonly TableService[]
 }
 
-/** undefined if the table is unknown. check_ipvs_drift reports that. */
+/**
+ * Finds the virtual servers that keepalived does not manage.
+ * Returns undefined if the table is unknown, which check_ipvs_drift reports.
+ */
 export async function findOtherServers(
   director: DirectorSetup,
   probes: Probes,
@@ -71,7 +80,7 @@ export async function findOtherServers(
   return { declared, entries: await selectUnowned(strays, director, probes, deadline) }
 }
 
-/** The virtual servers of a director whose keepalived has none. A rules file comes before the table. */
+/** Lists the virtual servers of a director whose keepalived has none. A rules file takes precedence over the table. */
 export async function listOtherServers(
   director: DirectorSetup,
   probes: Probes,

@@ -1,6 +1,7 @@
 /**
- * ldirectord and scripts remove a failed real server from the table, and no file shows that it belongs there. So a director
- * remembers the entries that it has seen, and whether clients have used them.
+ * Saves the IPVS entries that a director has seen, and whether clients have used them. ldirectord and scripts remove a
+ * failed real server from the table, and no file shows that it belongs there.
+ * Scanners and failed test requests leave connections too.
  */
 
 import { isOfLoopback } from '#core/address.ts'
@@ -16,7 +17,7 @@ import { readKernelFileStart } from '#probe/host/sources.ts'
 import type { Probes } from '#probe/probes.ts'
 import { nameTarget, putServer } from '../ipvs-commands.ts'
 
-/** An entry with all real servers that it has had. */
+/** An IPVS entry with all real servers that it has had. */
 export interface KnownEntry extends TableService {
   /** When a run has last seen it, in milliseconds since the epoch. */
   readonly seen: number
@@ -28,13 +29,13 @@ export interface KnownServer extends TableServer {
   readonly seen: number
 }
 
-/** A run does not write the file only to renew times that are younger. */
+/** Saved times are rounded down to this many milliseconds, so that not every run rewrites the file. */
 const exactMs: number = 300_000
 const maxLines: number = 20_000
 
 /**
- * Each line of the file has the time, `used` or `-`, and a rule of ipvsadm. Each user has its own file, so a run by hand
- * never replaces what the agent knows.
+ * Loads the saved entries. Each line of the file has the time, `used` or `-`, and a rule of ipvsadm.
+ * Each user has a separate file, so a manual run never replaces the data of the agent.
  */
 async function loadEntries(file: StoredFile<string>): Promise<KnownEntry[]> {
   const text: string | undefined = await file.load()
@@ -62,7 +63,7 @@ interface Following {
   readonly learns?: boolean
 }
 
-/** Joins the entries of the table with the earlier ones, and stores all for the next run. */
+/** Merges the entries of the table with the saved ones, and saves all for the next run. */
 export async function followEntries(
   entries: readonly TableService[],
   { now, select = all => all, learns = true }: Following,
@@ -101,7 +102,7 @@ function nameOf({ address, port }: TableServer): string {
   return formatEndpoint(address, port)
 }
 
-/** The weight of a real server that has left does not matter. */
+/** Formats an entry as ipvsadm commands. All weights are 0, because the weight of a real server that has left does not matter. */
 function writeRules({ service, scheduler, persistence, servers }: KnownEntry): string[] {
   const writeServer = (server: KnownServer): string => {
     const method = server.forward === 'Local' ? 'DR' : server.forward
@@ -121,13 +122,18 @@ function writeEntries(entries: readonly KnownEntry[]): string {
   return lines.slice(0, maxLines).join('')
 }
 
-/** Whether clients use an entry of the IPVS table. Scanners and our own failed requests leave connections too. */
-
-/** About 3,500 connections of IPv4. */
+/** The bytes that are read of the connection list: about 3,500 connections of IPv4. */
 const sampleSize: number = 256 * 1024
-/** So many show use without any handshake. The kernel keeps a half-open connection for a minute. */
+/**
+ * With this many clients or connections, an entry counts as used even without a completed handshake.
+ * The kernel keeps a half-open connection for a minute.
+ */
 const minFailing = { clients: 5, connections: 50 } as const
 
+/**
+ * Returns the entries of the IPVS table that no clients use.
+ * A few connections prove nothing, because scanners and failed test requests leave connections too.
+ */
 async function selectUnused(entries: readonly TableService[], probes: Probes): Promise<Set<TableService>> {
   const doubtful: TableService[] = entries.filter(each => countConnections(each) < minFailing.connections)
   if (doubtful.length === 0) return new Set()
@@ -137,7 +143,7 @@ async function selectUnused(entries: readonly TableService[], probes: Probes): P
   const byService = Map.groupBy(all, ({ virtual }) => `TCP ${formatPlace(virtual)}`)
   const isUsed = (entry: TableService): boolean => {
     const { service, servers } = entry
-    // Only a TCP port gets our requests without being declared.
+    // Only a TCP port gets test requests without being declared.
     const isTcpPort: boolean = service.kind === 'address' && service.protocol === 'TCP' && service.port > 0
     if (!isTcpPort || !list.ok) return countConnections(entry) > 0
     const own: Connection[] | undefined = byService.get(formatService(service))

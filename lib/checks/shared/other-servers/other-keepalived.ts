@@ -9,12 +9,13 @@ import { describeKeepalived } from '#probe/host/keepalived-process.ts'
 import { findOthers, readOtherModel } from '#probe/host/second-keepalived.ts'
 import type { Probes } from '#probe/probes.ts'
 
-/** One range of addresses can stand for millions of services. */
+/** The maximum number of services that are read for each keepalived. One range of addresses can stand for millions of services. */
 const serviceLimit = 100_000
 
 /**
- * All keepaliveds of a network namespace share its table. Finds the virtual servers that the others have configured.
- * @param pid a process of the keepalived that the check judges; undefined if it has ended
+ * Finds the IPVS entries that other keepalived processes have configured.
+ * All keepaliveds of a network namespace share its table.
+ * `pid` is a process of the keepalived that is being checked, or undefined if that has ended.
  */
 export async function findOtherKeepalived(
   strays: readonly TableService[],

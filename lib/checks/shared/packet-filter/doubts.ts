@@ -1,3 +1,5 @@
+/** Records a gap if a firewall rule makes it impossible to decide whether a packet passes. */
+
 import { formatCount, quoteWord } from '@lvs/plugin/text'
 import { type Action, inspect } from '#core/action.ts'
 import { firewallGap } from '#core/firewall-gap.ts'
@@ -10,7 +12,7 @@ import { failure } from '#probe/outcome.ts'
 import type { Journey } from './packet-to-follow.ts'
 import { nameRule } from './words.ts'
 
-/** Notes the first rule at which the check cannot tell whether a packet passes, and returns the reason. */
+/** Records the first rule at which the check cannot decide whether a packet passes, and returns the reason. */
 export function noteDoubt(
   ruleset: Ruleset,
   journeys: readonly Journey[],
@@ -23,7 +25,7 @@ export function noteDoubt(
   return noteAnyLoss(ruleset, listLater(ruleset, journeys), probes)
 }
 
-/** The same for packets that no judge follows, so that even a certain drop is a doubt. */
+/** Like `noteDoubt`, for packets that no judge function evaluates. For these, even a certain drop is recorded as a gap. */
 export function noteAnyLoss(
   ruleset: Ruleset,
   journeys: Iterable<Journey>,
@@ -36,7 +38,7 @@ export function noteAnyLoss(
   return undefined
 }
 
-/** Later packets of the same connections, if rules may treat them differently. */
+/** Yields the later packets of the same connections, if rules may treat them differently. */
 function* listLater(ruleset: Ruleset, journeys: readonly Journey[]): Generator<Journey> {
   const rules = ruleset.flatMap(chain => chain.rules)
   const asksForFlags = rules.some(({ conditions }) => conditions.some(isAboutFlags))

@@ -5,12 +5,12 @@ import { type Failure, failure, type Outcome, valueIfOk } from '#probe/outcome.t
 export type FirewallFacts = Outcome<FirewallReading> | 'not asked'
 
 /**
- * What every user can find out about rules of one kind that the check has not read. `likely`: the kernel has such a rule.
- * `possible`: nothing shows that it has none.
+ * Whether the firewall has rules of a kind that the check has not read, as far as an unprivileged user can find out.
+ * `likely`: the kernel has such a rule. `possible`: nothing shows that it has none.
  */
 export type UnreadRules = 'likely' | 'possible'
 
-/** undefined if the check has not read the packet filter. */
+/** Returns the firewall rules, or undefined if the check has not read them. */
 export function readingOf(firewall: FirewallFacts | undefined): FirewallReading | undefined {
   return firewall === 'not asked' ? undefined : valueIfOk(firewall)
 }
@@ -29,7 +29,7 @@ export function explainUnread(firewall: FirewallFacts): Failure {
   return problem ?? notAsked
 }
 
-/** The first step if a rule that the check has not read may decide. */
+/** Returns the hint on how to let the check read the firewall. It is the first step if an unread rule may decide the result. */
 export function hintToRead(firewall: FirewallFacts): Action {
   return explainUnread(firewall).hint?.[0] ?? useFirewall
 }

@@ -11,19 +11,22 @@ import type { Probes } from '#probe/probes.ts'
 import { type FirewallFacts, notAsked } from './facts.ts'
 import { isTooLong, type Journey, listPackets } from './packet-to-follow.ts'
 
-/** The packets of so many clients are followed one by one. More clients are not behind a few proxies. */
+/** The maximum number of clients whose packets are traced one by one. With more, the clients are not just a few proxies. */
 export const fewClients = 10
 
-/** Without the right to ask, sudo would log a complaint at every run. */
+/**
+ * True if the check should try to read the firewall; otherwise it records a gap.
+ * Without the permission, sudo would log a complaint at every run.
+ */
 export async function mayReadPacketFilter(isWanted: boolean, probes: Probes): Promise<boolean> {
   if (isWanted || (await mayAdminister(probes))) return true
-  // If its door fails, the way out is to repair that.
+  // If the privileged helper has failed, the right advice is to repair it.
   const isLost: boolean = probes.whyNoDoor !== undefined && probes.whyNoDoor.kind !== 'denied'
   noteGap(firewallGap('the firewall'), isLost ? { ...notAsked, hint: [] } : notAsked, probes)
   return false
 }
 
-/** @param usesIpv6 whether the check may follow a packet of IPv6 */
+/** Reads the firewall, and records what could not be read. `usesIpv6` says whether the check may trace an IPv6 packet. */
 export async function readPacketFilter(
   isWanted: boolean,
   usesIpv6: boolean,
@@ -51,7 +54,7 @@ export async function gatherPacketFilter(
     : 'not asked'
 }
 
-/** Only the rules that may matter for these packets: a packet filter may have thousands. */
+/** Keeps only the rules that may matter for these packets, because a firewall may have thousands. */
 export async function trimPacketFilter(
   reading: FirewallReading,
   journeys: readonly Journey[],
@@ -67,7 +70,10 @@ export async function trimPacketFilter(
   return addDoubt({ ...reading, ruleset }, journeys, probes)
 }
 
-/** A rule that the check does not understand must not end as a plain OK. */
+/**
+ * Adds the reason if the check cannot decide whether a packet passes.
+ * A rule that the check does not understand must not result in a plain OK.
+ */
 export async function addDoubt(
   reading: FirewallReading,
   journeys: readonly Journey[],

@@ -13,26 +13,29 @@ import { hintToPass, hintToRaise, nameChain, nameRule } from './words.ts'
 
 const report = makeReporter(packetFilterRules)
 
-/** Something that ordinary clients do, and that a rule may punish. */
+/** A behaviour of ordinary clients that a firewall limit may block. */
 interface ClientBehaviour {
   readonly limit: 'rate' | 'connections' | 'bytes' | 'chance' | 'length'
   readonly isMetBy: (condition: Condition) => boolean
   readonly concerns: (packet: Packet) => boolean
   readonly change: Partial<Packet>
-  /** What the packet filter does. */
+  /** Says what the firewall does, for the text of the finding. */
   readonly describe: (services: string, names: { readonly chain: string; readonly rule: string }) => string
 }
 
-/** Any service has more clients than that. */
+/** A rate limit of at most this many new connections per second is too low. Any service has more clients than that. */
 const fewPerSecond = 1
-/** A browser opens six connections at once. */
+/**
+ * The connections that a limit must allow, for one client (`own`) and for all together.
+ * A browser opens six connections at once.
+ */
 const connections = { own: 6, all: 30 }
 
-/** 1 Mbit/s. */
+/** The bandwidth that a limit must allow: 1 Mbit/s, in bytes per second. */
 const bytes = 125_000
 
 const isFirst = ({ flags = ['syn'], port }: Packet) => flags.join() === 'syn' && port !== undefined
-/** For SSH or mail, a few connections of each client are enough. */
+/** True for the usual web ports. For SSH or mail, a few connections for each client are enough. */
 const mayBeWeb = ({ port = 0 }: Packet) => port === 80 || port === 443 || (port >= 8000 && port < 9000)
 
 const clientBehaviours: readonly ClientBehaviour[] = [
@@ -76,8 +79,8 @@ const clientBehaviours: readonly ClientBehaviour[] = [
 ]
 
 /**
- * Rules that let some packets of ordinary clients pass, but not all.
- * @param factsOf what these packets belong to, and whether clients use this host
+ * Reports firewall rules that let some packets of ordinary clients pass, but not all.
+ * `factsOf` returns what these packets belong to, and whether clients use this host.
  */
 export function judgeLimits<J extends Journey>(
   ruleset: Ruleset,
@@ -115,7 +118,10 @@ export function judgeLimits<J extends Journey>(
   })
 }
 
-/** The generated calls excuse this rule. Then it must not take the first line from the result, but it still shows the way out. */
+/**
+ * Reports that the firewall could not be read. The generated check commands set this rule to OK.
+ * Then it must not take the first line of the result, but it still shows the fix.
+ */
 export function reportUnreadable(
   { text, hint = [] }: Failure,
   { state }: Pick<CommonValues, 'state'>,

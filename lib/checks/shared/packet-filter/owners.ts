@@ -1,4 +1,4 @@
-/** A program that has written a rule writes it again. So the fix goes to this program. */
+/** Finds the program that manages a firewall rule, such as ufw or fail2ban, and advises how to remove the rule through it. */
 
 import { quoteWord, splitWords } from '@lvs/plugin/text'
 import { type Action, daemon, fix, inspect, orElse, runAfter, untilReboot } from '#core/action.ts'
@@ -6,9 +6,10 @@ import type { FilterPosition } from '#parsers/firewall/follow.ts'
 import type { Packet } from '#parsers/firewall/packet.ts'
 import type { Chain } from '#parsers/firewall/ruleset.ts'
 
+/** A program that writes firewall rules. It would restore a deleted rule, so the fix must go through this program. */
 type Owner = 'keepalived' | 'fail2ban' | 'ufw' | 'firewalld' | 'Docker' | 'Kubernetes'
 
-/** The names of their tables, chains and sets. Users write the rules of DOCKER-USER themselves. */
+/** Patterns for the names of each program's tables, chains and sets. Users write the rules of DOCKER-USER themselves. */
 const signs: Readonly<Record<Owner, RegExp>> = {
   keepalived: /^nft \w+ keepalived |--match-set keepalived/,
   fail2ban: / f2b-/,
@@ -23,7 +24,7 @@ export function findOwner({ chain, rule }: FilterPosition): Owner | undefined {
   return (Object.keys(signs) as Owner[]).find(each => signs[each].test(line))
 }
 
-/** How to remove a rule through its owner. undefined if no program owns it. */
+/** Returns the steps to remove a rule through its owner, or undefined if no program owns it. */
 export function adviseOwner(position: FilterPosition, packet: Packet): Action[] | undefined {
   switch (findOwner(position)) {
     case 'keepalived':
@@ -103,7 +104,10 @@ export function findZoneOf({ name }: Pick<Chain, 'name'>): string | undefined {
   return /^(?:[a-z]+_)?(?:IN|FWD|PRE)_(?!policy_)(.+?)(?:_(?:pre|log|deny|allow|post))?$/.exec(name)?.[1]
 }
 
-/** firewalld only removes a rule in its own words, which the packet filter does not show. */
+/**
+ * Advises how to find and remove a rule of firewalld.
+ * It removes a rule only in its own syntax, which the firewall does not show.
+ */
 function adviseFirewalld({ chain }: FilterPosition): Action[] {
   const zone = findZoneOf(chain)
   const list: string = chain.name.endsWith('_direct')

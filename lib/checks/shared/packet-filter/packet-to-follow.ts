@@ -1,28 +1,30 @@
+/** Traces packets through the firewall rules, and groups them by the rule that stops them. */
+
 import { limits } from '#core/limits.ts'
 import { countReachable } from '#parsers/firewall/chain-index.ts'
 import { exceedsLimit, follow, type Stop } from '#parsers/firewall/follow.ts'
 import type { Packet } from '#parsers/firewall/packet.ts'
 import type { Hook, Ruleset } from '#parsers/firewall/ruleset.ts'
 
-/** A packet that must pass these hooks. */
+/** A packet to trace, and the netfilter hooks that it must pass. */
 export interface Journey {
   readonly hooks: readonly Hook[]
   readonly packet: Packet
-  /** Clients that have lately sent or received such packets. */
+  /** Clients that have recently sent or received such packets. */
   readonly clients?: readonly string[]
-  /** They have used the address, but perhaps another port. */
+  /** True if these clients have used the address, but perhaps another port. */
   readonly mayHaveOthers?: true
 }
 
-/** One cause, and all journeys that end there. */
+/** A rule or policy that stops packets, and all packets that it stops. */
 export interface Blockade<J extends Journey> {
   readonly stop: Stop
   readonly journeys: readonly [J, ...J[]]
 }
 
 /**
- * Follows all packets, and returns the rules where they end.
- * @param subjectOf packets with the same subject: the first that ends is enough
+ * Traces all packets, and returns the rules that stop them.
+ * Of packets with the same `subjectOf`, only the first stopped one is kept.
  */
 export function findBlockades<J extends Journey>(
   ruleset: Ruleset,
@@ -54,21 +56,27 @@ export function isTooLong(ruleset: Ruleset, journeys: readonly Journey[]): boole
   )
 }
 
-/** A ban of some clients is intended. A ban of all who have used the service is not: they may be behind one proxy. */
+/**
+ * Returns the rule that drops the packet for all recent clients. A ban of some clients is intended.
+ * A ban of all who have used the service is not: they may be behind one proxy.
+ */
 function followClients(ruleset: Ruleset, journey: Journey): Stop | undefined {
   const { hooks, packet, clients = [], mayHaveOthers } = journey
   let stop: Stop | undefined
   const field = clientFieldOf(packet)
   for (const client of clients) {
     stop = follow(ruleset, hooks, { ...packet, [field]: client })
-    // A port may be open only to clients that have not come lately.
+    // A port may be open only to clients that have not connected recently.
     const isBan = stop?.rule?.conditions.some(({ on, not }) => on === 'source' && not !== true)
     if (stop?.how !== 'dropped' || (mayHaveOthers && !isBan)) return undefined
   }
   return stop && { ...stop, clients }
 }
 
-/** An answer has a known source. */
+/**
+ * Returns the field of a packet that holds the client's address.
+ * A response has a known source, so its client is the destination.
+ */
 function clientFieldOf({ source }: Packet): 'source' | 'address' {
   return source === undefined ? 'source' : 'address'
 }

@@ -1,7 +1,7 @@
 import { cannotTell, type Rules } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 
-/** Where and how the packet filter stops a packet. */
+/** Where and how the firewall stops a packet. */
 interface StopValues {
   readonly filterRule?: string
   readonly chain?: string
@@ -23,7 +23,7 @@ const blocking = {
   blames: ['filter'],
 } as const
 
-/** What check_lvs_director and check_lvs_realserver report about the packet filter. Their tables add the links. */
+/** What check_lvs_director and check_lvs_realserver report about the firewall. Their rule tables add the links to other rules. */
 export const packetFilterRules = {
   'firewall-refuses': {
     ...blocking,

@@ -1,3 +1,5 @@
+/** Builds the texts and hints for findings about the firewall: names of rules and chains, and commands that let packets pass. */
+
 import { joinWords, plural, quoteWord, shorten } from '@lvs/plugin/text'
 import { keepFilterRule } from '#advice/lasting.ts'
 import { type Action, cutting, fix, runCommand } from '#core/action.ts'
@@ -9,14 +11,17 @@ import { type Chain, programIn, type Rule, removalOf } from '#parsers/firewall/r
 import type { FirewallFacts } from './facts.ts'
 import { adviseOwner, findOwner, findZoneOf } from './owners.ts'
 
-/** The rule that decides, or only its chain if that is a policy: `iptables INPUT -p tcp --dport 80 -j DROP`. */
+/** Names the rule that decides, or only its chain for a policy: `iptables INPUT -p tcp --dport 80 -j DROP`. */
 export function nameRule(stop: Stop): string {
   const { rule, chain } = stop
   if (stop.isMissing || rule === undefined) return nameChain(stop)
   return shorten(`${nameChain(stop)} ${nameContent(chain, rule)}`, 160)
 }
 
-/** The rule in parentheses. If one is missing, the chain that should have it. */
+/**
+ * Formats the deciding rule in parentheses, for the end of a sentence.
+ * If a rule is missing, it names the chain that should have it.
+ */
 export function describeRule(stop: Stop): string {
   const { clients = [] } = stop
   const who = `${plural(clients.length, 'the only recent client', 'all recent clients')}, ${joinWords(clients, 2)}`
@@ -32,7 +37,7 @@ export function ruleOfStop({ isMissing }: Stop): 'firewall' | 'firewall-refuses'
   return isMissing ? 'firewall' : 'firewall-refuses'
 }
 
-/** The rules of keepalived.conf explain what keepalived drops itself. */
+/** Returns the variant `keepalived` if keepalived wrote the rule itself. The findings about keepalived.conf explain such drops. */
 export function variantOfStop({ chain, rule }: Stop): 'keepalived' | undefined {
   return rule !== undefined && findOwner({ chain, rule }) === 'keepalived' ? 'keepalived' : undefined
 }
@@ -43,12 +48,12 @@ export function hintToRaise({ chain, rule }: FilterPosition): Action[] {
   return [fix(`Raise the limit of this rule${place}: ${nameContent(chain, rule)}`)]
 }
 
-/** nft and tc change a rule by its number. */
+/** Returns the text of a rule. For nft and tc, it adds a summary, because they identify a rule by its number. */
 function nameContent({ table }: Chain, rule: Rule): string {
   return /^(?:nft|tc) /.test(table) ? `${rule.text}: ${summarizeRule(rule)}` : rule.text
 }
 
-/** `iptables INPUT`, `iptables -t raw PREROUTING`, `nft inet filter input`. */
+/** Names a chain: `iptables INPUT`, `iptables -t raw PREROUTING`, `nft inet filter input`. */
 export function nameChain({ chain: { table, name } }: Pick<Stop, 'chain'>): string {
   const [program = '', ...names] = table.split(' ')
   return `${/^ip6?tables/.test(program) ? programIn(program, names) : table} ${name}`
@@ -97,7 +102,10 @@ function findManager(chain: Chain): 'ufw' | 'firewalld' | undefined {
   return isManagedByUfw(chain) && name === 'INPUT' ? 'ufw' : undefined
 }
 
-/** firewalld has a table of its own, or with its older backend chains in those of iptables. */
+/**
+ * True if firewalld manages the chain. firewalld has its own table or, with its older backend, chains in the tables of
+ * iptables.
+ */
 export function isManagedByFirewalld({ table, rules }: Chain): boolean {
   const isOwn = (name: string) => /^(?:INPUT|FORWARD)_direct$/.test(name)
   return (
@@ -110,7 +118,7 @@ export function isManagedByUfw({ rules }: Chain): boolean {
   return rules.some(({ actions }) => actions.some(each => 'chain' in each && /^ufw6?-/.test(each.chain)))
 }
 
-/** The name vrrp is not in the /etc/protocols of every host. */
+/** How protocols are written in commands. The name vrrp is not in the /etc/protocols of every host. */
 const spellings: Readonly<Record<string, string>> = { icmpv6: 'ipv6-icmp', vrrp: '112' }
 
 function listForNft(values: readonly (string | number)[]): string {
@@ -127,7 +135,10 @@ function describeForNft(packet: Packet, ports: readonly number[], sources: reado
   return `${from}${to}meta l4proto ${spellings[protocol] ?? protocol}`
 }
 
-/** Any filter needs this rule: it lets in the answers to what this host asks. */
+/**
+ * True if the packet belongs to an established connection.
+ * Any firewall needs a rule for these, to let in the responses to this host's requests.
+ */
 function isKnown({ states }: Packet): boolean {
   return states?.every(each => each === 'established') === true
 }
@@ -142,7 +153,7 @@ function describeForIptables(packet: Packet, ports: readonly number[], sources: 
   return `${from}${address === undefined ? '' : `-d ${address} `}-p ${name}`
 }
 
-/** What -v shows of it. */
+/** Describes for -v whether and how the firewall was read. */
 export function describePacketFilter(firewall: FirewallFacts): string {
   if (firewall === 'not asked') return 'the firewall was not checked: use --firewall to read it with sudo'
   if (!firewall.ok) return `the firewall was not checked: ${firewall.text}`

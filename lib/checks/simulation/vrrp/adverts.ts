@@ -1,4 +1,7 @@
-/** Which adverts an instance gets and accepts, as in vrrp_check_packet() and open_vrrp_read_socket() of keepalived. */
+/**
+ * Decides which adverts a simulated instance receives and accepts, as vrrp_check_packet() and open_vrrp_read_socket() of
+ * keepalived do.
+ */
 
 import { familyOf as familyOfAddress } from '#core/address.ts'
 import type { Mark } from '#core/mark.ts'
@@ -12,10 +15,10 @@ import type { Seat } from './layout.ts'
 import { findDevice } from './trackers.ts'
 import { type Traits, traitsOf } from './traits.ts'
 
-/** Why an advert does not count. */
+/** Why an instance does not receive or accept an advert. */
 export interface AdvertRefusal {
   readonly reason: Deafness
-  /** It never arrives. One that arrives restarts the timer of a MASTER, even if keepalived rejects it. */
+  /** True if the advert never arrives. One that arrives restarts the timer of a MASTER, even if keepalived rejects it. */
   readonly isLost?: true
   /** With skip_check_adv_addr, a BACKUP only checks this if the advert is from another sender than the last one. */
   readonly isSkippable?: true
@@ -23,17 +26,20 @@ export interface AdvertRefusal {
   readonly theirs?: string
   /** The line to change. Absent: that of the instance. */
   readonly mark?: Mark | undefined
-  /** That line is in the file of the sender. */
+  /** True if that line is in the file of the sender. */
   readonly blamesSender?: true
 }
 
-/** What stands in for facts that the files do not show. */
+/** Assumed values for facts that the configuration files do not show. */
 export interface Guesses {
-  /** For directors with an unknown version. */
+  /** The keepalived version to assume for directors with an unknown one. */
   readonly version?: string
-  /** A unicast peer that may be the address of a director is not. */
+  /** Assume that a unicast peer is not another director, where the files leave that open. */
   readonly peersDiffer?: true
-  /** A member of a sync group has never accepted an advert of its MASTER, so it skips no check. Only the group keeps it BACKUP. */
+  /**
+   * Assume that a member of a sync group has never accepted an advert of its MASTER, so it skips no check.
+   * Only the group keeps it BACKUP.
+   */
   readonly isHeldBack?: true
 }
 
@@ -118,18 +124,21 @@ function acceptsSignature(
   if (!isSigning(theirs)) return own?.mode !== 'enforce'
   const [sent, known] = [theirs, own].map(each => each?.keys.find(({ id }) => id === theirs.activeKey))
   if (sent === undefined || known === undefined || !signsAlike) return false
-  // Nobody reads a key that has a file of its own.
+  // A key in a separate file is never read, so it counts as matching.
   return sent.bytes === undefined || known.bytes === undefined || sent.bytes === known.bytes
 }
 
-/** The addresses at which an instance may get unicast. Without unicast_src_ip, only those of the whole host are known, or none. */
+/**
+ * Returns the addresses at which an instance may receive unicast.
+ * Without unicast_src_ip, only those of the whole host are known, or none.
+ */
 function listOwn({ instance, host }: Seat): readonly string[] {
   const family = familyOf(instance)
   if (instance.unicastSource !== undefined) return [instance.unicastSource.value]
   return host.addresses.filter(each => familyOfAddress(each) === family)
 }
 
-/** Whether the unicast peers of one instance contain the other. undefined: the files do not show it. */
+/** True if the unicast peers of one instance contain the other. Returns undefined if the files do not show it. */
 export function listsPeer(seat: Seat, peer: Seat): boolean | undefined {
   const listed = seat.instance.unicastPeers.map(({ value }) => value)
   const own = listOwn(peer)
@@ -146,7 +155,10 @@ export function listsPeer(seat: Seat, peer: Seat): boolean | undefined {
   return (hasEnough && open.size >= nameless.size) || undefined
 }
 
-/** Positive if the first has the higher address, which wins a tie between two MASTERs. undefined: that is unknown. */
+/**
+ * Compares the source addresses of two instances.
+ * Positive if the first has the higher address, which wins a tie between two MASTERs. Returns undefined if that is unknown.
+ */
 export function compareSources(one: Seat, other: Seat): number | undefined {
   const [own, theirs] = [listSources(one), listSources(other)]
   if (own.length === 0 || theirs.length === 0) return undefined
@@ -154,7 +166,10 @@ export function compareSources(one: Seat, other: Seat): number | undefined {
   return own.every(each => theirs.every(their => each < their)) ? -1 : undefined
 }
 
-/** keepalived uses the first address of the interface, and for IPv6 its link-local one. */
+/**
+ * Returns the possible source addresses of an instance's adverts.
+ * keepalived uses the first address of the interface, and for IPv6 its link-local one.
+ */
 function listSources(seat: Seat): bigint[] {
   const { unicastSource, vips, useVmac } = seat.instance
   if (unicastSource !== undefined) return [toBits(unicastSource.value)]

@@ -1,4 +1,4 @@
-/** Builds the machine of an arena, in the state that the directors report. */
+/** Builds the VRRP state machine for one election (`Arena`), in the state that the directors report. */
 import { type AdvertRefusal, findRefusal, type Guesses, hasSwitch } from './adverts.ts'
 import { isDisturbing } from './clock.ts'
 import type { Arena, Seat } from './layout.ts'
@@ -15,14 +15,17 @@ import {
 } from './machine.ts'
 import { isEager } from './priority.ts'
 
-/** No real circle is larger, and the work grows with the square of its size. */
+/**
+ * The maximum number of instances with one virtual_router_id that is simulated.
+ * No real network has more, and the work grows with the square of the number.
+ */
 export const largestCircle = 64
 
-/** The part of an arena that no event changes. */
+/** The part of an election that no event changes: its instances, their settings, and the advert paths between them. */
 interface Wiring {
   readonly seats: readonly Seat[]
   readonly settings: readonly Settings[]
-  /** The ends are places in `seats`. */
+  /** The advert paths. `from` and `to` are indexes into `seats`. */
   readonly wires: readonly {
     readonly from: number
     readonly to: number
@@ -31,7 +34,7 @@ interface Wiring {
   readonly places: ReadonlyMap<Seat, number>
 }
 
-/** An instance before the event. */
+/** The state of an instance before the event. */
 export interface Stance {
   readonly role: Role
   readonly condition: Condition
@@ -43,7 +46,7 @@ export interface Stance {
   readonly isExcused: boolean
 }
 
-/** What nobody can know about the timers. */
+/** The timing of the timers, which cannot be observed. Each simulation run assumes other values. */
 export interface Chance {
   /** The part of its interval that has passed since the last advert of an instance, from 0 to 1. */
   readonly phaseOf: (seat: Seat) => number
@@ -137,7 +140,7 @@ export function assemble({ wiring, stances, isFiltered, winsTie }: Start, chance
   return machine
 }
 
-/** Each BACKUP has heard the last advert of each MASTER. */
+/** Sets the timers as if each BACKUP had received the last advert of each MASTER. */
 function setTimers(machine: Machine, { phaseOf }: Chance): void {
   for (const node of machine.nodes) {
     const passed = phaseOf(node.seat) * node.settings.interval
@@ -159,7 +162,10 @@ function setTimers(machine: Machine, { phaseOf }: Chance): void {
   machine.now = 0
 }
 
-/** If one member holds a sync group back, the others have long wanted to take over. Otherwise a preempt_delay is under way. */
+/**
+ * Sets the state of BACKUPs that are waiting to preempt.
+ * If one member holds a sync group back, the others have long wanted to take over. Otherwise a preempt_delay is running.
+ */
 function setWaiting(unit: readonly Node[], { phaseOf }: Chance): void {
   const eager = unit.filter(node => !node.incoming.some(isHolding))
   for (const node of eager) {

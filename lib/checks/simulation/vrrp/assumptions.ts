@@ -1,4 +1,7 @@
-/** What a situation leaves open about an arena. Each gap only counts if another guess gives another result. */
+/**
+ * Lists the assumptions to simulate for what the directors' reports leave open about an election.
+ * An unknown fact only matters if another assumption gives another result.
+ */
 import type { DescribedModel } from '#parsers/keepalived/configuration.ts'
 import { unknownVersion } from '#parsers/keepalived/version.ts'
 import { findTraits, hasSwitch, listsPeer } from './adverts.ts'
@@ -21,12 +24,15 @@ import {
   type World,
 } from './world.ts'
 
-/** With more unseen trackers on a director, it only tries that these fail alone, and that all fail together. */
+/**
+ * The maximum number of a director's trackers with unknown state that are each assumed to fail alone.
+ * In addition, all of them are assumed to fail together.
+ */
 const maxUnseen = 6
 
 const known = new WeakMap<World['reports'], Map<Arena, readonly Before[]>>()
 
-/** The states that fit the reports best. The first is the most likely one. */
+/** Returns the states before the event that fit the reports best. The first is the most likely one. */
 export function listBefores(arena: Arena, reports: World['reports']): readonly Before[] {
   const make = (assumption: Assumption): Before => findBefore(arena, { reports, assumption })
   return known
@@ -53,7 +59,10 @@ export function listBefores(arena: Arena, reports: World['reports']): readonly B
     })
 }
 
-/** If the reports prove a failure on one director, the trackers of the others are still unseen. */
+/**
+ * Combines a failure that the reports prove on one director with the possible failures on the others, whose trackers are
+ * still unknown.
+ */
 function addFailures(proved: Assumption, unseen: readonly Assumption[]): Assumption[] {
   const { failing } = proved
   if (failing === undefined) return []
@@ -63,7 +72,7 @@ function addFailures(proved: Assumption, unseen: readonly Assumption[]): Assumpt
   })
 }
 
-/** Further states for an event that reads a file. */
+/** Returns additional states to try for an event in which keepalived reads its file. */
 export function listBootBefores(arena: Arena, { world, stances }: Before): Before[] {
   const stuck = arena.seats.find((_, at) => stances[at]?.isStuck)
   const cures: Assumption[] =
@@ -136,7 +145,7 @@ function listDroppedProcesses(arena: Arena): Assumption[] {
   return [{}, ...listDrops(arena)].map(each => ({ ...each, dropsProcesses: true, doubt }))
 }
 
-/** The reports cannot rule these out: with files alone, they are themselves the result of a guess. */
+/** Lists the assumptions that the reports cannot rule out. With files alone, the reports are themselves the result of a guess. */
 function listGuesses(arena: Arena, { wiring, hasUnexplainedSplit }: Before): Assumption[] {
   const director = arena.seats[0]?.director ?? ''
   const changesAdverts = (guess: Assumption): boolean =>
@@ -184,7 +193,7 @@ function notModelled(director: string, subject: string): Doubt {
 const crashes = new WeakMap<DescribedModel, boolean>()
 const blindSpots = new WeakMap<Arena, Doubt | undefined>()
 
-/** What the model cannot play at all. */
+/** Returns a doubt if the election or the event has a feature that the model cannot simulate at all. */
 export function findBlindSpot(arena: Arena, event: Happening): Doubt | undefined {
   const { seats } = arena
   const blind = seats.find(({ instance }) => instance.candidate?.conduct === undefined)
@@ -211,23 +220,32 @@ export function findBlindSpot(arena: Arena, event: Happening): Doubt | undefined
   return blindSpots.getOrInsertComputed(arena, findUnmodelled)
 }
 
-/** After a reload, keepalived miscounts the faults of such an instance, and nothing shows that. */
+/**
+ * True if the instance tracks a script with `weight 0 reverse`.
+ * After a reload, keepalived miscounts the faults of such an instance, and nothing shows that.
+ */
 function isMiscounted({ instance }: Seat): boolean {
   return listWatches(instance).some(each => each.kind === 'script' && each.weight === 0 && each.isReversed)
 }
 
-/** The first timer of the instance expires together with the delay. If it wins, the VIPs are bound up to two adverts later. */
+/**
+ * True if the first timer of the instance expires together with the startup delay.
+ * If the timer wins, the VIPs are bound up to two adverts later.
+ */
 function racesWithDelay(seat: Seat): boolean {
   const { startup = 0, afterBoot = 0 } = seat.host.model.global.delays ?? {}
   return isEager(seat.instance) && startup + afterBoot > 0 && findTraits(seat, {}).isDeafWhileDelayed
 }
 
-/** It sends adverts before it has heard the sequence number of the MASTER, which may then reject them. */
+/** True if the instance sends AH adverts before it has received the sequence number of the MASTER, which may then reject them. */
 function missesSequence(seat: Seat): boolean {
   return isEager(seat.instance) && seat.instance.authentication?.type === 'AH'
 }
 
-/** With AH, keepalived rejects an old sequence number. A director that does not hear the other one cannot learn the new one. */
+/**
+ * Returns a doubt if AH adverts pass in only one direction. With AH, keepalived rejects an old sequence number, and a
+ * director that does not hear the other one cannot learn the new one.
+ */
 export function findReplay({ wiring: { seats, wires }, isFiltered }: Before): Doubt | undefined {
   const usesAh = (at: number): boolean => seats[at]?.instance.authentication?.type === 'AH'
   const open = wires.filter(
@@ -242,7 +260,10 @@ export function findReplay({ wiring: { seats, wires }, isFiltered }: Before): Do
   )
 }
 
-/** One interface of an instance returns while another one is still down. Or the other one follows, and restarts the instance. */
+/**
+ * Returns a doubt if one interface of an instance recovers while another one is still down, or if the other one follows and
+ * restarts the instance.
+ */
 export function findEarlyReturn({ wiring, world }: Before, event: Happening): Doubt | undefined {
   if (event.kind !== 'recovers' || event.tracker.kind !== 'interface') return undefined
   const isAffected = (seat: Seat): boolean => {
@@ -261,7 +282,10 @@ export function findEarlyReturn({ wiring, world }: Before, event: Happening): Do
   return isFound ? notModelled(event.director, 'the return of one of two failed interfaces') : undefined
 }
 
-/** already_exist_sock() of keepalived 2.1 reads the unicast address of a multicast socket. */
+/**
+ * True if keepalived 2.1 may crash with this configuration: its already_exist_sock() reads the unicast address of a
+ * multicast socket.
+ */
 function mayCrash({ global, instances }: DescribedModel): boolean {
   if (!global.version.startsWith('2.1.')) return false
   const sockets = new Set<string>()

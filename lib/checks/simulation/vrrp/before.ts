@@ -1,4 +1,6 @@
-/** The state of an arena before the event. The reported roles and priorities outrank what the trackers imply. */
+/** Derives the state of an election before an event, from the reports of the directors and one set of assumptions. */
+
+/** The state of an election before the event. The reported roles and priorities take precedence over what the trackers imply. */
 import { compareSources } from './adverts.ts'
 import { assemble, type Chance, findWiring, type Stance, type Start } from './assemble.ts'
 import { findCalm, run } from './clock.ts'
@@ -8,13 +10,14 @@ import { findEffect } from './priority.ts'
 import { keyOf } from './trackers.ts'
 import { listActive, read, reportOf, stateOf, toCondition, type World } from './world.ts'
 
+/** The state of an election before the event. The reported roles and priorities take precedence over what the trackers imply. */
 export interface Before extends Start {
   readonly world: World
   /** How many reports contradict the assumption. */
   readonly misfits: number
-  /** Two MASTERs should hear each other. */
+  /** True if two instances are MASTER although they should receive each other's adverts. */
   readonly hasUnexplainedSplit: boolean
-  /** Its roles may keep changing by themselves. */
+  /** True if the roles may keep changing without any event. */
   readonly isUnsettled: boolean
   /** Set as soon as a tie is decided between unknown addresses. */
   readonly ties: { guessedFor?: string }
@@ -96,7 +99,10 @@ function imply(world: World, seat: Seat): Condition {
   return toCondition(seat, effects, key => read(world, seat, key))
 }
 
-/** If a MASTER has not yielded to a better one, it does not get its adverts. Returns the receivers for each sender. */
+/**
+ * Infers lost adverts: if a MASTER has not yielded to a better one, it does not get its adverts.
+ * Returns the receivers for each sender.
+ */
 function findUnheard(start: Start, { assumption: { hearing } }: World): Map<Seat, Set<Seat>> {
   const unheard = new Map<Seat, Set<Seat>>()
   const isMaster = (at: number): boolean => start.stances[at]?.role === 'MASTER'
@@ -113,7 +119,10 @@ function findUnheard(start: Start, { assumption: { hearing } }: World): Map<Seat
   return unheard
 }
 
-/** Gives each instance with an unknown role the one that an election leads to. A surprise is a known role that could not last. */
+/**
+ * Gives each instance with an unknown role the one that an election leads to.
+ * `surprises` counts the known roles that could not last.
+ */
 function fillRoles(
   start: Start,
   { reports }: World,

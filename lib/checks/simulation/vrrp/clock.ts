@@ -1,4 +1,4 @@
-/** Lets the timers of a machine run until the roles have settled. */
+/** Runs the timers of the simulated VRRP state machine until the roles have settled. */
 import {
   type AdvertLink,
   deliver,
@@ -12,12 +12,12 @@ import {
   yieldsTo,
 } from './machine.ts'
 
-/** If the roles have not settled after so many rounds of the slowest timer, they never do. */
+/** If the roles have not settled after this many rounds of the slowest timer, they never do. */
 const maxRounds = 16
-/** Bounds the work for an arena: timers that it looks at. */
+/** The maximum number of timer evaluations for one election. */
 const maxWork = 3_000_000
 
-/** Runs until a moment. Returns false if it gives up before the roles have settled. */
+/** Runs the machine until the given time. Returns false if it gives up before the roles have settled. */
 export function run(machine: Machine, until: number): boolean {
   const { nodes } = machine
   const { interval, round, delay } = measure(nodes)
@@ -53,14 +53,14 @@ function measure(nodes: readonly Node[]): { interval: number; round: number; del
   return { interval, round: adverts * interval + Math.max(1, interval), delay }
 }
 
-/** During a long delay, each advert is like the one before. */
+/** Advances the clock without simulating. During a long delay, each advert is like the one before. */
 function skip(machine: Machine, seconds: number): void {
   if (seconds <= 0) return
   machine.now += seconds
   for (const node of machine.nodes) if (node.due < machine.now) node.due += seconds
 }
 
-/** No role can change before this moment. */
+/** Returns the earliest time at which a role can change. */
 export function findCalm(machine: Machine): number {
   let calm = never
   for (const node of machine.nodes) {
@@ -78,7 +78,7 @@ export function findCalm(machine: Machine): number {
   return calm
 }
 
-/** A BACKUP keeps its unit from taking over until this moment. */
+/** Returns the time until which a BACKUP keeps its sync group from taking over. */
 function findHeld(node: Node): number {
   if (node.wants) return -never
   let held = node.due
@@ -96,7 +96,7 @@ function findHeld(node: Node): number {
   return held
 }
 
-/** Each rejected advert postpones the next own one, perhaps for ever. */
+/** True if a MASTER rejects the adverts of this link. Each rejected advert postpones its own next advert, perhaps for ever. */
 export function isDisturbing(link: AdvertLink): boolean {
   return isLive(link) && !isAccepted(link) && link.to.settings.answersLower
 }

@@ -1,61 +1,64 @@
+/** The result of a VRRP simulation: who has each VIP after an event, how long the change takes, and what prevents a failover. */
+
 import type { Mark } from '#core/mark.ts'
 import type { Seconds, Situation, Tracked } from '../situation.ts'
 
 /** What an event does to the VIPs. */
 export interface Course {
-  /** When everything has settled. The next event may start from it. */
+  /** The cluster when everything has settled. The next event may start from it. */
   readonly after: Situation
-  /** Each VIP of each director is in exactly one, also if nothing happens to it. */
+  /** Each VIP of each director is in exactly one entry, also if nothing happens to it. */
   readonly vips: readonly VipCourse[]
 }
 
-/** VIPs that share their fate, usually those of one instance. An instance without VIPs has one too. */
+/** The result for VIPs that move together, usually those of one instance. An instance without VIPs has one too. */
 export interface VipCourse {
   readonly vips: readonly string[]
-  /** Its name on the director of the event, or else on the first one that has it. */
+  /** The name of the instance on the director of the event, or else on the first one that has it. */
   readonly instance: string
-  /** The directors that have the VIPs. After a death, that host is not among them. */
+  /** The directors that have the VIPs before and after the event. A director that dies is not among them afterwards. */
   readonly before: readonly string[]
   readonly after: readonly string[]
-  /** From the event until `after` has come about. Absent if the holders do not change. */
+  /** The time from the event until `after` is reached. Absent if the VIP owners do not change. */
   readonly settled?: Seconds
   /** How long no director has the VIPs. Absent if that never happens, or if it lasts. */
   readonly vacant?: Seconds
   /** How long several directors have them. Absent if that never happens, or if it lasts. */
   readonly shared?: Seconds
-  /** The holders keep changing, so `after` lists all that take part. */
+  /** True if the VIP owners keep changing. `after` then lists all that take part. */
   readonly isRestless?: true
   /** An instance of the director of the event has these VIPs, and it or its sync group tracks what has failed or recovered. */
   readonly isTracked?: true
   /** Why other directors have not taken over, or have done so although a MASTER lives. One for each of them. */
   readonly obstacles: readonly Obstacle[]
-  /** The model cannot tell. `after` is then only a guess. */
+  /** Why the model cannot predict the result. `after` is then only a guess. */
   readonly doubt?: Doubt
 }
 
+/** Why a director does not take the VIPs over, or takes them although a MASTER is alive. */
 export type Obstacle = {
-  /** The director that it keeps from doing the right thing. */
+  /** The director that the obstacle keeps from doing the right thing. */
   readonly director: string
   /** The line that is to blame, and the director whose file has it. */
   readonly place?: { readonly director: string; readonly mark: Mark }
 } & (
   | {
-      /** `weight`: its priority is not above that of the holder. `nopreempt`: that does not matter. */
+      /** `weight`: its priority is not above that of the VIP owner. `nopreempt`: its priority does not matter. */
       readonly kind: 'weight' | 'nopreempt'
       /** Another member of the sync group, if that one loses. */
       readonly instance: string
       readonly holder: string
-      /** With all weights, after the event. */
+      /** The priorities with all weights, after the event. */
       readonly holderPriority: number
       readonly priority: number
-      /** Of the tracker of the event. 0 if that instance does not track it. */
+      /** The weight of the tracker of the event. 0 if that instance does not track it. */
       readonly weight: number
-      /** A round weight that would move the VIPs. 0: only no weight does. */
+      /** A round weight that would move the VIPs. 0: only a tracker without a weight does. */
       readonly neededWeight: number
       /** Trackers that lower its own priority. */
       readonly failing: readonly Tracked[]
     }
-  /** It takes over, but only after so many seconds. */
+  /** The director takes over, but only after `seconds`. */
   | { readonly kind: 'preempt delay'; readonly seconds: number }
   | { readonly kind: 'tracker ignored'; readonly reason: 'sync group' | 'priority 255' }
   /** Another member of its sync group cannot become MASTER. */
@@ -76,6 +79,7 @@ export type Obstacle = {
     }
 )
 
+/** The setting or cause because of which an instance does not receive or accept adverts. */
 export type Deafness =
   | 'virtual_router_id'
   | 'version'
@@ -87,6 +91,7 @@ export type Deafness =
   | 'multicast group'
   | 'packet filter'
 
+/** Why the result of a simulation is uncertain. */
 export interface Doubt {
   readonly director: string
   readonly kind:
@@ -105,6 +110,6 @@ export interface Doubt {
     | 'not modelled'
   /** The tracker, the keyword or the VIP. */
   readonly subject?: string
-  /** All lists of holders that can come about. Absent if not even they are known. */
+  /** All lists of VIP owners that are possible. Absent if not even they are known. */
   readonly outcomes?: readonly (readonly string[])[]
 }

@@ -1,15 +1,15 @@
-/** Whether a BACKUP takes the VIPs from a living MASTER, as in vrrp_state_backup() of keepalived. */
+/** Decides whether a BACKUP takes the VIPs from a living MASTER, as vrrp_state_backup() of keepalived does. */
 import type { Tracker } from '#parsers/keepalived/candidate.ts'
 import type { Tracked } from '../situation.ts'
 import type { Obstacle } from './course.ts'
 
-/** One instance on the MASTER and on a BACKUP. */
+/** The priorities of one instance on the MASTER and on a BACKUP. */
 export interface Contest {
   readonly instance: string
   /** The priorities with all weights. */
   readonly master: number
   readonly backup: number
-  /** That of the BACKUP. On the MASTER it has no effect. */
+  /** The setting of the BACKUP. On the MASTER it has no effect. */
   readonly nopreempt?: true | undefined
 }
 
@@ -18,12 +18,15 @@ interface Defeat extends Contest {
   readonly kind: 'nopreempt' | 'weight'
 }
 
-/** The BACKUP wants to take over. Between a MASTER and a BACKUP, addresses do not decide a tie. */
+/** True if the BACKUP wants to take over. Between a MASTER and a BACKUP, addresses do not decide a tie. */
 export function preempts(backup: number, master: number, nopreempt: boolean): boolean {
   return !nopreempt && backup > master
 }
 
-/** @param contests one for each member of a sync group: the group only moves if the BACKUP wins them all */
+/**
+ * Returns what keeps a BACKUP from taking over, if anything.
+ * `contests` has one entry for each member of a sync group: the group only moves if the BACKUP wins them all.
+ */
 export function findDefeat<Own extends Contest>(contests: readonly Own[]): (Own & Defeat) | undefined {
   const lost = contests.filter(
     ({ master, backup, nopreempt }) => !preempts(backup, master, nopreempt === true),
@@ -33,8 +36,9 @@ export function findDefeat<Own extends Contest>(contests: readonly Own[]): (Own 
 }
 
 /**
- * @param tracker the one that fails on the holder, if the instance of the defeat tracks it
- * @param failing those that lower the priority of the BACKUP
+ * Converts a lost priority comparison into an obstacle.
+ * `tracker` is the one that fails on the VIP owner, if the losing instance tracks it.
+ * `failing` are the trackers that lower the priority of the BACKUP.
  */
 export function toObstacle(
   defeat: Defeat,

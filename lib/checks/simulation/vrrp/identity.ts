@@ -1,7 +1,10 @@
 import type { DescribedInstance } from '#parsers/keepalived/configuration.ts'
 import { traitsOf } from './traits.ts'
 
-/** At a reload, an instance keeps its role if its key stays the same, as in vrrp_exist() of keepalived. Its name does not count. */
+/**
+ * Returns the key by which keepalived recognizes an instance at a reload, as in vrrp_exist().
+ * An instance keeps its role if its key stays the same. Its name does not count.
+ */
 export function identifyInstance(instance: DescribedInstance, version: string): string {
   const { routerId, interface: device, unicastPeers, unicastSource, useVmac, multicastGroup } = instance
   const group = traitsOf(version).identifiesByGroup ? multicastGroup : ''
@@ -9,7 +12,7 @@ export function identifyInstance(instance: DescribedInstance, version: string): 
   return [routerId?.value, familyOf(instance), device?.value, ...path].join(' ')
 }
 
-/** The address family of its adverts. */
+/** Returns the address family of an instance's adverts. */
 export function familyOf({ vips, unicastSource, unicastPeers, multicastGroup }: DescribedInstance): 4 | 6 {
   const advertised = vips.find(({ excluded }) => !excluded)?.address
   const address = advertised ?? unicastSource?.value ?? unicastPeers[0]?.value ?? multicastGroup

@@ -1,4 +1,7 @@
-/** Splits a cluster into parts that cannot affect each other, so that an event only costs work where it acts. */
+/**
+ * Splits the VRRP instances of a cluster into elections that cannot affect each other, so that an event is only simulated
+ * where it has an effect.
+ */
 import type { DescribedInstance, DescribedModel } from '#parsers/keepalived/configuration.ts'
 import type { Director } from '../situation.ts'
 import { familyOf, identifyInstance } from './identity.ts'
@@ -6,22 +9,22 @@ import { findDevice, keyOf, listUses } from './trackers.ts'
 
 export type Host = Pick<Director, 'name' | 'model' | 'addresses'>
 
-/** One instance on one director. */
+/** One VRRP instance on one director. */
 export interface Seat {
   readonly director: string
   readonly host: Host
   readonly instance: DescribedInstance
-  /** Its place in the file. */
+  /** The position of the instance in the file. */
   readonly order: number
-  /** It is in the file that a reload brings. */
+  /** True if the instance is in the new file of a reload. */
   readonly isNext: boolean
   /** The members of its sync group, or itself alone. */
   unit: readonly Seat[]
-  /** All with the same network, address family and virtual_router_id: its adverts are meant for them. */
+  /** All instances with the same network, address family and virtual_router_id. Its adverts are meant for them. */
   circle: readonly Seat[]
 }
 
-/** VIPs that the same instances want on the same interfaces. */
+/** VIPs that the same instances claim on the same interfaces. */
 export interface Lot {
   readonly vips: readonly string[]
   readonly claims: readonly Claim[]
@@ -32,7 +35,7 @@ export interface Claim {
   readonly device: string | undefined
 }
 
-/** Instances that adverts, sync groups or VIPs connect. */
+/** An election: the instances that are connected by adverts, sync groups or VIPs. */
 export interface Arena {
   readonly seats: readonly Seat[]
   readonly lots: readonly Lot[]
@@ -40,17 +43,17 @@ export interface Arena {
 
 export interface ArenaLayout {
   readonly arenas: readonly Arena[]
-  /** The arenas in which a director uses a tracker, by the name of the director and keyOf(). */
+  /** The elections in which a director uses a tracker, by the name of the director and keyOf(). */
   readonly users: ReadonlyMap<string, ReadonlyMap<string, ReadonlySet<Arena>>>
 }
 
-/** All failures of a cluster start from the same models. */
+/** The cached layout. All simulated failures of a cluster start from the same models. */
 const latest = new WeakMap<
   DescribedModel,
   { readonly hosts: readonly Host[]; readonly layout: ArenaLayout }
 >()
 
-/** @param next a director with the model that it reloads */
+/** Splits the instances of these directors into elections. `next` is a director with the model that it reloads. */
 export function findLayout(hosts: readonly Host[], next?: Host): ArenaLayout {
   const first = hosts[0]?.model
   if (first === undefined || next !== undefined) return makeLayout(hosts, next)
@@ -104,7 +107,7 @@ function listSeats(host: Host, isNext: boolean): Seat[] {
   return seats
 }
 
-/** The strongest evidence comes first. */
+/** What two instances may have in common if they are on the same network, the strongest evidence first. */
 const clues: readonly ((instance: DescribedInstance) => readonly string[])[] = [
   ({ vips }) => vips.map(({ address }) => address),
   ({ name }) => [name],
@@ -119,9 +122,9 @@ interface Network {
 }
 
 /**
- * Numbers the networks. No file says which interfaces are connected, and their names may differ between hosts. So two interfaces
- * count as connected if their instances have something in common. Two interfaces of one director never do.
- * @param batches a later one cannot change what an earlier one has shown
+ * Numbers the networks. No file says which interfaces are connected, and their names may differ between hosts.
+ * So two interfaces count as connected if their instances have something in common. Two interfaces of one director never do.
+ * A later one of `batches` cannot change what an earlier one has shown.
  */
 function findNetworks(batches: readonly (readonly Seat[])[]): (seat: Seat) => number {
   const networks = new Map<string, Network>()
@@ -169,7 +172,7 @@ function listLots(seats: readonly Seat[]): Lot[] {
   }))
 }
 
-/** Returns a function that gives the same seat for all that the lists connect. */
+/** Union-find: returns a function that gives the same representative for all instances that the lists connect. */
 function connect(lists: readonly (readonly Seat[])[]): (seat: Seat) => Seat {
   const parents = new Map<Seat, Seat>()
   const findRoot = (seat: Seat): Seat => {

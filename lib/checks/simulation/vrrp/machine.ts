@@ -1,19 +1,22 @@
-/** The states and timers of instances, as in vrrp.c, vrrp_sync.c and vrrp_scheduler.c of keepalived. Times are in seconds. */
+/**
+ * Simulates the VRRP state machine: the states and timers of instances, as in vrrp.c, vrrp_sync.c and vrrp_scheduler.c of
+ * keepalived. Times are in seconds.
+ */
 import type { AdvertRefusal } from './adverts.ts'
 import { preempts } from './election.ts'
 import type { Seat } from './layout.ts'
 import { owner } from './priority.ts'
 
-/** `off`: its keepalived does not run. */
+/** The VRRP state of an instance. `off`: its keepalived does not run. */
 export type Role = 'MASTER' | 'BACKUP' | 'FAULT' | 'off'
 
-/** What the trackers make of an instance. */
+/** The combined effect of all trackers on an instance. */
 export interface Condition {
   readonly priority: number
   readonly isFault: boolean
-  /** A script without weight has not answered yet. */
+  /** True while a script without weight has not returned its first result. */
   readonly isWaiting: boolean
-  /** Its interface has no link. */
+  /** True if its interface has no link. */
   readonly isCut: boolean
 }
 
@@ -23,14 +26,15 @@ export interface Settings {
   readonly downAdverts: number
   readonly nopreempt: boolean
   readonly preemptDelay: number
-  /** As MASTER, it answers an advert with a lower priority at once, and one with a higher priority. */
+  /** Whether, as MASTER, it responds at once to an advert with a lower priority. `answersHigher` is the same for a higher one. */
   readonly answersLower: boolean
   readonly answersHigher: boolean
   readonly ignoresAdverts: boolean
-  /** It has priority 255 and state MASTER. */
+  /** True if it is configured with priority 255 and state MASTER. */
   readonly isEager: boolean
 }
 
+/** The changing state of one instance in the simulation. */
 export interface Node {
   readonly seat: Seat
   readonly settings: Settings
@@ -38,13 +42,13 @@ export interface Node {
   readonly unit: readonly Node[]
   readonly incoming: AdvertLink[]
   readonly outgoing: AdvertLink[]
-  /** Its timers expire so much too late. */
+  /** The seconds by which its timers expire late. */
   readonly lateness: number
   role: Role
   condition: Condition
-  /** Its timer has expired, and it waits for the rest of its group. */
+  /** True if its timer has expired, and it waits for the rest of its sync group to take over. */
   wants: boolean
-  /** A MASTER sends its next advert then, and a BACKUP takes over. */
+  /** When its timer expires: a MASTER then sends its next advert, and a BACKUP takes over. */
   due: number
   downTimer: number
   /** With version 3, a BACKUP learns the interval from the adverts. */
@@ -54,9 +58,9 @@ export interface Node {
   preemptsAt: number | undefined
   /** The end of vrrp_startup_delay. */
   notBefore: number
-  /** It ignores all adverts until then. */
+  /** It ignores all adverts until this time. */
   deafUntil: number
-  /** When it has become MASTER, and when it has stopped being one. */
+  /** The times at which it became MASTER or stopped being MASTER. */
   readonly changes: number[]
 }
 
@@ -69,9 +73,9 @@ export interface AdvertLink {
 export interface Machine {
   readonly nodes: readonly Node[]
   now: number
-  /** Adverts on their way. They take no time. */
+  /** Adverts that were sent and not yet delivered. Delivery takes no time. */
   readonly queue: { readonly from: Node; readonly priority: number }[]
-  /** Whether the first has the higher address. */
+  /** True if the first instance has the higher address. */
   readonly winsTie: (one: Seat, other: Seat) => boolean
 }
 
@@ -104,10 +108,10 @@ function send({ queue }: Machine, from: Node, priority = from.condition.priority
   if (!from.condition.isCut) queue.push({ from, priority })
 }
 
-/** Delivers all adverts, and the answers to them. */
+/** Delivers all queued adverts, and the responses to them. */
 export function deliver(machine: Machine): void {
   const { queue, nodes } = machine
-  // Real answers take time, so they could go round for ever.
+  // Limit the deliveries: real responses take time, so they could go back and forth for ever.
   for (let at = 0; at < queue.length && at < 50 * nodes.length; at++) {
     const { from, priority } = queue[at] as Machine['queue'][number]
     for (const link of from.outgoing) {
@@ -129,14 +133,14 @@ export function isAccepted({ from, to, refusal }: AdvertLink): boolean {
   )
 }
 
-/** The sender is MASTER, and its adverts arrive. */
+/** True if the sender is MASTER, and its adverts arrive. */
 export function isLive({ from, to, refusal }: AdvertLink): boolean {
   return (
     from.role === 'MASTER' && !from.condition.isCut && !to.condition.isCut && refusal?.isLost === undefined
   )
 }
 
-/** The adverts on this link keep a BACKUP in its role for good. */
+/** True if the adverts on this link keep a BACKUP in its role permanently. */
 export function isHolding(link: AdvertLink): boolean {
   const { from, to } = link
   return (
@@ -216,13 +220,13 @@ function takeOver(machine: Machine, unit: readonly Node[]): void {
   }
 }
 
-/** @param resigns a MASTER announces its end with priority 0 */
+/** Stops an instance. With `resigns`, a MASTER announces its end with priority 0. */
 export function end(machine: Machine, node: Node, resigns: boolean): void {
   if (resigns && node.role === 'MASTER') send(machine, node, 0)
   enter(machine, node, 'off')
 }
 
-/** The trackers of some members of a unit have new results. */
+/** Applies new tracker results to the members of a sync group, or to a single instance. */
 export function change(
   machine: Machine,
   unit: readonly Node[],
@@ -250,8 +254,8 @@ export function change(
 }
 
 /**
- * keepalived has read a unit, at its start or at a reload: vrrp_complete_init() and vrrp_init_state().
- * @param roleOf the role of the same instance before the reload
+ * Initializes a sync group or a single instance that keepalived has read at its start or at a reload, like
+ * vrrp_complete_init() and vrrp_init_state(). `roleOf` returns the role of the same instance before the reload.
  */
 export function boot(machine: Machine, unit: readonly Node[], roleOf: (node: Node) => Role): void {
   const isFault = unit.some(({ condition }) => condition.isFault)

@@ -1,6 +1,7 @@
 /**
- * The model of keepalived's VRRP. It runs the timers of all instances that an event concerns, from the state that the directors
- * report. It repeats that for each guess about what is unknown: a result is only certain if all runs agree.
+ * Simulates an event in keepalived's VRRP.
+ * It runs the timers of all instances that the event concerns, from the state that the directors report.
+ * It repeats that for each assumption about what is unknown: a result is only certain if all runs agree.
  */
 
 import { isInSubnet, networkOf } from '#core/subnet.ts'
@@ -37,7 +38,7 @@ function listConcerned({ arenas, users }: ArenaLayout, event: Event): Arena[] {
 
 const idles = new WeakMap<World['reports'], Map<string, WeakMap<Arena, readonly VipCourse[]>>>()
 
-/** All failures of a director share the courses of the arenas that they do not touch. */
+/** Returns a cached lookup of the results for elections that an event does not touch. All failures of a director share them. */
 function findIdle(reports: World['reports'], director: string): (arena: Arena) => readonly VipCourse[] {
   const known = idles
     .getOrInsertComputed(reports, () => new Map())
@@ -46,7 +47,7 @@ function findIdle(reports: World['reports'], director: string): (arena: Arena) =
   return arena => known.getOrInsertComputed(arena, make)
 }
 
-/** Changes all but the roles. */
+/** Applies an event to a director, except for the roles of its instances. */
 function apply(director: Director, event: Event): Director {
   switch (event.kind) {
     case 'dies':
@@ -76,7 +77,10 @@ function apply(director: Director, event: Event): Director {
   }
 }
 
-/** With a new `reverse`, the same result of a tracker has the opposite meaning. */
+/**
+ * Translates the failing trackers for a reloaded configuration.
+ * With a new `reverse`, the same result of a tracker has the opposite meaning.
+ */
 function translateFailing({ model, failing }: Director, next: Director['model']): Tracked[] {
   const [old, fresh] = [findTrackers(model), findTrackers(next)]
   const failed = new Set(failing.map(keyOf))
@@ -106,17 +110,16 @@ export function addStates(directors: readonly Director[], resolved: Iterable<Res
 }
 
 /**
- * The first IPv4 address of a subnet on an interface is its primary one. Unless promote_secondaries is 1, the kernel removes all
- * others with it, and keepalived does not notice that.
+ * Several VIPs of a director with the same interface, network and prefix length.
+ * The first IPv4 address of a subnet on an interface is its primary one.
+ * Unless promote_secondaries is 1, the kernel removes all others with it, and keepalived does not notice that.
  */
-
-/** Several VIPs of a director with the same interface, network and prefix length. */
 interface Subnet {
   readonly device: string
   readonly vips: readonly string[]
   /** Absent if it is unknown which VIP came first. */
   readonly primary?: string
-  /** The director has reported that no other address is primary, and that the kernel promotes none. */
+  /** True if the director has reported that no other address is primary, and that the kernel promotes none. */
   readonly isSeen: boolean
 }
 
@@ -124,12 +127,12 @@ interface Subnet {
 interface LostVip {
   readonly director: string
   readonly vip: string
-  /** The VIP that takes it along. */
+  /** The primary VIP whose removal also removes this one. */
   readonly primary: string
   readonly isCertain: boolean
 }
 
-/** Corrects a course that has only followed the roles. */
+/** Corrects a result that has only followed the roles: the kernel removes secondary VIPs together with their primary one. */
 function dropSecondaries(before: Situation, course: Course): Course {
   if (before.directors.every(each => listSubnets(each).length === 0)) return course
   const courseOf = new Map(course.vips.flatMap(each => each.vips.map(vip => [vip, each] as const)))
@@ -182,14 +185,14 @@ function split(course: VipCourse, lossOf: ReadonlyMap<string, LostVip>): VipCour
   })
 }
 
-/** keepalived sets promote_secondaries itself. */
+/** True if keepalived itself sets promote_secondaries on this interface. */
 function promotes({ instances }: DescribedModel, device: string): boolean {
   return instances.some(each => each.interface?.value === device && hasSwitch(each, 'promote_secondaries'))
 }
 
 const known = new WeakMap<DescribedModel, WeakMap<object, readonly Subnet[]>>()
 
-/** The subnets in which a VIP may be the primary address. Each failure asks for them. */
+/** Returns the subnets in which a VIP may be the primary address. They are cached, because each simulated failure needs them. */
 function listSubnets(director: Director): readonly Subnet[] {
   return known
     .getOrInsertComputed(director.model, () => new WeakMap())

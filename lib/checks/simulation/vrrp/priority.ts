@@ -1,12 +1,12 @@
-/** How trackers change an instance, as in vrrp_track.c and track_file.c of keepalived. */
+/** Computes how trackers change the priority or the state of an instance, as in vrrp_track.c and track_file.c of keepalived. */
 import type { Tracker } from '#parsers/keepalived/candidate.ts'
 import type { DescribedInstance } from '#parsers/keepalived/configuration.ts'
 import { findReadings, type Reading } from './trackers.ts'
 
-/** The priority of the owner of an address. No weight changes it. */
+/** The priority of the VRRP address owner. No weight changes it. */
 export const owner = 255
 
-/** It becomes MASTER at once when keepalived starts. */
+/** True if the instance becomes MASTER at once when keepalived starts. */
 export function isEager({ state, priority }: DescribedInstance): boolean {
   return state.value === 'MASTER' && priority.value === owner
 }

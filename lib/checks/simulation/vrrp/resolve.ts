@@ -1,4 +1,4 @@
-/** Plays an event in one arena under all assumptions, and says what is certain. */
+/** Simulates an event in one election under all assumptions, and reports which results are certain. */
 
 import { uniqueBy } from '#core/lists.ts'
 import type { Mark } from '#core/mark.ts'
@@ -20,7 +20,7 @@ import { stateOf, type World } from './world.ts'
 
 export interface Resolved {
   readonly vips: readonly VipCourse[]
-  /** The instances that run afterwards, unless their state stays unknown. */
+  /** The states of the instances that run afterwards, unless their state stays unknown. */
   readonly states: ReadonlyMap<Seat, InstanceState>
 }
 
@@ -73,7 +73,7 @@ export function resolve(arena: Arena, reports: World['reports'], event: Happenin
   return { vips, states: listStates(ending, boots) }
 }
 
-/** An arena that an event on this director does not touch. */
+/** Returns the result for an election that an event on this director does not touch. */
 export function leaveAlone(arena: Arena, reports: World['reports'], director: string): readonly VipCourse[] {
   const before = listBefores(arena, reports)[0] as Before
   const event: Happening = { kind: 'nothing' }
@@ -106,7 +106,7 @@ function isSameFate(one: Fate, { after, isRestless }: Fate): boolean {
   )
 }
 
-/** @param lot the place of a lot whose trials differ */
+/** Explains why the trials have different outcomes for some VIPs. `lot` is their index in the election. */
 function findDoubt(all: readonly Played[], lot: number): Doubt {
   const fates = all.map(({ trials }) => trials.map(each => each.fates[lot] as Fate))
   const outcomes = new Map(fates.flat().map(each => [keyOfFate(each), each]))
@@ -143,7 +143,7 @@ function listStates({ before, machine, event, plan }: Ending, boots: boolean): R
   for (const { seat, role, condition } of machine.nodes) {
     const reported = stateOf(before.world.reports, plan.forebears?.get(seat) ?? seat)
     if (role === 'off' || reported === undefined) continue
-    // A computed priority must not pass for one that a log has shown, except where the trackers cannot imply it.
+    // A computed priority must not be mistaken for one that a log has shown, except where the trackers cannot imply it.
     const isBooted = boots && seat.director === event.director
     const isKnown =
       (reported !== 'off' && reported.priority !== undefined) ||
@@ -153,14 +153,13 @@ function listStates({ before, machine, event, plan }: Ending, boots: boolean): R
   return states
 }
 
-/** Reads from the final state of a machine why the VIPs are not where they should be. */
-
+/** The final state of a simulation run. It shows why the VIPs are not where they should be. */
 interface Ending {
   readonly before: Before
   readonly plan: EventPlan
   readonly machine: Machine
   readonly event: Happening
-  /** For each unit that uses the tracker of the event, how it does so. */
+  /** For each sync group or single instance that uses the tracker of the event: how it uses it. */
   readonly uses: ReadonlyMap<readonly Seat[], Watch>
 }
 
@@ -202,7 +201,7 @@ function at({ director }: Seat, mark: Mark | undefined): Pick<Obstacle, 'place'>
   return mark === undefined ? {} : { place: { director, mark } }
 }
 
-/** Each holder but the best one should have yielded. */
+/** Explains why several directors have the same VIPs. Each VIP owner but the best one should have yielded. */
 function explainSplit(holders: readonly Node[], { before }: Ending): Obstacle[] {
   const ranked = holders.toSorted((one, other) => other.condition.priority - one.condition.priority)
   const explain = (sender: Node, receiver: Node): Obstacle | undefined => {
@@ -244,7 +243,7 @@ function explainSplit(holders: readonly Node[], { before }: Ending): Obstacle[] 
   })
 }
 
-/** A director with the better priority takes over late, or a new priority does not move the VIPs. */
+/** Explains why a director with the better priority takes over late, or why a new priority does not move the VIPs. */
 function explainLateness(holder: Node, nodes: readonly Node[], { before, event }: Ending): Obstacle[] {
   const { seat, changes } = holder
   const hasPreempted =
@@ -274,13 +273,13 @@ function explainLateness(holder: Node, nodes: readonly Node[], { before, event }
     }))
 }
 
-/** A member of a unit, and a MASTER that it hears. */
+/** The priority comparison between a member of a sync group and a MASTER whose adverts it accepts. */
 interface Duel extends Contest {
   readonly member: Node
   readonly from: Node
 }
 
-/** All members of a sync group have the same. */
+/** Caches why a sync group cannot take over, because that is the same for all its members. */
 const setbacks = new WeakMap<Ending, Map<readonly Node[], { failing: Tracked[]; defeat: Duel | undefined }>>()
 
 function listContests(member: Node): Duel[] {
@@ -337,7 +336,7 @@ function explainStandby(
   }
 }
 
-/** The failed trackers that cause the FAULT state, or those that lower the priority. */
+/** Returns the failed trackers that cause the FAULT state or, without `causesFault`, those that lower the priority. */
 function listFailing(nodes: readonly Node[], { plan }: Ending, causesFault: boolean): Tracked[] {
   const found = nodes.flatMap(({ seat }) =>
     listWatches(seat.instance).filter(watch => {

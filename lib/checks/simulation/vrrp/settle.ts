@@ -5,7 +5,10 @@ import { addStates } from './play.ts'
 import { resolve } from './resolve.ts'
 import { findReports } from './world.ts'
 
-/** The healthy state that files alone lead to: all directors start at the same time, and all trackers succeed. */
+/**
+ * Computes the healthy state from the configuration files alone: all directors start at the same time, and all trackers
+ * succeed.
+ */
 export function settle(hosts: readonly Host[]): Course {
   const stopped = hosts.map(
     ({ name, model, addresses }): Director => ({

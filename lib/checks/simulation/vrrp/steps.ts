@@ -1,4 +1,4 @@
-/** Turns an event into that which happens to each instance. */
+/** Turns an event into timed steps that change the simulated instances. */
 import { unique } from '#core/lists.ts'
 import type { Watch } from '#parsers/keepalived/candidate.ts'
 import type { Event, Seconds } from '../situation.ts'
@@ -22,17 +22,20 @@ interface Step {
 
 export interface EventPlan {
   readonly steps: readonly Step[]
-  /** From the event until time 0: the next runs of a script. */
+  /**
+   * The time from the event until keepalived notices it, such as the next runs of a script.
+   * The simulation's time 0 is that moment.
+   */
   readonly noticed?: Seconds
-  /** Plans with the same key have the same course. */
+  /** Plans with the same key have the same result. */
   readonly key?: string
-  /** A reading after the event. */
+  /** Returns the value of a tracker after the event. */
   readonly readAfter: (seat: Seat, key: string) => Reading
   /** For each instance after a reload, the same one before it. */
   readonly forebears?: ReadonlyMap<Seat, Seat>
 }
 
-/** keepalived runs each script at once. */
+/** Seconds from the start until a script's first result. keepalived runs each script at once. */
 const firstAnswer = 0.001
 
 export function makePlan(before: Before, event: Happening): EventPlan {
@@ -157,7 +160,10 @@ function planReload(before: Before, own: readonly Seat[]): Pick<EventPlan, 'step
   return { steps, forebears }
 }
 
-/** @param forebears absent at a start */
+/**
+ * Plans the start or reload of a sync group or single instance.
+ * `forebears` maps each instance to itself before a reload, and is absent at a start.
+ */
 function planBoot(before: Before, unit: readonly Seat[], forebears?: EventPlan['forebears']): Step[] {
   const { world } = before
   const first = unit[0] as Seat
@@ -182,7 +188,10 @@ function planBoot(before: Before, unit: readonly Seat[], forebears?: EventPlan['
   return [{ at: start, apply }, changeAll(before, start + firstAnswer, weighAll(true))]
 }
 
-/** The condition of an instance that keepalived has just read, before or after the first run of its scripts: initialise_tracking_priorities(). */
+/**
+ * Computes the condition of an instance that keepalived has just read, before or after the first run of its scripts, like
+ * initialise_tracking_priorities().
+ */
 function weighBooted(
   before: Before,
   seat: Seat,
@@ -211,7 +220,8 @@ function weighBooted(
   })
   const forebear = forebears?.get(seat)
   const { offset = 0, isStuck = false } = forebear === undefined ? {} : stanceOf(before, forebear)
-  // An earlier reload may be the cause of what is unexplained. Otherwise it is a tracker, and lasts.
+  // An earlier reload may have caused an unexplained priority or FAULT state.
+  // Otherwise a tracker causes it, and it persists.
   const lasts =
     forebear !== undefined &&
     !listActive(world, forebear).some(({ kind, isReversed }) => kind === 'script' && isReversed)

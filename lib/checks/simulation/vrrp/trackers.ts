@@ -1,14 +1,15 @@
 /**
- * What it means that a tracker fails: it gets into the state that hurts.
- * - A script exits with an error, a process ends, an interface loses its link.
- * - If all its uses have `reverse`, it is the other way round, as with a script that succeeds during maintenance.
- * - A file changes from 0 to 1. With only positive weights that would help, so it changes to -254, which causes the FAULT state.
+ * Lists the trackers of a director, and defines what it means that one fails.
+ * A script exits with an error, a process ends, an interface loses its link.
+ * If all uses of a tracker have `reverse`, it is the other way round, as with a script that succeeds during maintenance.
+ * A file changes from 0 to 1.
+ * With only positive weights that would help, so it changes to -254, which causes the FAULT state.
  */
 import type { Tracker, Watch } from '#parsers/keepalived/candidate.ts'
 import type { DescribedInstance, DescribedModel, DescribedVip } from '#parsers/keepalived/configuration.ts'
 import type { Director, Seconds, Tracked } from '../situation.ts'
 
-/** The content of a file. For other trackers, 0 means success and 1 means an error. */
+/** The value of a tracker. For a file it is the content. For other trackers, 0 means success and 1 means an error. */
 export type Reading = number
 
 interface Readings {
@@ -19,9 +20,9 @@ interface Readings {
 /** A tracker of a director, with all its uses. */
 interface KnownTracker extends Readings {
   readonly tracked: Tracked
-  /** keepalived only runs a script if some instance does not ignore it. */
+  /** True if some instance does not ignore it. Only then does keepalived run a script. */
   readonly isUsed: boolean
-  /** Seconds until keepalived has noticed a new reading. */
+  /** Returns the seconds until keepalived notices a new value. */
   readonly noticed: (reading: Reading) => Seconds
 }
 
@@ -36,12 +37,12 @@ export function isSameTracker(one: Tracked, other: Tracked): boolean {
   return one.name === other.name && one.kind === other.kind
 }
 
-/** All that can fail on a director, also the interfaces of its instances. */
+/** Lists all trackers that can fail on a director, including the interfaces of its instances. */
 export function listTracked({ model }: Pick<Director, 'model'>): Tracked[] {
   return [...findTrackers(model).values()].map(({ tracked }) => tracked)
 }
 
-/** By keyOf(). */
+/** Returns the trackers of a configuration, by `keyOf`. */
 export function findTrackers(model: DescribedModel): ReadonlyMap<string, KnownTracker> {
   return known.getOrInsertComputed(model, () => {
     const byKey = Map.groupBy(model.instances.flatMap(listUses), keyOf)
@@ -49,7 +50,7 @@ export function findTrackers(model: DescribedModel): ReadonlyMap<string, KnownTr
   })
 }
 
-/** Its watches, and the interfaces that it needs although it may not track them. */
+/** Returns the trackers of an instance, and the interfaces that it needs although it may not track them. */
 export function listUses(instance: DescribedInstance): readonly Watch[] {
   return uses.getOrInsertComputed(instance, collectUses)
 }
@@ -62,7 +63,10 @@ function collectUses(instance: DescribedInstance): Watch[] {
   return [...listWatches(instance), ...needed]
 }
 
-/** The interface that a VIP depends on. One that keepalived creates for the instance lives and dies with the one below it. */
+/**
+ * Returns the interface that a VIP depends on.
+ * One that keepalived creates for the instance goes up and down with the interface below it, so that one is returned.
+ */
 export function findDevice(
   { interface: own, ownInterface }: DescribedInstance,
   { device }: DescribedVip,
@@ -70,7 +74,10 @@ export function findDevice(
   return device === undefined || device === ownInterface ? own?.value : device
 }
 
-/** The description of an old agent has no candidates, but it names the scripts and interfaces. */
+/**
+ * Returns the trackers of an instance.
+ * The description of an old agent has no `candidate`, so they are then guessed from the names of the scripts and interfaces.
+ */
 export function listWatches(instance: DescribedInstance): readonly Watch[] {
   const { candidate, trackScripts, trackInterfaces, interface: own, mark } = instance
   if (candidate?.conduct !== undefined) return candidate.conduct.watches
@@ -86,6 +93,7 @@ export function listWatches(instance: DescribedInstance): readonly Watch[] {
   ]
 }
 
+/** Returns the values that a tracker has when it is healthy and when it has failed, given all its uses. */
 export function findReadings(uses: readonly Tracker[]): Readings {
   const effective = uses.filter(({ ignoredFor }) => ignoredFor === undefined)
   const all = effective.length > 0 ? effective : uses

@@ -1,3 +1,5 @@
+/** The differences in VRRP behaviour between versions of keepalived. */
+
 import { isNewer } from '#parsers/keepalived/version.ts'
 
 /** The first version of keepalived with each behaviour. */
@@ -6,7 +8,7 @@ const since = {
   runsWhileDelayed: '2.2.0',
   /** A reload with another multicast group makes a new instance. */
   identifiesByGroup: '2.2.5',
-  /** After a reload, an instance keeps its role until a new script has answered. */
+  /** After a reload, an instance keeps its role until a new script has returned a result. */
   trustsNewScripts: '2.2.5',
   /** It ignores all adverts during vrrp_startup_delay. */
   isDeafWhileDelayed: '2.2.8',

@@ -1,4 +1,4 @@
-/** Plays a plan several times, with different luck. */
+/** Runs the plan of an event several times with different timer phases, and records who has the VIPs in each run. */
 import { unique } from '#core/lists.ts'
 import type { Seconds } from '../situation.ts'
 import { assemble, type Chance } from './assemble.ts'
@@ -10,21 +10,21 @@ import { type EventPlan, nodeOf, stanceOf } from './steps.ts'
 import { keyOf, type Reading } from './trackers.ts'
 import { read, reportOf } from './world.ts'
 
-/** A timer of a real host can be so many seconds late. If that changes the result, it is a race. */
+/** The seconds by which a timer of a real host can be late. If that changes the result, it is a race. */
 export const lateness = 0.03
 
-/** The fate of a lot in one run. */
+/** The outcome of one run for VIPs that move together. */
 export interface Fate {
   readonly after: readonly string[]
   readonly isRestless: boolean
-  /** The last change of the holders. */
+  /** The time of the last change of the VIP owners. */
   readonly settled: Seconds | undefined
   readonly vacant: Seconds
   readonly shared: Seconds
 }
 
 export interface Trial {
-  /** In its final state. */
+  /** The state machine in its final state. */
   readonly machine: Machine
   readonly fates: readonly Fate[]
 }
@@ -34,7 +34,10 @@ const timeless = { settled: undefined, vacant: none, shared: none }
 
 const latest = new WeakMap<Before, { readonly key: string; readonly trials: readonly Trial[] }>()
 
-/** The trackers of a large sync group often have the same effect, one after the other. */
+/**
+ * Runs the trials for a plan, or reuses the last ones if the plan has the same key.
+ * Consecutive trackers of a large sync group often have the same effect.
+ */
 export function findTrials(arena: Arena, before: Before, plan: EventPlan, isOnce: boolean): readonly Trial[] {
   const known = latest.get(before)
   if (known !== undefined && known.key === plan.key) return known.trials
@@ -62,7 +65,10 @@ function runTrials(arena: Arena, before: Before, plan: EventPlan, isOnce: boolea
   return trials
 }
 
-/** The extremes: just after an advert and just before one, with each director as the fastest. Then some mixtures. */
+/**
+ * Returns the timer phases to try.
+ * First the extremes: just after an advert and just before one, with each director as the fastest. Then some mixtures.
+ */
 function listChances({ seats }: Arena, { world, wiring }: Before): Chance[] {
   const names = unique(seats.map(({ director }) => director))
   const extremes = names.slice(0, 8).flatMap(fastest =>
@@ -93,7 +99,7 @@ function scatter(seed: number): number {
   return Math.abs(Math.sin(seed + 1) * 43_758.5453) % 1
 }
 
-/** A VIP on an interface without link is of no use. */
+/** True unless the VIP is on an interface without link, where it is of no use. */
 function isUsable({ seat, device }: Claim, readIn: (seat: Seat, key: string) => Reading): boolean {
   return device === undefined || readIn(seat, keyOf({ kind: 'interface', name: device })) === 0
 }
@@ -162,7 +168,10 @@ function findFate(lot: Lot, before: Before, plan: EventPlan, machine: Machine, r
   }
 }
 
-/** A reload moves a VIP between two MASTERs. keepalived goes through its old instances in order, so the later one removes it again. */
+/**
+ * True if a reload that moves a VIP between two MASTER instances loses it.
+ * keepalived goes through its old instances in order, so the later one removes it again.
+ */
 function isLost({ claims }: Lot, { seat }: Claim, before: Before, { forebears }: EventPlan): boolean {
   const forebear = forebears?.get(seat)
   if (forebears === undefined || forebear === undefined || stanceOf(before, forebear).role !== 'MASTER')

@@ -1,4 +1,4 @@
-/** What a situation says about each instance, with a guess for all that it leaves open. */
+/** Looks up the state of each instance and tracker in the directors' reports, with an assumption for all that they leave open. */
 import type { Watch } from '#parsers/keepalived/candidate.ts'
 import { changes, isNewer, unknownVersion } from '#parsers/keepalived/version.ts'
 import type { Director, InstanceState, Situation } from '../situation.ts'
@@ -9,11 +9,11 @@ import type { Condition } from './machine.ts'
 import { addEffects, type TrackerEffect } from './priority.ts'
 import { findTrackers, keyOf, listWatches, type Reading } from './trackers.ts'
 
-/** One way to fill the gaps of a situation. */
+/** One set of assumptions for what the directors' reports leave open. */
 export interface Assumption extends Guesses {
-  /** What to report if it changes the result. */
+  /** What to report if this assumption changes the result. */
   readonly doubt?: Doubt
-  /** These unseen trackers fail: for each director, their keys of keyOf(). */
+  /** Trackers with unknown state that are assumed to fail: for each director, their keys of `keyOf`. */
   readonly failing?: ReadonlyMap<string, ReadonlySet<string>>
   /** The instances of this director whose state is unknown take no part. */
   readonly absent?: string
@@ -21,7 +21,7 @@ export interface Assumption extends Guesses {
   readonly dropsScripts?: true
   /** Before 2.2.0, keepalived ignores the processes of a sync group. */
   readonly dropsProcesses?: true
-  /** Two MASTERs that should hear each other: by default neither does. */
+  /** Which adverts arrive between two MASTERs that should hear each other. By default, none do. */
   readonly hearing?: 'one way' | 'both ways'
   /** A FAULT state without a known cause ends with a reload. */
   readonly isCured?: true
@@ -29,7 +29,7 @@ export interface Assumption extends Guesses {
   readonly lastWinsTies?: true
 }
 
-/** A director, prepared for look-ups. */
+/** The reported state of a director, indexed for lookups. */
 interface DirectorReport {
   readonly director: Director
   readonly order: number
@@ -37,6 +37,7 @@ interface DirectorReport {
   readonly unseen: ReadonlySet<string>
 }
 
+/** The reports of all directors, with one set of assumptions for what they leave open. */
 export interface World {
   readonly reports: ReadonlyMap<string, DirectorReport>
   readonly assumption: Assumption
@@ -59,14 +60,17 @@ export function reportOf(all: World['reports'], { director }: Seat): DirectorRep
   return all.get(director) as DirectorReport
 }
 
-/** `off`: it does not run. undefined: its state is unknown. */
+/** Returns the reported state of an instance: `off` if it does not run, and undefined if its state is unknown. */
 export function stateOf(all: World['reports'], seat: Seat): InstanceState | 'off' | undefined {
   const { keepalived, instances } = reportOf(all, seat).director
   if (seat.isNext || keepalived === 'stopped' || keepalived === 'host down') return 'off'
   return Object.hasOwn(instances, seat.instance.name) ? instances[seat.instance.name] : undefined
 }
 
-/** A reload does not change what a tracker reads, so the loaded model comes first. */
+/**
+ * Returns the value of a tracker under the assumption.
+ * A reload does not change that value, so the loaded model takes precedence.
+ */
 export function read({ reports: all, assumption }: World, seat: Seat, key: string): Reading {
   const { director, failing } = reportOf(all, seat)
   const fails = failing.has(key) || assumption.failing?.get(director.name)?.has(key)
@@ -74,7 +78,7 @@ export function read({ reports: all, assumption }: World, seat: Seat, key: strin
   return (fails ? known?.failed : known?.healthy) ?? 0
 }
 
-/** The watches that keepalived uses. */
+/** Returns the trackers of an instance that keepalived really uses under the assumption. */
 export function listActive({ assumption }: World, seat: Seat): readonly Watch[] {
   const all = listWatches(seat.instance)
   const { dropsScripts, dropsProcesses } = assumption
@@ -84,14 +88,14 @@ export function listActive({ assumption }: World, seat: Seat): readonly Watch[] 
   )
 }
 
-/** A distribution may have fixed this. */
+/** True if this version of keepalived may ignore a tracked process of a sync group. A distribution may have fixed this. */
 export function isDoubtfulProcess({ host }: Seat, { kind, isOfGroup }: Watch): boolean {
   if (kind !== 'process' || !isOfGroup) return false
   const { version } = host.model.global
   return version === unknownVersion || isNewer(changes.tracksGroupProcesses.since, version)
 }
 
-/** keepalived only runs a script if some instance of the loaded file uses it. */
+/** True if keepalived runs this script. It only does if some instance of the loaded file uses it. */
 export function runsScript({ reports: all, assumption }: World, seat: Seat, key: string): boolean {
   const { model } = reportOf(all, seat).director
   if (!findTrackers(model).get(key)?.isUsed) return false
@@ -105,6 +109,10 @@ export function runsScript({ reports: all, assumption }: World, seat: Seat, key:
   )
 }
 
+/**
+ * True if this version of keepalived may ignore the tracker: a script or file without weight, in an instance with a sync
+ * group or with priority 255.
+ */
 export function isDroppable(
   { instance, host }: { readonly instance: Seat['instance']; readonly host: Pick<Director, 'model'> },
   { kind, weight, isOfGroup }: Watch,

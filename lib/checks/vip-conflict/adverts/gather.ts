@@ -5,7 +5,7 @@ import type { AdvertFacts, VipPlace } from '../facts.ts'
 import type { RequestContext } from '../gather-context.ts'
 import { mapSideBySide } from '../plan.ts'
 
-/** With --listen: what arrives on the interfaces of the VIPs. */
+/** With --listen, captures the VRRP adverts on the interfaces of the VIPs. */
 export async function listenForVips(
   places: readonly Outcome<VipPlace>[],
   context: RequestContext,
@@ -19,7 +19,7 @@ export async function listenForVips(
   }))
 }
 
-/** Adverts do not arrive on a vmac interface, but on the interface of its instance. */
+/** Returns the interfaces to listen on. Adverts do not arrive on a vmac interface, but on the interface of its instance. */
 function chooseInterfaces(
   places: readonly Outcome<VipPlace>[],
   { options, instances, interfaces }: RequestContext,

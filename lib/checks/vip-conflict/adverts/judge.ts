@@ -21,7 +21,7 @@ import { directorAt, findOwner } from '../mac-owner.ts'
 import { rulesOfPrograms } from '../requests/judge.ts'
 import { report, reportFailure } from '../rules.ts'
 
-/** What is wrong with the adverts that --listen heard on one interface. */
+/** Reports what is wrong with the adverts that --listen received on one interface. */
 export function judgeAdverts(heard: AdvertFacts, facts: ConflictFacts): Finding[] {
   const { interface: device } = heard
   if (!heard.senders.ok) {
@@ -45,7 +45,7 @@ export function judgeAdverts(heard: AdvertFacts, facts: ConflictFacts): Finding[
   return [state('OK', `one director sends the VRRP adverts on ${device}`, { details })]
 }
 
-/** An advert with one of the VIPs, or with the VRID of an instance of --config. */
+/** True if an advert has one of the VIPs, or the VRID of an instance of --config. */
 function isOurs(sender: Sender, facts: ConflictFacts): boolean {
   return hasOurVip(sender, facts) || instancesOf(sender, facts).length > 0
 }
@@ -55,8 +55,9 @@ function hasOurVip({ addresses }: Sender, { vips }: ConflictFacts): boolean {
 }
 
 /**
- * Two senders with the same VRID. In one cluster it is a failover if one began after the other had stopped; two clusters
- * are never allowed to share a VRID.
+ * Returns the pairs of senders that conflict over a VRID.
+ * In one cluster it is only a failover if one began after the other had stopped.
+ * Two clusters are never allowed to share a VRID.
  */
 function listConflicts(senders: readonly Sender[]): [Sender, Sender][] {
   return senders.flatMap((one, at) =>
@@ -68,7 +69,7 @@ function listConflicts(senders: readonly Sender[]): [Sender, Sender][] {
   )
 }
 
-/** They have a common VIP, or the adverts of one contain none. */
+/** True if two senders belong to one cluster: they have a common VIP, or the adverts of one contain none. */
 function isCluster(one: Sender, other: Sender): boolean {
   const common = one.addresses.some(each => other.addresses.includes(each))
   return common || one.addresses.length === 0 || other.addresses.length === 0
@@ -96,7 +97,10 @@ function explainPair(one: Sender, other: Sender, device: string, facts: Conflict
   })
 }
 
-/** These VIPs, and the instances of --config that have the VRID of a sender. Adverts do not contain their excluded VIPs. */
+/**
+ * Builds the subject of a finding: the advertised VIPs, and the instances of --config that have the sender's VRID.
+ * Adverts do not contain their excluded VIPs.
+ */
 function aboutRouter(sender: Sender, advertised: readonly string[], facts: ConflictFacts): About {
   const same = instancesOf(sender, facts)
   const heard = same.filter(({ vips }) => vips.some(vip => advertised.includes(vip)))
@@ -107,7 +111,10 @@ function aboutRouter(sender: Sender, advertised: readonly string[], facts: Confl
   ])
 }
 
-/** Another cluster can silence ours: each drops the adverts of the other, and the lower priority gives up. */
+/**
+ * Reports another cluster that uses the VRID of an instance.
+ * It can silence this cluster: each drops the adverts of the other, and the lower priority gives up.
+ */
 function judgeForeign(sender: Sender, device: string, facts: ConflictFacts): Finding[] {
   const { vrid, addresses } = sender
   const instances = instancesOf(sender, facts)
@@ -120,7 +127,7 @@ function judgeForeign(sender: Sender, device: string, facts: ConflictFacts): Fin
   return [report('vrid-twice', text, { about, values, actions: adviseVrid(device) })]
 }
 
-/** `lvs1 (192.0.2.1, priority 150)` */
+/** Names the sender of adverts: `lvs1 (192.0.2.1, priority 150)`. */
 function describeSender({ mac, source, priority }: Sender, facts: ConflictFacts): Phrase {
   const owner = findOwner(mac, facts)
   const name = directorAt(source, facts) ?? (owner.kind === 'director' ? owner.name : source)
@@ -129,7 +136,7 @@ function describeSender({ mac, source, priority }: Sender, facts: ConflictFacts)
     : `${clean(name)} (${source}, priority ${priority})`
 }
 
-/** VIPs that a host holds, but for which it sends no adverts. */
+/** Reports VIPs that a host holds, but for which it sends no adverts. */
 function judgeSilence(
   { interface: device, seconds }: AdvertFacts,
   senders: readonly Sender[],
@@ -159,7 +166,10 @@ function judgeSilence(
   return [report('no-adverts', text, { about, values, actions })]
 }
 
-/** Only the directors receive unicast adverts: then silence proves nothing. */
+/**
+ * True if a MASTER advertises the VIP.
+ * Also true for unicast: only the directors receive those adverts, so silence proves nothing.
+ */
 function isAdvertised(
   { vip, rounds }: VipFacts,
   senders: readonly Sender[],
@@ -176,7 +186,7 @@ function isAdvertised(
   return masters.some(({ addresses, mac }) => addresses.includes(vip) || macs.includes(mac))
 }
 
-/** VRIDs that this cluster and one of --neighbour both use. */
+/** Reports VRIDs that this cluster and one of --neighbour both use. */
 export function judgeOtherClusters({ instances, otherClusters }: ConflictFacts): Finding[] {
   return otherClusters.flatMap(({ file, instances: read }) => {
     if (!read.ok) return reportFailure('file-unreadable', '--neighbour: ', read, { file })
@@ -186,7 +196,10 @@ export function judgeOtherClusters({ instances, otherClusters }: ConflictFacts):
   })
 }
 
-/** Two files with a common VIP belong to one cluster, which must share its VRID. */
+/**
+ * True if instances of two clusters use the same VRID in one network.
+ * Two files with a common VIP belong to one cluster, which must share its VRID.
+ */
 function conflicts(own: InstanceFacts, other: InstanceFacts): boolean {
   const isSame = (field: 'vrid' | 'family' | 'interface' | 'group') => own[field] === other[field]
   if (!isSame('vrid') || !isSame('family') || !isSame('interface') || !isSame('group')) return false

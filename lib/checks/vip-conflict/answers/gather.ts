@@ -1,3 +1,5 @@
+/** Finds the MACs of the directors and real servers, so that the check can name the hosts that respond for a VIP. */
+
 import { addressesOf, ownAddressesOf } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { macsOf } from '#parsers/arp/round.ts'
@@ -19,12 +21,12 @@ interface KnownHost extends NamedHost {
   readonly isUnicastPeer?: true
 }
 
-/** The check looks for no more real servers than these: a keepalived.conf can contain thousands. */
+/** The maximum number of real servers whose MACs are looked up. A keepalived.conf can contain thousands. */
 const realServerLimit = 256
 
 /**
- * The hosts of the options first, then those of both keepalived.conf: directors that use unicast, by their router_id if
- * it is known, and real servers. The first name of an address counts.
+ * Lists the hosts of the options first, then those of both keepalived.conf files: directors that use unicast, by their
+ * router_id if it is known, and real servers. The first name of an address counts.
  */
 export function listKnownHosts(
   options: Pick<ConflictOptions, 'director' | 'realserver'>,
@@ -76,7 +78,7 @@ export async function findMacs(
 
 const otherAddressLimit = 20
 
-/** Finds out which hosts have answered. Looks for real servers only if a host other than a director has answered. */
+/** Finds out which hosts have responded. It looks up real servers only if a host other than a director has responded. */
 export async function identifyHosts(
   known: readonly KnownHost[],
   vips: readonly VipFacts[],
@@ -107,7 +109,10 @@ export async function identifyHosts(
   }
 }
 
-/** With more than 128 neighbours, the kernel removes those that it has not used for a minute. That may happen during a check. */
+/**
+ * Keeps the neighbour entries that have vanished since the earlier reading. With more than 128 neighbours, the kernel
+ * removes those that it has not used for a minute, which may happen during a check.
+ */
 function keepForgotten(now: readonly Neighbour[], before: readonly Neighbour[]): Neighbour[] {
   const present = new Set(addressesOf(now))
   return [...now, ...before.filter(({ address }) => !present.has(address))]

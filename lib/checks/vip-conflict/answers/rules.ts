@@ -14,7 +14,7 @@ interface DuplicateValues {
 
 const requests = ['ip address', 'ip route get', 'arping', 'ndisc6', 'ip neighbour'] as const
 
-/** Which hosts answer for a VIP. */
+/** The rules about which hosts respond for a VIP. */
 export const answerRules = {
   'vip-unanswered': {
     state: 'CRITICAL',

@@ -8,7 +8,7 @@ import type { ConflictFacts, VipFacts } from '../facts.ts'
 import { aboutRealServers, directorsWithoutMac, findOwner, knowsDirectors } from '../mac-owner.ts'
 import { type ConflictRule, report } from '../rules.ts'
 
-/** Why the check could not ask for a VIP, and what the kernel knows about it instead. */
+/** Reports why the check could not probe a VIP, and what the kernel knows about it instead. */
 export function judgeNotAsked(vip: VipFacts, facts: ConflictFacts, names: string): Finding[] {
   const reason = findReason(vip)
   if (reason === undefined) return []
@@ -52,11 +52,14 @@ function describeEntry({ byKernel }: VipFacts, facts: ConflictFacts): Phrase {
   return state === 'FAILED' ? ', and the kernel found no host either' : ''
 }
 
-/** The neighbour table has one MAC for each VIP. If it is a wrong one, that is a problem whichever other hosts answer. */
+/**
+ * Reports a wrong host in the neighbour entry of a VIP. The table has one MAC for each VIP.
+ * A wrong one is a problem, whichever other hosts respond.
+ */
 function judgeEntry({ vip, place, byKernel }: VipFacts, facts: ConflictFacts, names: string): Finding[] {
   const { answered = false, entry } = byKernel ?? {}
   if (entry?.mac === undefined || !place.ok) return []
-  // A stale entry that no answer has confirmed may be a week old.
+  // A stale entry that no reply has confirmed may be a week old.
   if (!answered && entry.state !== 'REACHABLE') return []
   const owner = findOwner(entry.mac, facts)
   const { kind, mac, shown } = owner

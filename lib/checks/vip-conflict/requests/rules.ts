@@ -1,6 +1,6 @@
 import { cannotTell, type Rules } from '#core/rule.ts'
 
-/** The check cannot ask which hosts hold a VIP. */
+/** The rules for a check that cannot find out which hosts hold a VIP. */
 export const requestRules = {
   'not-permitted': {
     ...cannotTell,

@@ -14,7 +14,7 @@ import { chosenStates, type TcpGiven } from '../tcp/options.ts'
 import { judgeCertificate } from '../tls/judge/certificate.ts'
 import { type Addressee, type AttemptVerdict, measureTime } from './judge.ts'
 
-/** The failures that the server is at fault for. */
+/** The rule for each kind of failure that is the server's fault. */
 const ruleOfFailure: Readonly<Partial<Record<FailureKind, keyof typeof serverRules>>> = {
   timeout: 'no-answer',
   refused: 'refused',
@@ -24,7 +24,7 @@ const ruleOfFailure: Readonly<Partial<Record<FailureKind, keyof typeof serverRul
   untrusted: 'certificate-untrusted',
 }
 
-/** No usable answer: CRITICAL if the server is at fault, UNKNOWN if this host could not ask. */
+/** Reports a request without a usable response: CRITICAL if the server is at fault, UNKNOWN if this host could not send it. */
 export function reportFailure(
   server: Addressee,
   { connection }: Conversation,
@@ -41,7 +41,10 @@ export function reportFailure(
   })
 }
 
-/** `-H VIP -p 5432` may come from a command of check_tcp. Such a server accepts the connection, but not the request. */
+/**
+ * Suggests --tcp if the port may not speak HTTP. `-H VIP -p 5432` may come from a command of check_tcp.
+ * Such a server accepts the connection, but not the request.
+ */
 function adviseTcp({ connection }: Conversation, options: HttpGiven | TcpGiven): Action[] | undefined {
   if (connection === undefined || !('onredirect' in options) || usesTls(options)) return undefined
   const { port = 80, url, 'IP-address': address } = options
@@ -53,7 +56,7 @@ const shortenAnswer = [
   fix('Make this answer smaller, or check only the connection: use --tcp -H HOST -p PORT'),
 ]
 
-/** The same for a connection that may have TLS or the PROXY protocol. Its certificate is judged too. */
+/** Like `reportFailure`, for a connection that may use TLS or the PROXY protocol. Its certificate is evaluated too. */
 export function judgeFailure(
   server: Addressee,
   attempt: Conversation,
@@ -96,7 +99,7 @@ export function adviseProxy(
 /** Ports with TLS from the first byte (IANA), and 8443 and its like for servers that may not open 443. */
 const tlsPorts = /443$|^(?:465|563|636|853|989|99[0-5]|5061|5671|8883)$/
 
-/** How nginx, Apache, Go and Tomcat answer a request without TLS. */
+/** The texts with which nginx, Apache, Go and Tomcat respond to a request without TLS. */
 const demandsTls =
   /plain HTTP request was sent to HTTPS|speaking plain HTTP to an SSL|HTTP request to an HTTPS server|requires TLS/
 

@@ -1,3 +1,5 @@
+/** The types and helpers that all protocols of check_vip_service use to evaluate one test request. */
+
 import type { Metric } from '@lvs/plugin'
 import { overload } from '@lvs/plugin/runner'
 import { type Phrase, say } from '@lvs/plugin/text'
@@ -9,37 +11,38 @@ import type { Timed, TlsFacts } from '#probe/net/connection-facts.ts'
 import type { ServiceOptions } from '../options.ts'
 import { report, type serviceRules } from '../rules.ts'
 
+/** The result of one test request. */
 export interface AttemptVerdict {
   readonly finding: Finding
   /** What is wrong, without subject and figures, so that equal problems of many attempts can be counted. */
   readonly reason: string
-  /** How long the answer took, if one came. */
+  /** How long the response took, if one came. */
   readonly seconds?: number
   /** The certificate at the VIP or at the real server, if one was seen. */
   readonly tls?: TlsFacts
-  /** Over UDP: the answer came from this other endpoint. */
+  /** Over UDP: the other endpoint that the response came from. */
   readonly answeredFrom?: string
-  /** Over UDP: so many datagrams were lost before the answer. */
+  /** Over UDP: the number of datagrams that were lost before the response. */
   readonly lost?: number
-  /** Over UDP: no answer came, and none is needed. */
+  /** Over UDP: no response came, and none is needed. */
   readonly isSilent?: true
 }
 
-/** What is wrong with the content of an answer. */
+/** What is wrong with the content of a response. */
 export type Complaint = Pick<AttemptVerdict, 'finding' | 'reason'>
 
-/** The verdict on a real server that was asked directly. */
+/** The result for a real server that was probed directly. */
 export interface RealServerVerdict extends AttemptVerdict {
   /** `192.0.2.11:80` */
   readonly name: string
   readonly address: string
 }
 
-/** The server that one attempt has asked. */
+/** The server that one test request went to, as the subject of findings. */
 export interface Addressee {
-  /** It begins each sentence. */
+  /** The name with which each sentence about the server begins. */
   readonly name: Phrase
-  /** Adds what the finding is about. */
+  /** Reports a finding, and adds what it is about. */
   readonly report: Reporter<typeof serviceRules>
 }
 
@@ -51,12 +54,15 @@ export function isAboutUdp(about: About | undefined): boolean {
   return about?.services?.[0]?.startsWith('UDP ') === true
 }
 
-/** A name server has two virtual servers on one port. */
+/** Names a VIP endpoint, with `/udp` for UDP, because a name server has two virtual servers on one port. */
 export function nameVip(endpoint: string, about: About): string {
   return isAboutUdp(about) ? `${endpoint}/udp` : endpoint
 }
 
-/** @param about has `host` if a real server was asked directly: that does not show what clients get */
+/**
+ * Builds the name and the reporter for a server.
+ * `about` has `host` if a real server was probed directly, which does not show what clients get.
+ */
 export function describeServer(endpoint: string, about: About): Addressee {
   if (about.host === undefined)
     return {
@@ -73,13 +79,13 @@ export function describeServer(endpoint: string, about: About): Addressee {
   }
 }
 
-/** The time that -w and -c are about. */
+/** Builds the metric for the response time, with the thresholds of -w and -c. */
 export function measureTime(limits: ServiceOptions, seconds: number | undefined, label = 'time'): Metric {
   const { warning, critical, timeout } = limits
   return { label, value: seconds, unit: 's', warning, critical, min: 0, max: timeout }
 }
 
-/** Judges the time of an answer. It is UNKNOWN if the time that this host has lost would decide. */
+/** Evaluates the response time. The result is UNKNOWN if it depends on time that this host has lost to overload. */
 export function judgeTime(
   server: Addressee,
   text: Phrase,
@@ -109,15 +115,14 @@ export function toSeconds(ms: number | undefined): number | undefined {
   return ms === undefined ? undefined : ms / 1000
 }
 
-/** With three decimal places; the perfdata has six. */
+/** Formats seconds with three decimal places; the perfdata has six. */
 export function formatSeconds(seconds: number | undefined): string {
   return seconds === undefined ? 'unknown time' : `${seconds.toFixed(3)} s`
 }
 
 /**
- * The verdict on an answer, from all that was judged about it.
- * @param well the finding if nothing is wrong
- * @param reasons by rule
+ * Combines all findings about one response into its result. `well` is the finding if nothing is wrong.
+ * `reasons` has a short reason for each rule.
  */
 export function judgeAnswer(
   well: Finding,
@@ -129,7 +134,7 @@ export function judgeAnswer(
   return { finding: combineProblems(well, judged), reason: all[first?.rule ?? ''] ?? '' }
 }
 
-/** The server was asked, and something is wrong. */
+/** True if the server was probed, and something is wrong. */
 export function hasFailed({ state }: Finding): boolean {
   return state === 'WARNING' || state === 'CRITICAL'
 }

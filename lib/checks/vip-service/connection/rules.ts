@@ -1,7 +1,7 @@
 import { cannotTell, type Rules } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 
-/** These symptoms explain no other problem. */
+/** What the rules for a failed service and for a wrong response have in common. They are symptoms, and explain no other problem. */
 export const noService = { basis: 'observed', shows: 'service', breaks: [], clients: 'all fail' } as const
 export const wrongAnswer = { basis: 'observed', shows: 'content', breaks: [], clients: 'all fail' } as const
 

@@ -4,6 +4,10 @@ import { failure } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { ServiceFacts, TcpAttempt } from '../facts.ts'
 
+/**
+ * Records a gap for each part of a database's condition that the server has not shown, for example because the account lacks
+ * a privilege.
+ */
 export function noteHiddenParts(
   protocol: string,
   { vip, realServers }: ServiceFacts<TcpAttempt>,

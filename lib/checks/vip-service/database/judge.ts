@@ -1,4 +1,7 @@
-/** These problems concern a server and not one connection. So they stand beside the verdict on the connections. */
+/**
+ * Reports the condition of a database: connections, memory, locks, hanging commits and replication.
+ * These problems concern a server and not one connection, so they stand beside the result of the connections.
+ */
 
 import { group } from '@lvs/plugin'
 import { count, formatSize, type Phrase, plural, say } from '@lvs/plugin/text'
@@ -19,10 +22,11 @@ import type { ServiceFacts, TcpAttempt } from '../facts.ts'
 import { report } from '../rules.ts'
 import { type TcpGiven, usesLogin } from '../tcp/options.ts'
 
+/** A database server that has served the check. */
 interface Database extends Pick<Standing, 'isReadOnly' | 'condition'> {
   readonly protocol: Protocol
   readonly endpoint: string
-  /** It begins each sentence. */
+  /** The name with which each sentence about the server begins. */
   readonly name: Phrase
   readonly about: About
 }
@@ -146,7 +150,7 @@ function judgeReplica(database: Database): Finding | undefined {
   const { name, protocol, endpoint, about, isReadOnly, condition: { replication } = {} } = database
   // A promoted server often keeps its old source, and a read-only server needs none.
   if (replication === undefined || !isReadOnly || replication.reason === 'no source') return undefined
-  // One run cannot tell how long this has lasted. The monitoring system repeats it before it notifies.
+  // One run cannot see how long this has lasted. The monitoring system repeats the check before it notifies.
   const isUndated: boolean = replication.state === 'interrupted' && replication.seconds === undefined
   if (!isBroken(replication) && !isUndated) return undefined
   return report('replication-stopped', say`${name} ${describeReplication(replication)}`, {

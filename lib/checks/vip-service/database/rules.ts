@@ -4,7 +4,7 @@ import { declareValues } from '#core/values.ts'
 
 const ofDatabase = { state: 'WARNING', basis: 'observed', breaks: [], traits: ['of database'] } as const
 
-/** A database serves the check, but reports trouble of its other clients, or of its replication. */
+/** The rules for a database that serves the check, but reports problems of its other clients, or of its replication. */
 export const databaseRules = {
   'database-nearly-full': {
     ...ofDatabase,

@@ -8,21 +8,21 @@ export interface DnsAnswer extends Omit<DnsResponse, 'records'> {
   /** The data of the first records, shortened. */
   readonly shown: readonly string[]
   readonly records: number
-  /** All records are aliases, although the question is for another type. */
+  /** True if all records are aliases, although the question is for another type. */
   readonly isOnlyAlias?: true
-  /** Which values of -a a record has, in their order. */
+  /** For each value of -a, in their order: whether a record has it. */
   readonly found: readonly boolean[]
-  /** The first record of the asked type that has none of them. */
+  /** The first record of the queried type that has none of the values of -a. */
   readonly unexpected?: string
 }
 
 export interface DnsAttempt extends DatagramAttempt {
   readonly answer?: DnsAnswer
-  /** The answer over UDP was truncated, and TCP failed like this. */
+  /** The failure of the retry over TCP, after a truncated response over UDP. */
   readonly tcpTrouble?: Failure
 }
 
-/** With `--transport both`, the facts themselves are those of UDP. */
+/** The facts of a DNS check. With `--transport both`, they are those of UDP, and `overTcp` has those of TCP. */
 export interface DnsFacts extends ServiceFacts<DnsAttempt> {
   readonly question?: DnsQuestion
   readonly overTcp?: ServiceFacts<DnsAttempt>

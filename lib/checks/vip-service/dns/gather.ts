@@ -24,7 +24,7 @@ import type { DnsAnswer, DnsAttempt, DnsFacts } from './facts.ts'
 import { queryName } from './option-types.ts'
 import { type DnsGiven, nameServerOf, needsRecords } from './options.ts'
 
-/** Asks through the VIP, from one or many source ports, and each real server. */
+/** Sends the DNS query through the VIP, from one or many source ports, and to each real server. */
 export async function gatherDns(options: DnsGiven, probes: Probes, deadline: Deadline): Promise<DnsFacts> {
   const model = await readOptionalModel(options, probes, deadline)
   if (!model.ok) return notAsked(model)
@@ -59,7 +59,7 @@ async function chooseQuestion(options: DnsGiven, service: AskedService): Promise
   ])
 }
 
-/** undefined if the text is not an address. */
+/** Returns the reverse DNS name of an address, or undefined if the text is not an address. */
 function findReverseName(text: string): string | undefined {
   const bytes: number[] | undefined = bytesOf(text)?.reverse()
   if (bytes === undefined) return undefined
@@ -73,13 +73,16 @@ interface Query {
   readonly probes: Probes
 }
 
-/** The size that resolvers offer: such a datagram passes each network in one piece. */
+/** The EDNS size that resolvers offer. Such a datagram passes each network unfragmented. */
 const ednsBytes: number = 1_232
 const ednsSeconds: number = 1.5
 const ids: number = 65_536
 const wrongId: string = 'the answer has another id than the query'
 
-/** Begins without EDNS, which every server understands. For a truncated answer, it tries EDNS and then TCP. */
+/**
+ * Queries as a resolver does. It begins without EDNS, which every server understands.
+ * For a truncated response, it tries EDNS and then TCP.
+ */
 async function askAsClient(query: Query, target: Target, deadline: Deadline): Promise<DnsAttempt> {
   const first: DnsAttempt = await askOverUdp(query, target, deadline)
   const isIncomplete = first.answer?.isTruncated && first.answeredFrom === undefined
@@ -106,7 +109,7 @@ async function askOverUdp(
   udpBytes?: number,
 ): Promise<DnsAttempt> {
   const endpoint: string = formatEndpoint(target.host, target.port)
-  // Each datagram has its own id, so an answer shows whether the server is slow or a datagram was lost.
+  // Each datagram has its own id, so a response shows whether the server is slow or a datagram was lost.
   const sent: number[] = []
   const firstId: number = Math.floor(Math.random() * ids)
   const compose = (turn: number): Buffer => {
@@ -169,7 +172,7 @@ function readAnswer({ question, options }: Query, message: Buffer, attempt: DnsA
 const maxShown: number = 3
 const maxShownLength: number = 100
 
-/** Compares the records with -a, and keeps only a few: a check may get hundreds of large answers. */
+/** Compares the records with -a, and keeps only a few, because a check may get hundreds of large responses. */
 export function compareRecords(
   { records, ...response }: DnsResponse,
   question: DnsQuestion,
@@ -189,7 +192,10 @@ export function compareRecords(
   }
 }
 
-/** `192.0.2.1` is not `192.0.2.10`, and `example.com` is not `mail.example.com`. */
+/**
+ * True if a record matches a value of -a. Whole values are compared:
+ * `192.0.2.1` is not `192.0.2.10`, and `example.com` is not `mail.example.com`.
+ */
 function hasData({ type, data }: DnsRecord, expected: string): boolean {
   if (type === 'TXT') return data.includes(expected.replace(/^"(.+)"$/s, '$1'))
   if (type !== 'A' && type !== 'AAAA') return toWords(data).includes(toWords(expected))
@@ -197,7 +203,7 @@ function hasData({ type, data }: DnsRecord, expected: string): boolean {
   return subnet !== undefined && isInSubnet(data, subnet.network, subnet.prefix)
 }
 
-/** Each word between blanks, without the quotes and last dots that dig prints. */
+/** Normalizes a text to lower-case words between blanks, without the quotes and trailing dots that dig prints. */
 function toWords(text: string): string {
   const words: string[] = text.toLowerCase().replaceAll('"', '').trim().split(/\s+/)
   return ` ${words.map(word => word.replace(/(?<=.)\.$/, '')).join(' ')} `

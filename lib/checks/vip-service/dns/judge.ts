@@ -16,7 +16,7 @@ interface DnsExpectation extends DnsGiven, ServiceOptions {
   readonly question: DnsQuestion | undefined
 }
 
-/** Judges one query. @param about has `host` if the server is not a VIP */
+/** Evaluates one query. `about` has `host` if the server is not a VIP. */
 export function judgeDns(attempt: DnsAttempt, expected: DnsExpectation, about: About): AttemptVerdict {
   const server: Addressee = describeServer(attempt.endpoint, about)
   const { trouble, answer } = attempt

@@ -41,7 +41,7 @@ export const responseCode: Kind<string> = keyword(
   'NOERROR, NXDOMAIN, REFUSED, SERVFAIL, FORMERR, NOTIMP, NOTAUTH',
 )
 
-/** An address, a network, or words. A list of addresses is not a value, so that it is split as in check_dns. */
+/** The value of -a: an address, a network, or words. A list of addresses is rejected here, so that it is split as in check_dns. */
 export const recordData: Kind<string> = {
   placeholder: 'TEXT',
   expected: 'an address, a network, a name or a text',

@@ -65,7 +65,7 @@ export const dnsDeclined = {
   '-q': 'use -T for the type of the record',
 } as const
 
-/** Where to ask. -p has priority over a port in -H. */
+/** Returns the name server to query. -p has priority over a port in -H. */
 export function nameServerOf({ hostname, port }: DnsGiven): { host: string; port: number } {
   return { host: hostname?.host ?? '', port: port ?? hostname?.port ?? 53 }
 }
@@ -77,7 +77,7 @@ export function chosenCodes(options: DnsGiven): readonly string[] | undefined {
   return options.rcode.length > 0 ? options.rcode : undefined
 }
 
-/** The answer must have a record. A DNS_CHECK, whose question counts without -l, needs none. */
+/** True if the response must have a record. A DNS_CHECK, whose question is used without -l, needs none. */
 export function needsRecords(options: DnsGiven): boolean {
   return options.answer.length > 0 || (options.query !== undefined && chosenCodes(options) === undefined)
 }

@@ -1,7 +1,7 @@
 import type { Rules } from '#core/rule.ts'
 import { noService, wrongAnswer } from '../connection/rules.ts'
 
-/** A name server answers, but not as expected. */
+/** The rules for a name server that responds, but not as expected. */
 export const dnsRules = {
   'dns-error': {
     ...wrongAnswer,

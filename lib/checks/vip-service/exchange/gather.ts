@@ -10,7 +10,10 @@ import { addPastedCause } from '../http/gather/secret-line.ts'
 import { readSource } from '../http/gather/secrets.ts'
 import { type TcpGiven, usesLogin } from '../tcp/options.ts'
 
-/** The result contains the password, so it must not become a part of the facts. */
+/**
+ * Builds the settings for the protocol handshake, with the login from --auth-file.
+ * The result contains the password, so it must not become a part of the facts.
+ */
 export async function readExchange(
   protocol: Protocol,
   options: TcpGiven,
@@ -31,7 +34,7 @@ export async function readExchange(
   )
 }
 
-/** The library of a database may repeat the password in its own error. */
+/** Removes the password from the error of an attempt. The client library of a database may repeat it there. */
 export function hidePassword(attempt: TcpAttempt, { password }: Exchange): TcpAttempt {
   const { trouble } = attempt
   if (!password || trouble === undefined) return attempt

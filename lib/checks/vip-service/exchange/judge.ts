@@ -1,3 +1,8 @@
+/**
+ * Evaluates the protocol handshake of --protocol: whether a database or mail server serves clients, and whether it accepts
+ * writes.
+ */
+
 import { quote, say } from '@lvs/plugin/text'
 import { type Action, fix, inspect, orElse } from '#core/action.ts'
 import type { About } from '#core/finding.ts'
@@ -19,7 +24,7 @@ const refusals = {
   },
 } as const
 
-/** `answers as Redis (writable)` */
+/** Describes a server that serves: `answers as Redis (writable)`. */
 export function describeStanding(protocol: Protocol, { isReadOnly, condition }: Standing): string {
   // Redis reports that it refuses writes. The others look the same with a full disk, so the check only knows their mode.
   const mode: string = protocol === 'redis' ? 'writable' : 'read-write mode'
@@ -28,7 +33,10 @@ export function describeStanding(protocol: Protocol, { isReadOnly, condition }: 
   return `answers as ${productNames[protocol]}${role}`
 }
 
-/** undefined if the server serves. Only the VIP must be writable: a real server may be a replica. */
+/**
+ * Returns the problem that the handshake shows, or undefined if the server serves.
+ * Only the VIP must be writable, because a real server may be a replica.
+ */
 export function judgeStanding(
   { name, report }: Addressee,
   protocol: Protocol,

@@ -9,7 +9,7 @@ const rejection = {
   traits: ['error answer', 'answered'],
 } as const
 
-/** A database or a mail server answers the first exchange of --protocol, but does not serve. */
+/** The rules for a database or a mail server that responds to the protocol handshake of --protocol, but does not serve. */
 export const exchangeRules = {
   'clients-rejected': {
     ...rejection,

@@ -9,7 +9,7 @@ import { report } from '../rules.ts'
 
 const maxNamed = 3
 
-/** Adds one piece of advice for all answers that break a rule of HTTP. Clients accept them, so no connection has failed. */
+/** Adds one piece of advice for all responses that break a rule of HTTP. Clients accept them, so no connection has failed. */
 export function adviseOnFlaws(verdict: Finding, facts: ServiceFacts<HttpAttempt>, about: About): Finding {
   const sloppy = [...facts.vip, ...facts.realServers].filter(each => each.flaws !== undefined)
   if (sloppy.length === 0) return verdict

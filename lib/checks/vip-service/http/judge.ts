@@ -28,7 +28,7 @@ import {
   virtualHostOf,
 } from './request.ts'
 
-/** Judges one request. @param about has `host` if the server is not a VIP */
+/** Evaluates one request. `about` has `host` if the server is not a VIP. */
 export function judgeHttp(attempt: HttpAttempt, options: HttpGiven, about: About): AttemptVerdict {
   const server = describeVirtualHost(attempt, options, about)
   if (attempt.trouble !== undefined) return judgeFailure(server, attempt, attempt.trouble, options)
@@ -78,7 +78,7 @@ export function judgeHttp(attempt: HttpAttempt, options: HttpGiven, about: About
   return { ...verdict, finding: { ...verdict.finding, children }, seconds }
 }
 
-/** `www.example.com at 192.0.2.10:80`, or the endpoint alone if the request names no other host. */
+/** Names the server as `www.example.com at 192.0.2.10:80`, or by the endpoint alone if the request names no other host. */
 function describeVirtualHost({ endpoint }: HttpAttempt, options: HttpGiven, about: About): Addressee {
   const server = describeServer(endpoint, about)
   const name = virtualHostOf(options)
@@ -110,7 +110,10 @@ function judgeStatus({ name, report }: Addressee, attempt: HttpAttempt, options:
   return fail('a status below 400', status >= 400 && status < 500)
 }
 
-/** The last answer counts: a server that only redirects to HTTPS seldom speaks HTTP/2. */
+/**
+ * Reports a server that does not speak the requested HTTP/2.
+ * Only the last response counts, because a server that only redirects to HTTPS seldom speaks HTTP/2.
+ */
 function judgeVersion({ name, report }: Addressee, attempt: HttpAttempt, options: HttpGiven): Finding[] {
   const { statusLine, connection, hops } = attempt
   if (options['http-version'] !== '2') return []
@@ -235,7 +238,7 @@ function describeAnswer(subject: Phrase, attempt: HttpAttempt, seconds: number |
   return say`${subject} answers ${describeStatus(attempt)} in ${formatSeconds(seconds)}${size}${path}`
 }
 
-/** `503 Service Unavailable` */
+/** Formats the status, such as `503 Service Unavailable`. */
 function describeStatus({ statusLine = '', failedParts }: HttpAttempt): string {
   const status = shorten(admitStatus(statusLine.replace(/^HTTP\/\S+ /, '')), 60)
   return failedParts === undefined ? status : `${status}: ${failedParts}`

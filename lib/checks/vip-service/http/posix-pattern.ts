@@ -22,8 +22,8 @@ const classes: Readonly<Record<string, string>> = {
 const brackets = /\\[\s\S]|\[(\^?)(\]?(?:\[:\w+:\]|\\[\s\S]|[^\]\\])*)\]/g
 
 /**
- * The expression, or undefined if it is invalid.
- * @param linespan false as in REG_NEWLINE: the dot and `[^…]` match no line end, and `^` and `$` match at every line
+ * Compiles a POSIX expression. Returns undefined if it is invalid. Without `linespan`, it works as with REG_NEWLINE: the dot
+ * and `[^…]` match no line end, and `^` and `$` match at every line.
  */
 export function compilePattern(
   text: string,

@@ -1,3 +1,5 @@
+/** Derives the address, port, path and TLS of the HTTP request from the options. */
+
 import type { State } from '@lvs/plugin'
 import { parseState } from '@lvs/plugin/runner'
 import { formatEndpoint } from '#core/endpoint.ts'
@@ -8,7 +10,7 @@ export function addressOf(options: HttpGiven): string {
   return options['IP-address'] ?? options.hostname?.host ?? ''
 }
 
-/** The name in the request. */
+/** The host name in the request. */
 export function virtualHostOf(options: HttpGiven): string {
   return options.hostname?.host ?? options['IP-address'] ?? ''
 }
@@ -58,7 +60,10 @@ export function usesTls(options: TlsChoice): boolean {
   return isPrepared && isTlsPort && !followsRedirects(options)
 }
 
-/** False if -C asks only for the certificate: no option names a page, or expects something of it. */
+/**
+ * True if the check requests a page.
+ * False if -C checks only the certificate, because no option names a page or expects something of it.
+ */
 export function asksForPage(options: HttpGiven): boolean {
   if (options.certificate === undefined || options['continue-after-certificate']) return true
   const { method, post, expect, regex, eregi, pagesize } = options
@@ -82,7 +87,7 @@ export function followsRedirects({ onredirect = 'ok' }: Pick<TlsChoice, 'onredir
   return ['follow', 'sticky', 'stickyport'].includes(onredirect)
 }
 
-/** 304 Not Modified is not a redirect. */
+/** True for a 3xx status, except 304 Not Modified. */
 export function isRedirect(status: number): boolean {
   return status >= 300 && status < 400 && status !== 304
 }

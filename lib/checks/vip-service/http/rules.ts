@@ -2,7 +2,7 @@ import type { Rules } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import { wrongAnswer } from '../connection/rules.ts'
 
-/** A web server answers, but not as expected. */
+/** The rules for a web server that responds, but not as expected. */
 export const httpRules = {
   status: {
     values: declareValues<{ status?: number; namesCause?: boolean }>(),

@@ -20,7 +20,10 @@ export async function readOptionalModel(
   return config === undefined ? success(undefined) : readModel(config, id, probes, deadline)
 }
 
-/** The real servers to ask directly: those of --realserver, then those of the VIP in keepalived.conf, without repetition. */
+/**
+ * Lists the real servers to probe directly: those of --realserver, then those of the VIP in keepalived.conf, without
+ * repetition.
+ */
 export async function listRealServers(
   options: ConfigChoice & Pick<ServiceOptions, 'realserver'>,
   vip: AskedService,
@@ -42,7 +45,10 @@ export async function listRealServers(
   return success([...known.values()])
 }
 
-/** If the file has no virtual server with this VIP, the file or the VIP is wrong: that is a failure. */
+/**
+ * Finds the virtual servers of a service in keepalived.conf.
+ * It fails if there is none, because then the file or the VIP is wrong.
+ */
 async function findVirtualServers(
   { config = '' }: ConfigChoice,
   { host, port, protocol = 'TCP', model }: AskedService,
@@ -56,7 +62,10 @@ async function findVirtualServers(
   ])
 }
 
-/** The question of the first DNS_CHECK or UDP_CHECK of a service. A name server has the same zones over both protocols. */
+/**
+ * Returns the request of the first DNS_CHECK or UDP_CHECK of a service.
+ * A DNS_CHECK of the other protocol counts too, because a name server has the same zones over both.
+ */
 export async function findQuestion<Kind extends 'dns' | 'udp'>(
   kind: Kind,
   options: ConfigChoice,

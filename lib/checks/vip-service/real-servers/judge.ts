@@ -19,7 +19,7 @@ import { judgeCertificates } from '../tls/judge/old-certificates.ts'
 import { describeFailures, sumUp, type VirtualService } from '../vip/judge/connections.ts'
 import { adviseWalk, type PathToVip } from '../vip/judge/path.ts'
 
-/** The verdict on all connections through the VIP, and on each of them. */
+/** The result of all connections through the VIP together, and of each one. */
 interface VipVerdict extends PathToVip, VirtualService {
   readonly finding: Finding
   readonly verdicts: readonly AttemptVerdict[]
@@ -28,7 +28,7 @@ interface VipVerdict extends PathToVip, VirtualService {
 /** These findings about the VIP need no comparison with real servers that work. */
 const selfExplaining: readonly (string | undefined)[] = ['wrong-source', 'datagrams-lost', 'unconfirmed']
 
-/** Compares the VIP with its real servers, asked directly: is the director at fault, or a real server? */
+/** Compares the VIP with its directly probed real servers, to find out whether the director or a real server is at fault. */
 export function judgeRealServers(
   vip: VipVerdict,
   realServers: readonly RealServerVerdict[],
@@ -100,7 +100,10 @@ function reportFailing(
   })
 }
 
-/** One sentence about both, and where to look. @param isSilent the service need not answer, and some server has not */
+/**
+ * Builds one finding about the VIP and its real servers, with the next steps.
+ * `isSilent` means that the service need not respond, and some server has not.
+ */
 function compare(
   vip: VipVerdict,
   failing: readonly RealServerVerdict[],
@@ -155,7 +158,7 @@ function addRealServers(about: About, servers: readonly RealServerVerdict[]): Ab
   return servers.length === 0 ? about : { ...about, realServers: [...new Set(addressesOf(servers))] }
 }
 
-/** `fails: 192.0.2.11:80 (connection refused)` */
+/** Lists the failing real servers: `fails: 192.0.2.11:80 (connection refused)`. */
 function describeFailing(failing: readonly RealServerVerdict[]): Phrase {
   const describe = ({ address, name, finding, reason, seconds }: RealServerVerdict) =>
     say`${hostAt(address, name)} (${finding.rule === 'slow' ? `${reason}, ${formatSeconds(seconds)}` : reason})`
@@ -166,7 +169,7 @@ function checkService(failing: readonly RealServerVerdict[], ending = ''): Actio
   return elsewhere(inspect(`Check the service on ${joinWords(failing.map(({ name }) => name))}${ending}`))
 }
 
-/** One of them answers at its own address, where health checks ask, but not at the VIP. */
+/** Advises to check each real server. One of them responds at its own address, where health checks go, but not at the VIP. */
 function adviseEachServer({ endpoint, isUdp }: VipVerdict): Action[] {
   const { host, port } = parseEndpoint(endpoint) ?? { host: endpoint }
   return [

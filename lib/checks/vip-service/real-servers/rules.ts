@@ -3,7 +3,7 @@ import { declareValues } from '#core/values.ts'
 import { noService } from '../connection/rules.ts'
 import type { ConnectionValues } from '../vip/rules.ts'
 
-/** The VIP, compared with its real servers. */
+/** The rules that compare the VIP with its real servers. */
 export const realServerRules = {
   'realserver-failed': {
     state: 'WARNING',
@@ -20,7 +20,7 @@ export const realServerRules = {
     cases: { 'if the connections only cause a warning': 'WARNING' },
     when: 'connections through the VIP fail; the real servers were asked directly as well',
     variants: {
-      // Some real servers fail if they are asked directly, too.
+      // Some real servers also fail if they are probed directly.
       'real-servers': {
         shows: 'service',
         breaks: [],

@@ -11,7 +11,7 @@ import { proxyVersionOf } from '../options.ts'
 import { buildTlsRequest, readTlsFiles } from '../tls/gather.ts'
 import { type TcpGiven, vipOf } from './options.ts'
 
-/** Holds the conversation through the VIP, once or many times, and with each real server. */
+/** Sends the TCP test request through the VIP, once or many times, and to each real server. */
 export async function gatherTcp(
   options: TcpGiven,
   probes: Probes,
@@ -46,7 +46,7 @@ export async function gatherTcp(
   return facts
 }
 
-/** One conversation. A request without more than a target only connects. */
+/** Sends one TCP test request. A request that has only a target just connects. */
 export async function askTcp(request: TcpRequest, probes: Probes, deadline: Deadline): Promise<TcpAttempt> {
   const endpoint = formatEndpoint(request.target.host, request.target.port)
   const outcome = await probes.tcp(request, deadline)
@@ -56,7 +56,7 @@ export async function askTcp(request: TcpRequest, probes: Probes, deadline: Dead
 
 const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', '\\': '\\' }
 
-/** As check_tcp -E: any other escaped letter stands for itself. */
+/** Replaces `\n`, `\r`, `\t` and `\\`, as check_tcp -E does. Any other escaped letter stands for itself. */
 export function unescapeText(words: string | undefined): string | undefined {
   return words?.replace(/\\(.)/gs, (_, letter: string) => escapes[letter] ?? letter)
 }

@@ -18,7 +18,7 @@ import type { TcpAttempt } from '../facts.ts'
 import { judgeCertificate } from '../tls/judge/certificate.ts'
 import { chosenStates, type TcpGiven, tcpOptions } from './options.ts'
 
-/** Judges one conversation. @param about has `host` if the server is not a VIP */
+/** Evaluates one TCP test request. `about` has `host` if the server is not a VIP. */
 export function judgeTcp(attempt: TcpAttempt, expected: TcpGiven, about: About): AttemptVerdict {
   const server = describeServer(attempt.endpoint, about)
   if (attempt.trouble !== undefined) return judgeFailure(server, attempt, attempt.trouble, expected)
@@ -58,7 +58,7 @@ function judgeWords(
   const { received = '', bytes, found = [] } = attempt
   if (found.length === 0 || (all ? found.every(Boolean) : found.some(Boolean))) return undefined
   const missing = expect.filter((_, at) => found[at] !== true).map(each => quote(each, 40))
-  // Unless -m chooses a limit, it is only that of our reader.
+  // Unless -m chooses a limit, the limit is only the check's own.
   if (attempt.ended === 'limit' && expected.maxbytes === tcpOptions.maxbytes.fallback)
     return report(
       'cannot-ask',

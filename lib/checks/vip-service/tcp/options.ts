@@ -115,10 +115,10 @@ export const tcpOptions = {
 
 export type TcpGiven = Given<typeof tcpOptions>
 
-/** The words of -r and -M. */
+/** The state for each value of -r and -M. */
 export const chosenStates = { ok: 'OK', warn: 'WARNING', crit: 'CRITICAL' } as const
 
-/** Where to connect to. -p has priority over a port in -H. Without -H, check_tcp asks this host. */
+/** Returns where to connect to. -p has priority over a port in -H. Without -H, check_tcp connects to this host. */
 export function vipOf({ hostname, port }: Pick<TcpGiven, 'hostname' | 'port'>) {
   return { host: hostname?.host ?? '127.0.0.1', port: port ?? hostname?.port ?? 0 }
 }

@@ -1,7 +1,7 @@
 import type { Rules } from '#core/rule.ts'
 import { wrongAnswer } from '../connection/rules.ts'
 
-/** A server answers with --tcp or --udp, but not as expected. */
+/** The rule for a server that responds with --tcp or --udp, but not as expected. */
 export const tcpRules = {
   mismatch: {
     ...wrongAnswer,

@@ -29,7 +29,10 @@ export async function readTlsFiles(options: ServiceOptions, probes: Probes): Pro
   return success(texts)
 }
 
-/** OpenSSL skips an indented block, and one that `cat` has joined to the last line of another. It stops at an empty line. */
+/**
+ * Repairs the layout of a PEM text.
+ * OpenSSL skips an indented block, and one that `cat` has joined to the last line of another. It stops at an empty line.
+ */
 function tidyPem(text: string): string {
   const lines = text.replaceAll('----------BEGIN ', '-----\n-----BEGIN ').split('\n')
   // An encrypted key needs the empty line after its headers.

@@ -1,7 +1,7 @@
 import type { Rules } from '#core/rule.ts'
 import { wrongAnswer } from '../connection/rules.ts'
 
-/** The certificate of a server. */
+/** The rules about the certificate of a server. */
 export const tlsRules = {
   'certificate-untrusted': {
     ...wrongAnswer,

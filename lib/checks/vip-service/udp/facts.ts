@@ -2,21 +2,21 @@ import type { Range } from '@lvs/plugin'
 import type { Timed } from '#probe/net/connection-facts.ts'
 import type { Conversation, ServiceFacts } from '../facts.ts'
 
-/** One request from one source port, with all its repetitions. */
+/** One UDP request from one source port, with all its retransmissions. */
 export interface DatagramAttempt extends Conversation, Partial<Timed> {
-  /** `192.0.2.11:53`, if the answer came from another address or port than the one that was asked. */
+  /** The sender, such as `192.0.2.11:53`, if it differs from the address or port that the request was sent to. */
   readonly answeredFrom?: string
-  /** So many datagrams were lost before the one that got the answer. */
+  /** The number of datagrams that were lost before the one that got the response. */
   readonly lost?: number
 }
 
 export interface UdpAttempt extends DatagramAttempt {
-  /** The beginning of the answer, in hexadecimal. Absent if it must not be shown. */
+  /** The beginning of the response, in hexadecimal. Absent if it must not be shown. */
   readonly received?: string
   readonly bytes?: number
-  /** Which texts of -e the answer contains, in their order. */
+  /** For each text of -e, in their order: whether the response contains it. */
   readonly found?: readonly boolean[]
-  /** The answer contains the bytes of --expect-hex or require_reply. */
+  /** True if the response contains the bytes of --expect-hex or require_reply. */
   readonly hasPattern?: boolean
 }
 

@@ -58,7 +58,7 @@ function payloadOf(check: UdpCheck | undefined): Buffer {
   return check?.payload ? Buffer.from(check.payload, 'hex') : Buffer.from(usualUdpPayload)
 }
 
-/** keepalived ignores the limits if it has no bytes to compare. */
+/** Returns what a UDP_CHECK expects. keepalived ignores the size limits if it has no bytes to compare. */
 function describeHealthCheck({ reply }: UdpCheck): UdpFacts['healthCheck'] {
   return {
     needsReply: reply !== undefined,
@@ -66,7 +66,10 @@ function describeHealthCheck({ reply }: UdpCheck): UdpFacts['healthCheck'] {
   }
 }
 
-/** @param anywhere the pattern of --expect-hex @param atStart that of require_reply */
+/**
+ * True if the response matches the pattern of --expect-hex (`anywhere`) or that of require_reply (`atStart`).
+ * Returns undefined without a pattern.
+ */
 function findPattern(answer: Buffer, anywhere?: string, atStart?: string): boolean | undefined {
   if (atStart) return matchesReply(answer, atStart)
   if (anywhere === undefined) return undefined

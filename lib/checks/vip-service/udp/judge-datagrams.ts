@@ -1,4 +1,4 @@
-/** What --udp and --dns have in common. */
+/** Evaluates what --udp and --dns have in common: the source of a response, its time, and lost datagrams. */
 
 import { statementsOf } from '@lvs/plugin'
 import { joinWords, type Phrase, plural, quoteWord, say } from '@lvs/plugin/text'
@@ -22,10 +22,7 @@ import { report } from '../rules.ts'
 import type { VirtualService } from '../vip/judge/connections.ts'
 import type { DatagramAttempt } from './facts.ts'
 
-/**
- * The verdict on an answer: its source, its content and its time.
- * @param answers `answers 'pong'`
- */
+/** Evaluates a response: its source, its content and its time. `answers` describes it, such as `answers 'pong'`. */
 export function judgeReply(
   server: Addressee,
   { endpoint, connection, answeredFrom, lost, totalMs, lostMs }: DatagramAttempt,
@@ -92,11 +89,14 @@ function adviseOnSource(asked: string, sources: readonly string[]): Action[] {
   ].map(elsewhere)
 }
 
-/** A single lost datagram is normal. */
+/** The minimum number of connections with a lost datagram that is reported. A single lost datagram is normal. */
 const minLosses: number = 2
 const toleratedShare: number = 0.1
 
-/** Replaces the verdict on several connections if it would hide what they have in common. */
+/**
+ * Replaces the result of several connections if it would hide what they have in common, such as a wrong source address or
+ * lost datagrams.
+ */
 export function nameCommonCause(
   { name, endpoint, about }: VirtualService,
   connected: Finding,

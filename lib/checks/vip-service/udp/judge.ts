@@ -15,11 +15,11 @@ import type { UdpGiven } from './options.ts'
 
 /** The options, and what the facts add to them. */
 interface UdpExpectation extends UdpGiven, ServiceOptions, Pick<UdpFacts, 'healthCheck'> {
-  /** No host answers ARP for the VIP, so its silence is a failure in any case. */
+  /** True if no host responds to ARP for the VIP. Its silence is then a failure in any case. */
   readonly isVipUnclaimed: boolean
 }
 
-/** Judges one exchange. @param about has `host` if the server is not a VIP */
+/** Evaluates one UDP request. `about` has `host` if the server is not a VIP. */
 export function judgeUdp(attempt: UdpAttempt, expected: UdpExpectation, about: About): AttemptVerdict {
   const server: Addressee = describeServer(attempt.endpoint, about)
   const { trouble } = attempt
@@ -53,7 +53,7 @@ function judgeSilence({ name, report }: Addressee, expected: UdpExpectation): At
   return { finding, reason: 'no answer', isSilent: true }
 }
 
-/** As text if it is text, or else in hexadecimal. */
+/** Formats a response as text if it is text, or else in hexadecimal. */
 function describeAnswer(
   { received, bytes = 0 }: UdpAttempt,
   expected: UdpGiven,
@@ -69,7 +69,7 @@ function describeAnswer(
   return expected.size === undefined ? quote(show(text)) : `${size} (${quote(show(text))})`
 }
 
-/** What the answer lacks; undefined if it is as expected. */
+/** Returns what the response lacks, or undefined if it is as expected. */
 function findMissing(
   { found = [], hasPattern, bytes }: UdpAttempt,
   expected: UdpExpectation,

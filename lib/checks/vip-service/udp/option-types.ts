@@ -4,7 +4,7 @@ import { postData } from '../option-types.ts'
 /** The most that one datagram can carry over IPv4. */
 export const maxDatagramBytes: number = 65_507
 
-/** Words of whole bytes, such as `70 696e`, or `70:69:6e`. @param bytes matches the digits of all of them */
+/** Parses hexadecimal words of whole bytes, such as `70 696e` or `70:69:6e`. `bytes` must match all their digits together. */
 function readHex(text: string, bytes: RegExp, max: number): string | undefined {
   const words: string[] = text
     .trim()
@@ -15,7 +15,7 @@ function readHex(text: string, bytes: RegExp, max: number): string | undefined {
   return isValid ? digits : undefined
 }
 
-/** Its value has only the digits, in lower case. */
+/** A datagram in hexadecimal. The parsed value has only the digits, in lower case. */
 export const hexBytes: Kind<string> = {
   placeholder: 'HEX',
   expected: 'a datagram with two hexadecimal digits for each byte, such as 70696e67',
@@ -32,5 +32,5 @@ export const hexPattern: Kind<string> = {
   whyNeverTriggers: digits => (digits === 'xx' ? 'every byte matches it' : undefined),
 }
 
-/** A datagram can be empty. */
+/** The text of a datagram, which can be empty. */
 export const datagramText: Kind<string> = { ...postData, placeholder: 'TEXT', example: 'ping' }

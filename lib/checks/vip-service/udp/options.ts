@@ -54,7 +54,7 @@ export const udpDeclined = {
   '-S --ssl -D --certificate': 'the check does not speak DTLS',
 } as const
 
-/** The user describes the answer. */
+/** True if an option describes the expected response. */
 export function expectsAnswer(options: UdpGiven): boolean {
   return options.expect.length > 0 || options['expect-hex'] !== undefined || options.size !== undefined
 }

@@ -17,7 +17,7 @@ export async function findOwnVip(
   probes: Probes,
   deadline: Deadline,
 ): Promise<OwnVip | undefined> {
-  // The connections use the same answer.
+  // The connections reuse this lookup.
   const addresses = await resolve(host, family, deadline)
   if (!addresses.ok) return undefined
   const known = await findOwnAddresses(addresses.value, probes, deadline)

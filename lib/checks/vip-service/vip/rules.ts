@@ -18,7 +18,7 @@ export type ConnectionValues = {
   readonly doubtful?: number
 }
 
-/** All connections through the VIP, and their way from this host. */
+/** The rules about all connections through the VIP, and their path from this host. */
 export const vipRules = {
   'connections-failed': {
     values: declareValues<ConnectionValues>(),

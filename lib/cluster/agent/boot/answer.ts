@@ -1,3 +1,5 @@
+/** Finds out on an agent whether a reboot restores all that the cluster needs from this host, for `what-if --reboot`. */
+
 import { deflateSync } from 'node:zlib'
 import { orderBy } from '@lvs/checks/core'
 import { failure, type Outcome, type Probes, success } from '@lvs/checks/probe'
@@ -17,7 +19,7 @@ import { findModules, findSettings } from './find/settings.ts'
 import { type OwnKeepalived, type Roles, readRoles } from './roles.ts'
 import type { FoundNeed } from './search.ts'
 
-/** NRPE silently cuts an answer at 64 KiB. */
+/** The maximum size of the response in bytes. NRPE silently cuts it at 64 KiB. */
 const limit = 60_000
 
 const subjects: Readonly<Record<Topic, string>> = {
@@ -32,7 +34,7 @@ const subjects: Readonly<Record<Topic, string>> = {
 }
 
 /**
- * What `check_lvs_cluster --agent --boot` prints: one line of JSON. wire/boot.ts reads it.
+ * Returns what `check_lvs_cluster --agent --boot` prints: one line of JSON. wire/boot.ts parses it.
  * @param calls the command lines of the checks of this host
  */
 export async function answerBoot(
@@ -89,7 +91,7 @@ async function compareWithBoot(roles: Roles, probes: Probes, deadline: Deadline)
   }
 }
 
-/** The scripts that keepalived runs after its start. A tracked script often starts the program that it misses. */
+/** Returns the scripts that keepalived runs after its start. A tracked script often starts the program that it finds missing. */
 function listCommands(director: OwnKeepalived | undefined): Known['commands'] {
   return (director?.model.scripts ?? [])
     .filter(({ keyword }) =>
@@ -109,7 +111,7 @@ function findStrictness({ lines, model }: OwnKeepalived): BootAnswer['strict'] {
   return hasScripts && !model.global.scriptSecurity ? 'insecure' : 'yes'
 }
 
-/** keepalived adds the addresses of static_ipaddress at its start. */
+/** Returns the addresses of static_ipaddress as effects of the boot, because keepalived adds them at its start. */
 function listStatic(director: OwnKeepalived | undefined): Effect[] {
   let isInside = false
   const lines = (director?.lines ?? []).filter(({ text }) => {
@@ -123,7 +125,10 @@ function listStatic(director: OwnKeepalived | undefined): Effect[] {
   })
 }
 
-/** Only those that matter. A file of sysctl.d may also override what another one restores. */
+/**
+ * Selects the unreadable files that could change the result.
+ * A file of sysctl.d always can, because it may override what another one restores.
+ */
 function selectUnread(found: readonly FoundNeed[], { files }: Boot): Unread[] {
   const open = found.filter(({ effect }) => effect !== 'restored')
   const topics = new Set<Topic>(['openings', ...open.flatMap(each => each.topics ?? [])])
@@ -133,7 +138,7 @@ function selectUnread(found: readonly FoundNeed[], { files }: Boot): Unread[] {
   return [...topics].flatMap(topic => byTopic.get(topic)?.slice(0, 2) ?? []).slice(0, gapLimit + 2)
 }
 
-/** Names a line that would restore something, but has a character that only looks like ASCII. */
+/** Adds as the obstacle a line that would restore the item, but has a character that only looks like ASCII. */
 function blamePasted(found: FoundNeed, { files }: Boot): FoundNeed {
   const { kind, name, effect, obstacle, place } = found
   if (effect === 'restored' || (obstacle !== undefined && obstacle.reason !== 'unknown form')) return found
@@ -148,7 +153,7 @@ function blamePasted(found: FoundNeed, { files }: Boot): FoundNeed {
   return found
 }
 
-/** A loss is only certain if no unread file could prevent it. */
+/** Downgrades a loss to "not found" if an unreadable file could prevent it. */
 function weigh({ topics = [], ...fact }: FoundNeed, unread: readonly Unread[]): BootFact {
   if (fact.effect === 'restored') return fact
   const at: number = unread.findIndex(({ topic }) => topic !== 'cron' && topics.includes(topic))
@@ -157,7 +162,7 @@ function weigh({ topics = [], ...fact }: FoundNeed, unread: readonly Unread[]): 
 }
 
 function toGap({ topic, problem }: Unread): Gap {
-  // Nobody should open the crontab of root to an agent.
+  // Give no hint for cron: nobody should open the crontab of root to an agent.
   return {
     subject: subjects[topic],
     reason: problem.text,

@@ -24,7 +24,7 @@ import { parseCall } from '../parse-call.ts'
 export interface Roles {
   readonly interfaces: readonly Interface[]
   readonly director?: OwnKeepalived | undefined
-  /** The services that directors forward to it. */
+  /** The services that directors forward to this host. */
   readonly targets: readonly Target[]
   /** Behind NAT: the addresses to which its default route may lead. */
   readonly gateways: readonly string[]
@@ -32,14 +32,14 @@ export interface Roles {
   readonly local: readonly { readonly vip: string; readonly protocol: Protocol; readonly port: number }[]
   /** From --vip-script. */
   readonly scripts: readonly string[]
-  /** A check has --firewall, so sudo allows reading the packet filter. */
+  /** True if a check has --firewall, so sudo allows reading the firewall. */
   readonly usesFirewall: boolean
 }
 
 export interface OwnKeepalived {
   readonly location: ConfigLocation
   readonly model: Model
-  /** They contain secrets. */
+  /** The lines of the configuration. They contain secrets. */
   readonly lines: readonly Line[]
 }
 
@@ -47,7 +47,10 @@ const noCalls = failure('missing', 'its agent does not know what this host does 
   fix('Copy its file from lvs-checks objects nrpe there, and restart NRPE'),
 ])
 
-/** @param calls the command lines of the checks of this host. Default: those that `status` would run */
+/**
+ * Finds out what this host does in its cluster, from the options of its checks.
+ * @param calls the command lines of the checks of this host. Default: those that `status` would run
+ */
 export async function readRoles(
   calls: readonly string[],
   probes: Probes,
@@ -110,7 +113,7 @@ async function readKeepalived(
     listLines(text.replace(/[!#].*/g, ''), path),
   )
   const { model } = read.value
-  // These need the same settings and openings as the virtual servers of keepalived.
+  // Other virtual servers need the same settings and firewall rules as those of keepalived.
   const others = await listOtherServers({ model, running: location.value.running }, probes, deadline)
   return success({
     location: location.value,

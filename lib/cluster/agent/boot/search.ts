@@ -1,15 +1,21 @@
+/**
+ * Decides whether a boot restores one item (an address, a module, a rule), from the effects of the units, scripts and files
+ * that the boot runs.
+ */
+
 import type { Boot } from '#probe/boot/boot.ts'
 import type { Effect, Obstacle } from '#probe/boot/effect.ts'
 import type { Topic } from '#probe/boot/files.ts'
 import type { Fate, Need } from '#wire/boot.ts'
 
-/** A fate, and the kinds of files that could change it if they were readable. */
+/** Whether a boot restores an item, and the kinds of files that could change this result if they were readable. */
 export type Found = Fate & { readonly topics?: readonly Topic[] }
+/** An item that the cluster needs from this host, and whether a boot restores it. */
 export type FoundNeed = Need & Found
 
 const indexes = new WeakMap<readonly Effect[], Map<string, Effect[]>>()
 
-/** The effects of this kind with one of these names, and the texts that only mention the first name. In the order of the boot. */
+/** Returns the effects of this kind with one of these names, in boot order, and the texts that only mention the first name. */
 export function select(
   { effects }: Pick<Boot, 'effects'>,
   kind: Effect['kind'],
@@ -25,7 +31,8 @@ export function select(
 }
 
 /**
- * Something is restored if a task of the boot certainly leaves it behind, and no other task may remove it.
+ * Decides from its effects whether a boot restores an item.
+ * It is restored if a task of the boot certainly leaves it behind, and no other task may remove it.
  * It is lost if only an obstacle prevents that, and nothing else even mentions it.
  */
 export function weighEffects(effects: readonly Effect[], topics: readonly Topic[]): Found {
@@ -52,6 +59,10 @@ export function weighEffects(effects: readonly Effect[], topics: readonly Topic[
   return { effect: 'not found', place, obstacle: obstacle ?? own, topics }
 }
 
+/**
+ * Returns the result for the place that should restore an item: restored without an obstacle, lost with a certain one, or
+ * else not found.
+ */
 export function conclude(
   place: string | undefined,
   obstacle: Obstacle | undefined,
@@ -63,7 +74,7 @@ export function conclude(
   return { effect: isCertain(obstacle) ? 'lost' : 'not found', place, obstacle, topics: hiding }
 }
 
-/** This place may restore something, but the agent does not understand it. */
+/** Returns the result for a place that may restore an item, but that the agent does not understand. */
 export function doubtPlace(place: string, topics: readonly Topic[]): Found {
   return conclude(place, { reason: 'unknown form', name: place }, topics)
 }
@@ -77,13 +88,16 @@ const uncertain: readonly Obstacle['reason'][] = [
   'skipped',
 ]
 
-/** With CR LF in only some lines, the other lines of a script may still work. */
+/**
+ * True if the obstacle certainly prevents the effect.
+ * With CR LF in only some lines, the other lines of a script may still work.
+ */
 function isCertain(obstacle: Obstacle | undefined): boolean {
   if (obstacle === undefined || obstacle.isUnused) return false
   return obstacle.reason === 'line ends' ? obstacle.line === 1 : !uncertain.includes(obstacle.reason)
 }
 
-/** Nothing was found, but an unread file of these topics may have it. */
+/** Returns the result for an item that was not found. An unreadable file of these topics may still restore it. */
 export function notFound(topics: readonly Topic[]): Found {
   return { effect: 'not found', topics }
 }

@@ -1,3 +1,8 @@
+/**
+ * Builds the description that a director sends to the monitoring host: its configuration without secrets, its addresses and
+ * its listening ports.
+ */
+
 import { resolve } from 'node:path'
 import { addressesOf, fix, inspect, isOfLoopback, networkOf, vipsOf } from '@lvs/checks/core'
 import {
@@ -183,7 +188,10 @@ async function describeHost(model: Addressed, probes: Probes, deadline: Deadline
   }
 }
 
-/** The monitoring host must not forget a part of the cluster because this user cannot read it. */
+/**
+ * Parses the whole configuration, and fails if an include is unreadable or nothing is configured.
+ * Otherwise the monitoring host would forget a part of the cluster because this user cannot read it.
+ */
 export async function readComplete(file: string, files: ConfigFiles): Promise<Outcome<ReadConfig>> {
   const read = await readWhole(files)
   if (!read.ok) return read
@@ -197,7 +205,10 @@ export async function readComplete(file: string, files: ConfigFiles): Promise<Ou
   return failure('malformed', `${file} contains neither an instance nor a virtual server`, lint)
 }
 
-/** The addresses for a description. Of too many, it keeps those that keepalived.conf names, and then their neighbours. */
+/**
+ * Limits the addresses for a description.
+ * If there are too many, it keeps those that keepalived.conf names, and then those in the same networks.
+ */
 export function selectAddresses(
   addresses: readonly string[],
   { instances, virtualServers }: Addressed,
@@ -220,11 +231,10 @@ export function selectAddresses(
   return [...ranked].slice(0, maxListed.addresses)
 }
 
-/** A director sends its description in each look, but it seldom changes. To write it needs the schemas, and the compression. */
-
 /**
  * Returns the stored description if it was made of the same files and facts. Otherwise it writes and stores a new one.
- * @param now milliseconds since the epoch
+ * @param now milliseconds since the epoch A director sends its description in each run, but it seldom changes.
+ * It is cached, because writing it needs the schemas and the compression.
  */
 export async function reuseDescription(
   { files, ...host }: Self,
@@ -250,7 +260,10 @@ export async function reuseDescription(
   return description
 }
 
-/** 64 bits. Only a user who has read the files can read the store, so it need not resist an attack. node:crypto is slow to load. */
+/**
+ * Returns a 64-bit hash. Only a user who has read the files can read the state directory, so the hash need not resist an
+ * attack. node:crypto is slow to load.
+ */
 function makeFingerprint(text: string): string {
   let [first, second] = [0x81_1c_9d_c5, 0]
   for (let at = 0; at < text.length; at++) {
@@ -263,7 +276,8 @@ function makeFingerprint(text: string): string {
 const recentMs: number = 3_600_000
 
 /**
- * The virtual servers that keepalived does not provide, also those that have left the table. undefined if there are none.
+ * Returns the virtual servers that keepalived does not manage, also those that have left the IPVS table, or undefined if
+ * there are none.
  * @param isLoaded keepalived uses its present files
  */
 async function describeOthers(
@@ -295,7 +309,7 @@ async function describeOthers(
   return undefinedIfEmpty(all)
 }
 
-/** A description must not change with each health check, so it has no weights of the table. */
+/** Describes an entry of the IPVS table. It omits the weights, because a description must not change with each health check. */
 function describeEntry(entry: KnownEntry, now: number): OtherServer {
   const findGone = (seen: number = now): OtherServer['gone'] =>
     seen === now ? undefined : now - seen < recentMs ? 'recently' : 'long ago'

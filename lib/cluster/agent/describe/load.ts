@@ -16,7 +16,10 @@ import {
 import type { Deadline } from '@lvs/plugin'
 import type { Description } from '#wire/description/description.ts'
 
-/** Reads the log only if a file is newer than the process. */
+/**
+ * Finds out whether the running keepalived has loaded its present files.
+ * It reads the log only if a file is newer than the process.
+ */
 export async function findLoad(
   { sources }: ConfigFiles,
   keepalived: Outcome<KeepalivedReading>,
@@ -73,7 +76,8 @@ interface Refusal {
 const tolerance = 2_000
 
 /**
- * Whether keepalived has refused its last reload. It logs `Reloading ...` before it finds a setting that it cannot change.
+ * Finds out whether keepalived has refused its last reload.
+ * It logs `Reloading ...` before it finds a setting that it cannot change.
  * @param modified the time of the newest file: an earlier refusal was about other files
  */
 export function findRefusal(lines: readonly LogLine[], modified: number): Refusal | undefined {

@@ -8,7 +8,7 @@ import type { Mistake } from '#wire/description/description.ts'
 import { maxListed } from '#wire/description/max-listed.ts'
 
 /**
- * The mistakes of a configuration without their secrets, the worst first.
+ * Returns the errors of a configuration without secrets, the worst first.
  * @param interfaces those of the director that reads it, if they are known
  * @param isCopy it was read on another host, which may lack included files
  */

@@ -6,14 +6,14 @@ import type { OwnDescription } from '#wire/description/description.ts'
 import { writeDescription } from '#wire/description/write.ts'
 import { listMistakes } from './mistakes.ts'
 
-/** All that a description is made of. The files contain secrets. */
+/** The input for the description of this director. The files contain secrets. */
 export interface Self extends Omit<OwnDescription, 'model' | 'mistakes' | 'lines'> {
   /** Absent without keepalived. */
   readonly files?: KnownFiles
   readonly otherServers?: readonly OtherServer[] | undefined
 }
 
-/** The result must only depend on the argument, because reuse.ts keeps it. */
+/** Serializes the description. The result must depend only on the argument, because `reuseDescription` caches it. */
 export function writeSelf(self: Outcome<Self>): string {
   if (!self.ok) return writeDescription(self)
   const { files, otherServers, ...host } = self.value

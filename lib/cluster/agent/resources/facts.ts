@@ -4,13 +4,13 @@ import type { Rise } from '@lvs/checks/probe'
 import type { ListenQueue } from '#parsers/host/resources.ts'
 import type { PortUse, TightDisk, Use } from '#probe/resources.ts'
 
-/** Close to a limit. */
+/** From this share of a limit, a resource counts as nearly exhausted. */
 export const nearShare: number = 0.9
 
-/** What the programs behind the ports of one host have run out of, or nearly. */
+/** The resources that the programs behind the ports of one host have exhausted, or nearly. */
 export interface Shortages {
   readonly about: About
-  /** A director without the VIP has no clients. */
+  /** True on a director without the VIP, which has no clients. */
   readonly isStandby: boolean
   readonly programs: readonly ProgramShortages[]
   readonly ports?: PortUse | undefined
@@ -23,18 +23,24 @@ export interface ProgramShortages {
   readonly unit?: string | undefined
   readonly reload?: string | undefined
   readonly about: About
-  /** The resources about which it has just logged errors. */
+  /** The resources about which the program has just logged errors. */
   readonly logged: readonly Complaint['lacks'][]
   readonly disks: readonly UsedDisk[]
-  /** `used` is 0 if it is far from the limit. */
+  /** The connections of the program. `used` is 0 if it is far from the limit. */
   readonly connections?: Use | undefined
-  /** Its limit of open files, if it has logged their lack, and the check of this host has not seen it. */
+  /**
+   * The limit of open files.
+   * Only present if the program has logged that it lacks them, and the check of this host has not reported that.
+   */
   readonly files?: { readonly limit: number; readonly pids: readonly number[] } | undefined
   readonly tasks?: Use | undefined
   readonly kills?: (Rise & { readonly limit: number | undefined }) | undefined
 }
 
 export interface UsedDisk extends Omit<TightDisk, 'folders'> {
-  /** `data` and `replica` are of a database. `unknown`: the program may write there, or a program behind it. */
+  /**
+   * What the disk is used for. `data` and `replica` are of a database.
+   * `unknown`: the program may write there, or a program behind it.
+   */
   readonly purpose: 'temporary' | 'logs' | 'caches' | 'data' | 'replica' | 'unknown'
 }

@@ -1,4 +1,7 @@
-/** The new errors of a program point to a resource, and its present state confirms that. So the alarm ends with the repair. */
+/**
+ * Finds the resources (disk, connections, files, tasks, memory, ports) that the programs of this host run out of.
+ * New errors in a log point to a resource, and its present state confirms that, so the alarm ends with the repair.
+ */
 
 import { basename } from 'node:path'
 import {
@@ -46,13 +49,19 @@ import { nearShare, type ProgramShortages, type Shortages, type UsedDisk } from 
 
 /** Milliseconds for which a rise of a counter counts. */
 const keptMs: number = 300_000
-/** The end of a log shows what lacks now. */
+/** How much of the end of the logs is read. It shows what is lacking at present. */
 const logEnd = { files: 5, bytes: 32_768 }
-/** A burst uses up connections or files only for a moment, so no look would see it. Errors that still come replace the state. */
+/**
+ * How many errors within how many milliseconds prove a shortage by themselves.
+ * A burst uses up connections or files only for a moment, so no snapshot would see it.
+ */
 const burst = { ms: { connections: 10_000, files: 3_000 }, errors: 3 }
 const maxWorkers: number = 128
 
-/** @param checks the facts of check_lvs_realserver */
+/**
+ * Collects the resource shortages of this host.
+ * @param checks the facts of check_lvs_realserver
+ */
 export async function gatherShortages(
   checks: readonly LocalFacts[],
   proxies: Promise<FoundProxy[]> | undefined,
@@ -89,7 +98,10 @@ export async function gatherShortages(
   }
 }
 
-/** @param sockets the open ones of this host */
+/**
+ * Collects the resource shortages of one program.
+ * @param sockets the number of open sockets on this host
+ */
 async function gatherProgram(
   serving: Serving,
   checks: readonly LocalFacts[],
@@ -152,7 +164,7 @@ async function askProxyLog(
   })
 }
 
-/** journalctl only starts if a file system is full. */
+/** Searches the journal of a unit for errors about a full disk. journalctl only runs if a file system is full. */
 async function askJournal(
   unit: string | undefined,
   disks: readonly UsedDisk[],
@@ -169,7 +181,10 @@ function listWorkers({ family: { pid, members } }: FoundProxy): number[] {
   return (members.length === 1 ? members : members.filter(each => each !== pid)).slice(0, maxWorkers)
 }
 
-/** A worker also has the logs that its first process has. The open files of a cache are not sockets. */
+/**
+ * Estimates the connections of a proxy from the open files of its workers.
+ * A worker also has the logs of the main process open, so these are subtracted. The open files of a cache are not sockets.
+ */
 async function countConnections(
   proxy: FoundProxy,
   ofWorker: number,
@@ -190,8 +205,10 @@ async function findFileLimit(proxy: FoundProxy, { probes }: Context): Promise<Pr
   return files && { limit: files.most, pids: listWorkers(proxy) }
 }
 
-/** A database with a full disk still answers, and its log is often on that disk too. So only the free space shows the fault. */
-
+/**
+ * The default data directories of database servers.
+ * A database with a full disk still responds, and its log is often on that disk too. So only the free space shows the fault.
+ */
 const usualFolders: ReadonlyMap<string, string> = new Map([
   ['postgres', '/var/lib/postgresql/data'],
   ['postmaster', '/var/lib/pgsql/data'],
@@ -205,7 +222,7 @@ async function markDataDisks(pid: number, disks: UsedDisk[], probes: Probes): Pr
     ? await findDataFolder(pid, probes)
     : undefined
   if (folder === undefined) return disks
-  // Each folder may be a link to another file system, so its path does not identify the disk.
+  // Each directory may be a link to another file system, so its path does not identify the disk.
   const spaces = await Promise.all([folder, `${folder}/pg_wal`].map(path => probes.describeSpace(path)))
   const sizes: number[] = spaces.flatMap(space => {
     const lack = space.ok ? findLack(space.value) : undefined
@@ -216,7 +233,10 @@ async function markDataDisks(pid: number, disks: UsedDisk[], probes: Probes): Pr
   return disks.map(disk => (disk.isFull && sizes.includes(disk.total) ? { ...disk, purpose } : disk))
 }
 
-/** These servers work in their data folder. Only root may follow that link, so the door relies on the command line. */
+/**
+ * Returns the data directory of a database process, which is its working directory.
+ * Only root may follow that link, so the privileged helper relies on the command line.
+ */
 async function findDataFolder(pid: number, probes: Probes): Promise<string | undefined> {
   const line: string = await readTextOrEmpty(`/proc/${pid}/cmdline`, 65_536, probes)
   const usual: string | undefined = usualFolders.get(basename(line.split('\0', 1)[0] ?? ''))
@@ -226,14 +246,19 @@ async function findDataFolder(pid: number, probes: Probes): Promise<string | und
   return folder.startsWith('/') ? `/proc/${pid}/root${folder}` : undefined
 }
 
-/** The full queue of a port drops new connections. The kernel counts that, so a look also sees a burst that has just ended. */
-
-/** A client repeats a dropped packet after a second, so a few drops hurt little. */
+/**
+ * The minimum of drops that is reported.
+ * A client repeats a dropped packet after a second, so a few drops have little impact.
+ * A full listen queue drops new connections. The kernel counts that, so a run also sees a burst that has just ended.
+ */
 const least = { drops: 20, share: 0.02 }
-/** Seconds. After a longer pause between two looks, the burst may be old. */
+/** After a longer pause between two runs, the burst may be old and is ignored. */
 const maxRiseSeconds: number = 660
 
-/** Empty while another rule reports why connections wait. So its drops do not count after the repair. */
+/**
+ * Reads the kernel's counters of listen queue overflows.
+ * Returns none while another rule reports why connections wait, so that those drops do not count after the repair.
+ */
 async function readQueueCounters(
   checks: readonly LocalFacts[],
   probes: Probes,
@@ -249,11 +274,14 @@ async function readQueueCounters(
     return value === undefined ? [] : [[name, value]]
   }
   const overflows = isReported ? [] : await read('netstat', 'ListenOverflows')
-  // The other counter always rises, so each look would have to write the file.
+  // The other counter always rises, so each run would have to write the file.
   return overflows[0]?.[1] ? [...overflows, ...(await read('snmp', 'PassiveOpens'))] : overflows
 }
 
-/** The counter is that of the whole host. Only ss shows which port has dropped connections. */
+/**
+ * Finds the port whose listen queue has overflowed.
+ * The kernel's counter covers the whole host; only ss shows which port has dropped connections.
+ */
 async function findOverflow(
   rises: ReadonlyMap<string, Rise>,
   ports: readonly (number | undefined)[],
@@ -276,8 +304,7 @@ async function findOverflow(
   return { ...rise, by: Math.min(rise.by, dropped), port: worst.port, backlog: worst.backlog }
 }
 
-/** Finds the programs behind the ports that a check has looked at. */
-
+/** A program behind the ports that a check has examined. */
 interface Serving {
   readonly name: string
   readonly unit: string | undefined
@@ -297,7 +324,10 @@ function findPort({ service, redirect }: Target): number | undefined {
   return service?.protocol === 'TCP' ? (redirect?.port ?? service.port) : undefined
 }
 
-/** @param known the proxies of this host, if they have been read already */
+/**
+ * Finds the programs behind the checked ports.
+ * @param known the proxies of this host, if they have been read already
+ */
 async function findServing(
   checks: readonly LocalFacts[],
   known: Promise<FoundProxy[]> | undefined,

@@ -18,7 +18,7 @@ import { report } from '#rules/cluster.ts'
 import type { Finding } from '#rules/findings.ts'
 import { nearShare, type ProgramShortages, type Shortages, type UsedDisk } from './facts.ts'
 
-/** The facts that all these rules share. Its first parameter: clients meet the limit. */
+/** Returns the fields that the findings of all these rules share. `isReached`: the limit is reached, not only near. */
 type Describe = (
   isReached: boolean,
   about: About,
@@ -37,7 +37,7 @@ export function judgeShortages(shortages: Shortages): Finding[] {
   ]
 }
 
-/** `3 MB` */
+/** Formats a size, such as `3 MB`. */
 function describeBytes(bytes: number): string {
   const power: number = Math.min(4, Math.floor(Math.log10(Math.max(1, bytes)) / 3))
   return `${Math.round(bytes / 1000 ** power)} ${['bytes', 'kB', 'MB', 'GB', 'TB'][power]}`
@@ -56,7 +56,7 @@ const uses: Readonly<Partial<Record<UsedDisk['purpose'], string>>> = {
   data: 'new data',
   replica: 'the data of its primary',
 }
-/** A table cannot grow with less. Some file systems never reach 0 bytes. */
+/** The free space that a database table needs to grow. Some file systems never reach 0 bytes. */
 const minForData = { space: 1_000_000, inodes: 1 } as const
 
 function judgeDisks({ name, about, logged, disks }: ProgramShortages, describe: Describe): Finding[] {

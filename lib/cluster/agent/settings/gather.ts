@@ -1,4 +1,7 @@
-/** The settings of this host, from what its checks have read. */
+/**
+ * Collects the settings of this host in sections, reusing what its checks have read.
+ * The monitoring host compares them between hosts and between runs.
+ */
 
 import {
   balancers,
@@ -135,7 +138,7 @@ async function gatherTable(checked: readonly Checked[], { outputs }: Readings): 
 
 interface Program {
   readonly name: string
-  /** Its first process, and one that does its work. */
+  /** The main process. `worker` is one that does the work. */
   readonly pid: number
   readonly worker: number
   readonly version?: string | undefined
@@ -143,7 +146,7 @@ interface Program {
 
 const maxServers: number = 5
 
-/** The other programs behind the ports of a real server. */
+/** Returns the programs behind the ports of a real server that are not proxies. */
 async function findServers(
   checked: readonly Checked[],
   proxies: readonly FoundProxy[],
@@ -164,7 +167,10 @@ async function findServers(
   )
 }
 
-/** Each program is a section, so that its settings are still known after it has been stopped. */
+/**
+ * Describes the version, start time and limits of a program.
+ * Each program is a section of its own, so that its settings are still known after it has been stopped.
+ */
 async function gatherProgram(
   { name, pid, worker, version }: Program,
   context: OwnContext,
@@ -196,7 +202,7 @@ function describeRun(version: string | undefined, start: number): Setting[] {
   return version === undefined ? [started] : [{ name: 'version', value: version, isOptional: true }, started]
 }
 
-/** Milliseconds since the epoch. Unlike the uptime, this is the same in each look. */
+/** Returns the boot time in milliseconds since the epoch. Unlike the uptime, it is the same in each run. */
 async function readBoot({ probes }: OwnContext): Promise<number | undefined> {
   const parse = (text: string): string | undefined => /^btime (\d{1,11})$/m.exec(text)?.[1]
   const seconds = await readShared(
@@ -207,9 +213,10 @@ async function readBoot({ probes }: OwnContext): Promise<number | undefined> {
   return seconds.ok ? Number(seconds.value) * 1000 : undefined
 }
 
-/** The files of HAProxy or nginx, and the addresses of the servers that they name. */
-
-/** @param name tells it from the other proxies of this host */
+/**
+ * Describes the files of HAProxy or nginx, and the addresses of the servers that they name.
+ * @param name distinguishes it from the other proxies of this host
+ */
 async function gatherProxy(name: string, proxy: FoundProxy, context: OwnContext): Promise<Section[]> {
   const { config, loaded: time } = proxy
 
@@ -235,13 +242,16 @@ async function gatherProxy(name: string, proxy: FoundProxy, context: OwnContext)
   return [...sections, config.value.followsDns ? names : await addLoaded(names, load, context)]
 }
 
-/** After that, the proxy may be out of use. */
+/** How long the files of a stopped proxy are still read. After that, the proxy may be out of use. */
 const maxStopMs: number = 3_600_000
 
-/** A stored path must not lead the agent to any other file. */
+/** The only paths that are accepted from the state directory. A saved path must not lead the agent to any other file. */
 const usualPath: RegExp = /^\/etc\/(haproxy|nginx)\/(?:\1\.(?:cfg|conf)|conf\.d\/?)$/
 
-/** A wrong line may keep a proxy from starting. So the agent remembers the files of each proxy, and still reads them then. */
+/**
+ * Reads the configuration of proxies that have stopped recently, from the paths saved while they ran.
+ * A wrong line may be what keeps a proxy from starting.
+ */
 async function gatherStopped(running: readonly FoundProxy[], context: OwnContext): Promise<Section[]> {
   const all = balancers.map(async ({ name, proxy }): Promise<Section[]> => {
     if (proxy === undefined) return []
@@ -262,7 +272,10 @@ async function gatherStopped(running: readonly FoundProxy[], context: OwnContext
   return (await Promise.all(all)).flat()
 }
 
-/** The agent opens no certificate, because its file may contain the key. */
+/**
+ * Describes the certificate files of a proxy by their modification times.
+ * The agent opens none, because a file may contain the key.
+ */
 async function describeNeeds({ needs }: LocatedConfig, { probes }: OwnContext): Promise<Setting[]> {
   const all = needs.slice(0, maxNeeds).map(async (path): Promise<Setting[]> => {
     const about = await probes.describeFile(path)
@@ -293,7 +306,7 @@ async function resolveNames({ pools }: LocatedConfig, { probes, deadline }: OwnC
   return (await Promise.all(all)).flat()
 }
 
-/** That of the installed program. It is only asked after a change of its file. */
+/** Returns the version of the installed binary. The binary only runs again after its file has changed. */
 async function findVersion(
   { process: program }: FoundProxy,
   context: OwnContext,

@@ -1,4 +1,4 @@
-/** The settings of the network of this host. */
+/** Collects the network settings of this host: firewall, links, addresses, sysctls, routes and listeners. */
 
 import { networkOf, type Setting, unique } from '@lvs/checks/core'
 import { explainUnread } from '@lvs/checks/facts'
@@ -73,14 +73,14 @@ export async function gatherNetwork({ firewall }: Readings, context: Context): P
 /** The lines of /proc/net/route have the same length. */
 const bytesOfRoute: number = 128
 
-/** For the table of a router of the Internet, ip would need seconds in each look. */
+/** True if there are too many routes to compare. For the table of an Internet router, ip would need seconds in each run. */
 async function hasManyRoutes({ probes }: Context): Promise<boolean> {
   const bytes: number = (clusterLimits.comparedRoutes + 2) * bytesOfRoute
   const start = await readKernelFileStart('/proc/net/route', bytes, formats.routes4, probes)
   return start.ok && start.value.length > bytes - bytesOfRoute
 }
 
-/** Each ban is compared with them. */
+/** Limits the local networks, because each ban in the firewall is compared with all of them. */
 const maxNetworks: number = 50
 
 function listNetworks(links: readonly Fields[]): string[] {
@@ -92,7 +92,7 @@ function listNetworks(links: readonly Fields[]): string[] {
   return unique(all).slice(0, maxNetworks)
 }
 
-/** The kernel derives these from the size of its memory, so they differ between hosts that nobody has tuned. */
+/** The sysctls that the kernel derives from the size of its memory. They differ between hosts that nobody has tuned. */
 const ofMemory: RegExp = /_mem$|\.tcp_max_(?:syn_backlog|tw_buckets|orphans)$|\.(?:tcp_e|udp_)hash_entries$/
 
 export async function gatherSysctls(

@@ -1,17 +1,18 @@
-/** The checks of a host read most of its settings. The agent keeps that, so that it reads nothing twice. */
+/** Records what the checks of a host read, so that the agent can collect the settings without reading anything twice. */
 
 import type { CommandOutcome, FirewallReading, Outcome, Probes } from '@lvs/checks/probe'
 import { storeGap } from '@lvs/plugin/runner'
 
+/** The commands whose output is reused. */
 const reused: RegExp = /(?:^|\/)(ip -j -d address show|ss -Hlntu|tc qdisc show|ipvsadm -L --timeout)$/
 
 export class Readings {
-  /** undefined if no check may read it. */
+  /** The firewall rules. undefined if no check may read them. */
   firewall: Outcome<FirewallReading> | undefined
   readonly outputs = new Map<string, Promise<CommandOutcome>>()
   readonly #shared = new Map<string, Promise<unknown>>()
 
-  /** The probes for the checks. */
+  /** Returns probes for the checks, which record their results here. */
   record(probes: Probes): Probes {
     return {
       ...probes,
@@ -34,7 +35,7 @@ export class Readings {
     }
   }
 
-  /** The probes for the settings. They only ask what no check has asked. */
+  /** Returns probes for collecting the settings. They only run what no check has run. */
   replay(probes: Probes): Probes {
     return {
       ...probes,

@@ -1,4 +1,4 @@
-/** One number that changes with the scripts of keepalived, and with the files that they may load at a failover. */
+/** Computes one checksum over the scripts of keepalived, and over the files that they may load at a failover. */
 
 import { dirname, join } from 'node:path'
 import { checksum, makeChecksum, unique } from '@lvs/checks/core'
@@ -11,14 +11,15 @@ const maxFiles: number = 500
 const maxBytes: number = 262_144
 const ofKernel: RegExp = /^\/(?:proc|sys|dev)(?:\/|$)/
 const ofSystem: RegExp = /^(?:\/usr)?\/(?:s?bin|lib\w*)(?:\/|$)/
-/** Scripts write such files, editors leave them behind, and certificates are renewed. */
+/** Files whose changes are ignored: scripts write them, editors leave them behind, or they are certificates that get renewed. */
 const fleeting: RegExp =
   /^\/(?:run|var|tmp)\/|(?:[/._-](?:log|pid|lock|state|status)|\.(?:bak|swp|pem|crt|key)|~)$/
 
 /**
- * Returns undefined if a file is unreadable. A script may contain a password, so its text only adds one of 251 values.
- * Its size and its time show the other changes. Of any other file, only these two count.
- * @param dormant the files and folders that a notify script may load, although it does not name them
+ * Returns the checksum of the scripts and of the files that they use, or undefined if a file is unreadable.
+ * A script may contain a password, so its text only adds one of 251 values. Its size and its time show the other changes.
+ * Of any other file, only these two count.
+ * @param dormant the files and directories that a notify script may load, although it does not name them
  * @param loaded the files whose settings the agent sends
  */
 export async function sumScripts(
@@ -34,7 +35,7 @@ export async function sumScripts(
         each.includes('/') ? each : ((await searchProgram(each, probes.describeFile))?.path ?? each),
       ),
   )
-  // The folder of keepalived is unknown.
+  // The working directory of keepalived is unknown.
   if (programs.some(each => !each.startsWith('/'))) return undefined
   const roots: readonly string[] = scripts.some(({ keyword }) => keyword.startsWith('notify')) ? dormant : []
   const paths = new Set([
@@ -63,7 +64,7 @@ export async function sumScripts(
     lines.push(`${path} ${mode} ${owner} ${size} ${Math.floor(modified / 1000)}`)
     if (isBinary || !(isNamedScript || mode & 0o111)) continue
     const content = await probes.readFile(path, maxBytes)
-    // Only root may lead the door to other files.
+    // Only files that root controls may lead the privileged helper to other files.
     if (!content.ok || (probes.door && changeable.length > 0)) return undefined
     const text: string = content.value.toString('latin1')
     lines.push(makeChecksum(text))

@@ -1,3 +1,5 @@
+/** Builds the sections of settings that an agent sends. A section is one source, such as keepalived.conf or the routes. */
+
 import { checksum, type Setting, type SettingKind } from '@lvs/checks/core'
 import { type Failure, openStored, type StoredFile } from '@lvs/checks/probe'
 import { version } from '@lvs/checks/runtime'
@@ -31,7 +33,10 @@ export interface Load extends Pick<Section, 'reload'> {
   readonly isEdited: boolean | 'unknown'
 }
 
-/** A program does not show what it has loaded. So the agent keeps the section of the first look after each reload. */
+/**
+ * Splits a section into the settings that the program has loaded and those pending on disk.
+ * A program does not show what it has loaded, so the agent saves the section in the first run after each reload.
+ */
 export async function addLoaded(present: Section, load: Load, context: OwnContext): Promise<Section> {
   const { used, ...rest } = present
   if (used === undefined) return present
@@ -50,7 +55,10 @@ export async function addLoaded(present: Section, load: Load, context: OwnContex
   return { ...present, loaded }
 }
 
-/** Containers may share a store, and another version may describe the same files in other words. */
+/**
+ * Opens the saved settings of one subject. The key includes the host and the version: containers may share a state
+ * directory, and another version may describe the same files differently.
+ */
 export function openOwnSettings(subject: string, { host, probes }: OwnContext): StoredFile<string> {
   return openStored(clusterFiles.ownSettings, checksum(`${host} ${version} ${subject}`).toString(16), probes)
 }

@@ -5,9 +5,9 @@ import { type Checked, type Context, secondsLeft } from '../run-check.ts'
 import { gatherSettings } from './gather.ts'
 import { Readings } from './readings.ts'
 
-/** Gathers the settings of this host as soon as its checks have ended. These must run with `probes` and `onChecked`. */
+/** Collects the settings of this host as soon as its checks have ended. The checks must run with `probes` and `onChecked`. */
 export interface SettingsWatch extends Required<Pick<Context, 'probes' | 'onChecked'>> {
-  /** Empty if they have failed, or are late: the results of the checks matter more. */
+  /** Returns the settings. The list is empty if collecting them has failed or is late: the results of the checks matter more. */
   finish(): Promise<Section[]>
 }
 
@@ -30,7 +30,7 @@ export function watchSettings(context: Context): SettingsWatch {
   }
 }
 
-/** The other calls of a look only ask about services. */
+/** True for the main check of a director or a real server. The other calls of a run only examine services. */
 function isOfHost({ report: { check }, options }: Checked): boolean {
   return (
     check === 'check_lvs_director' ||
@@ -38,7 +38,10 @@ function isOfHost({ report: { check }, options }: Checked): boolean {
   )
 }
 
-/** The last settings that the agent has sent, and those before their last change: an answer may get lost. */
+/**
+ * Opens the files with the settings that the agent has last sent, and with those before their last change: a response may
+ * get lost.
+ */
 export function openSent(probes: Storing): [last: StoredFile<string>, before: StoredFile<string>] {
   return [
     openStored(clusterFiles.ownSettings, 'sent', probes),
@@ -46,7 +49,10 @@ export function openSent(probes: Storing): [last: StoredFile<string>, before: St
   ]
 }
 
-/** A change may cut this host off. `lvs-checks status` on its console then compares it with these files. */
+/**
+ * Saves the settings that the agent sends.
+ * If a change cuts this host off, `lvs-checks status` on its console compares the current settings with them.
+ */
 export async function keepSent(
   host: string,
   since: number,

@@ -1,16 +1,19 @@
-/** The list of connections is also a log of the last minute: it shows when each one has ended, and which got no answer. */
+/**
+ * Counts the answered and unanswered connections of each real server in time buckets.
+ * The IPVS connection list is also a log of the last minute: it shows when each connection ended, and which got no response.
+ */
 import { keyOfServer, type TimeBucket } from '@lvs/checks/balancers'
 import type { Entry, PoolEntries } from './entries.ts'
 
-/** A client answers a SYN-ACK at once. After so many seconds it has not got one. */
+/** After so many seconds in SYN_RECV, a connection counts as unanswered. A client answers a SYN-ACK at once. */
 const patience: number = 3
 const borders: readonly number[] = [0, patience, 6, 10, 15, 20, 25, 30, 35, 40, 45, 50, 55, 60]
-/** Two looks of the monitoring host send so many connections to each real server. */
+/** How many connections two runs of the monitoring host send to each real server. */
 export const ownConnections: number = 4
 
 /**
- * The buckets of each real server. An idle virtual server has none.
- * @param isWhole a sample rarely contains a client twice
+ * Returns the time buckets of each real server. An idle virtual server has none.
+ * @param isWhole the list is complete. A sample rarely contains a client twice
  */
 export function countConnections(pools: readonly PoolEntries[], isWhole: boolean): Map<string, TimeBucket[]> {
   const counted = pools.flatMap(({ key, isPinned, reach, servers }) => {
@@ -54,7 +57,8 @@ export function listBuckets(
     const count = (all: readonly Entry[]): number =>
       all.filter(each => each.age >= age && each.age < begin).length
     const failed: number = count(unanswered)
-    // These may still get an answer. Without them, the others would look like the end of a fault.
+    // These connections may still get a response, so the bucket is dropped.
+    // The answered ones alone would look like the end of a fault.
     if (failed > 0 && age < patience) return []
     const failure: TimeBucket['failure'] = failed > 0 ? { kind: 'no connection' } : undefined
     return { age, seconds: begin - age, requests: count(answered) + failed, failed, failure }

@@ -1,4 +1,4 @@
-/** Sorts the list of connections by the virtual servers and real servers of the table. */
+/** Groups the IPVS connections by the virtual servers and real servers of the table. */
 import { formatEndpoint, formatService } from '@lvs/checks/core'
 import {
   type Connection,
@@ -10,7 +10,7 @@ import {
   type TableService,
 } from '@lvs/checks/parsers'
 
-/** A TCP connection. Its client stays on this host. */
+/** A TCP connection. The address of its client never leaves this host. */
 export interface Entry extends Pick<Connection, 'client' | 'state'> {
   readonly id: string
   /** Seconds since its last packet. */
@@ -19,9 +19,9 @@ export interface Entry extends Pick<Connection, 'client' | 'state'> {
 
 export interface ServerEntries {
   readonly endpoint: string
-  /** IPVS also sees its answers. */
+  /** True with NAT, where IPVS also sees the responses of the server. */
   readonly isNat: boolean
-  /** It has weight 0. */
+  /** True if the server has weight 0. */
   readonly isDrained: boolean
   readonly entries: readonly Entry[]
 }
@@ -29,7 +29,7 @@ export interface ServerEntries {
 export interface PoolEntries {
   /** As formatService() writes it. */
   readonly key: string
-  /** Each client stays with one real server, so the habits of one client say nothing about that server. */
+  /** True if each client stays with one real server. Then the behaviour of one client says nothing about that server. */
   readonly isPinned: boolean
   /** The list contains the connections that have ended within so many seconds. */
   readonly reach: number
@@ -43,7 +43,7 @@ export function hasEnded({ state }: Entry): boolean {
   return state !== 'ESTABLISHED' && state !== 'SYN_RECV'
 }
 
-/** Only the virtual servers that have a connection. */
+/** Groups the connections by virtual server and real server. Virtual servers without a connection are omitted. */
 export function sortEntries(
   services: readonly TableService[],
   connections: readonly Connection[],
@@ -76,7 +76,10 @@ export function sortEntries(
     }))
 }
 
-/** An entry does not show its firewall mark. It belongs to no server if several marks fit. */
+/**
+ * Returns a function that finds the real server of a connection.
+ * An entry does not show its firewall mark, so it belongs to no server if several marks fit.
+ */
 function indexServers(services: readonly TableService[]): (each: Connection) => TableServer | undefined {
   const byKey = new Map(services.map(({ service, servers }) => [formatService(service), servers]))
   const marked = services.flatMap(({ service, servers }) => (service.kind === 'fwmark' ? servers : []))

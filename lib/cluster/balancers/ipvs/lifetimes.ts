@@ -1,6 +1,7 @@
 /**
- * How long the connections of each real server last, and how they end. Keep-alive and websockets last long too, and
- * many clients end with a reset. So only a difference between siblings is worth a measurement.
+ * Finds real servers whose connections last much longer, or end with a reset much more often, than those of the other
+ * servers in the pool. Keep-alive and websockets last long too, and many clients end with a reset.
+ * So only a difference between siblings counts.
  */
 import {
   diverge,
@@ -12,19 +13,19 @@ import {
 } from '@lvs/checks/balancers'
 import { type Entry, hasEnded, type PoolEntries, type ServerEntries } from './entries.ts'
 
-/** One reading of the list. They are about a second apart. */
+/** One reading of the connection list. Readings are about a second apart. */
 export interface Glimpse {
-  /** Since the first one. */
+  /** Seconds since the first reading. */
   readonly seconds: number
   readonly pool: PoolEntries
 }
 
-/** What has become of a connection. `open`: it is too young to tell. */
+/** How a connection has ended. `open`: it is too young to tell. */
 interface Fate {
   readonly client: string
   readonly kind: 'quick' | 'long' | 'reset' | 'open'
   readonly seconds: number
-  /** The first reading lacks it. */
+  /** True if the first reading lacks the connection. */
   readonly isNew: boolean
 }
 
@@ -33,19 +34,22 @@ interface ServerFates {
   readonly fates: readonly Fate[]
 }
 
-/** Seconds. The list is only exact to one. */
+/** From this duration, a connection counts as long. The list is only exact to a second. */
 const longSeconds: number = (2 * slowMs) / 1000
 /** The kernel keeps a connection for so many seconds after its reset. */
 const recentSeconds: number = 10
-/** Of the connections of an odd server. Its siblings have at most a quarter of its share. */
+/** The minimum share of long or reset connections on an outlier. Its siblings must have at most a quarter of its share. */
 const leastShares = { long: 1 / 3, reset: 0.8 } as const
 const factor: number = 4
-/** Chance explains so much evidence about once in 500 times. A known fault needs less. */
+/** The minimum statistical evidence for an outlier. Chance produces that much about once in 500 times. A known fault needs less. */
 const evidence = { ofNew: 7.5, ofKnown: 4 }
-/** With fewer, a watch of some seconds could prove nothing. */
+/** Minimum numbers of connections. With fewer, watching for some seconds could prove nothing. */
 const min = { open: 3, ofSiblings: 6, newAndLong: 2, quick: 3 }
 
-/** From one reading. By Little's law, connections last over a second if more are open than end in a second. */
+/**
+ * True if one reading suggests that a server differs from its siblings.
+ * By Little's law, connections last over a second if more are open than end in a second.
+ */
 export function isSuspicious({ servers, isPinned }: PoolEntries): boolean {
   const loads = selectUsed(servers).map(({ entries, isNat }) => {
     const recent: Entry[] = entries.filter(({ age }) => age < recentSeconds)
@@ -71,9 +75,10 @@ export function isSuspicious({ servers, isPinned }: PoolEntries): boolean {
 }
 
 /**
- * `alike`: enough connections show no difference. Otherwise one bucket for each server, or undefined if it is too early to tell.
+ * Compares the connections of the servers of a pool. Returns one bucket for each server if one is an outlier, `alike` if
+ * enough connections show no difference, and undefined if it is too early to tell.
  * @param glimpses of one virtual server, the oldest first
- * @param isKnown the last look has found a difference
+ * @param isKnown the last run has found a difference
  */
 export function compareLifetimes(
   glimpses: readonly Glimpse[],
@@ -108,7 +113,10 @@ function selectUsed(servers: readonly ServerEntries[]): ServerEntries[] {
   return servers.filter(({ isDrained }) => !isDrained)
 }
 
-/** Of the connections that have begun or ended between the readings. A server that was just added has no older ones. */
+/**
+ * Returns the outcomes of the connections that began or ended between the readings.
+ * Older ones do not count, because a server that was just added has none.
+ */
 function listFates({ endpoint, isNat }: ServerEntries, glimpses: readonly Glimpse[]): Fate[] {
   const occurrences = glimpses.flatMap(({ seconds, pool }, at) => {
     const entries = pool.servers.find(each => each.endpoint === endpoint)?.entries ?? []
@@ -128,7 +136,7 @@ function listFates({ endpoint, isNat }: ServerEntries, glimpses: readonly Glimps
     const seconds: number = open.length === 0 ? 0 : last.seconds - (end?.entry.age ?? 0) - began
     if (Math.round(seconds) >= longSeconds) return { ...who, kind: 'long', seconds }
     const kind = end === undefined ? 'open' : isNat && end.entry.state === 'CLOSE' ? 'reset' : 'quick'
-    // The chance that a reading meets a short connection is its time.
+    // The chance that a reading sees a short connection equals its duration in seconds.
     return { ...who, kind, seconds: open.length }
   })
 }
@@ -170,12 +178,18 @@ function findOdd(all: readonly ServerFates[], kind: 'long' | 'reset', needed: nu
   return new Set(suspects.filter(isOdd))
 }
 
-/** It would not be odd even if all its young connections lasted. Clients that wait in step may all be silent for seconds. */
+/**
+ * True if the server would be no outlier even if all its young connections turned out long.
+ * Clients that wait in step may all be silent for seconds.
+ */
 function isPlain({ fates }: ServerFates): boolean {
   return count(fates, 'quick') >= Math.max(min.quick, fates.length * (1 - leastShares.long / 2))
 }
 
-/** A connection that is still open only shows its least time. */
+/**
+ * Returns the median duration of the long connections in milliseconds.
+ * For a connection that is still open, only a lower bound is known.
+ */
 function measureLong(fates: readonly Fate[]): number {
   const long: Fate[] = fates.filter(({ kind }) => kind === 'long')
   const old: Fate[] = long.filter(({ isNew }) => !isNew)

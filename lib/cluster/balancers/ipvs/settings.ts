@@ -1,11 +1,14 @@
-/** The IPVS table as settings. */
+/** Converts the IPVS table into settings, which are compared between hosts and between runs. */
 import { formatEndpoint, formatService, type Setting, shortenKey } from '@lvs/checks/core'
 import type { TableServer, TableService, Timeouts } from '@lvs/checks/parsers'
 
-/** Health checks change these too. */
+/** The names of the settings that health checks change too. */
 export const ofHealth = { server: 'real server', weight: 'weight' } as const
 
-/** @param ticks those of a second in a persistence timeout, if that is known */
+/**
+ * Returns the virtual servers and timeouts as settings.
+ * @param ticks the units of a persistence timeout per second, if that is known
+ */
 export function listTableSettings(
   services: readonly TableService[],
   ticks: number | undefined,
@@ -47,7 +50,7 @@ function describeServer({ address, port, forward, tunnel, weight, upper, lower }
   return { name: ofHealth.server, value: formatEndpoint(address, port), block, isItem: true }
 }
 
-/** Each source of the table shows other details. */
+/** Converts the defined values into optional settings, because each source of the table shows other details. */
 function listKnown(values: Readonly<Record<string, string | number | boolean | undefined>>): Setting[] {
   return Object.entries(values).flatMap(([name, value]) =>
     value === undefined
@@ -56,7 +59,7 @@ function listKnown(values: Readonly<Record<string, string | number | boolean | u
   )
 }
 
-/** The kernel lists a real server first if it has just come back. */
+/** Orders settings by value. The kernel's order changes: it lists a real server first if it has just come back. */
 function byValue(one: Setting, other: Setting): number {
   return one.value < other.value ? -1 : 1
 }

@@ -1,4 +1,4 @@
-/** The traffic of each real server, from the list of connections. Every user may read it. */
+/** Measures the traffic of each real server from the IPVS connection list, which every user may read. */
 
 import {
   continueTraffic,
@@ -21,7 +21,7 @@ import { compareLifetimes, type Glimpse, isSuspicious } from './lifetimes.ts'
 
 export interface ConnectionList {
   readonly services: readonly TableService[]
-  /** Those that this director forwards. Copies of the sync daemon do not show how a connection ends. */
+  /** The connections that this director forwards. The copies from the sync daemon do not show how a connection ends. */
   readonly connections: readonly Connection[]
   /** When they were read, in milliseconds since the epoch. */
   readonly time: number
@@ -80,7 +80,10 @@ async function followHandshakes(
   return continueTraffic(memory, { source: 'handshakes', time, stretches, own })
 }
 
-/** Reads the list for some seconds, but only if a real server differs from its siblings, or did so in the last look. */
+/**
+ * Compares the connection lifetimes by reading the list for some seconds.
+ * It does so only if a real server differs from its siblings, or did so in the last run.
+ */
 async function followLifetimes(
   pools: readonly PoolEntries[],
   { services, readAgain }: ConnectionList,
@@ -113,19 +116,18 @@ async function followLifetimes(
 }
 
 /**
- * Finds the virtual servers whose clients get no answer from any real server, as after a wrong route back to them.
- * A SYN flood leaves the same entries, but beside the usual connections. Here, they have taken their place.
+ * The answered connections per second of a virtual server, and when a run has last confirmed them.
+ * `findCutOff` finds the virtual servers whose clients get no response from any real server, as with a wrong return route.
+ * A SYN flood leaves the same entries, but in addition to the usual connections. Here they replace them.
  */
-
-/** The answered connections per second of a virtual server, and when a look has last confirmed them. */
 type UsualRate = readonly [key: string, perSecond: number, time: number]
 
 const min = { connections: 10, clients: 3, perSecond: 0.5 }
-/** The shares of unanswered connections. */
+/** Thresholds for the share of unanswered connections. */
 const shares = { calm: 0.2, cutOff: 0.7 }
 
 /**
- * Returns the buckets of the real servers, only for such virtual servers, and the rates for the next look.
+ * Returns the time buckets of the real servers whose clients are cut off, and the usual rates for the next run.
  * @param oneIn the list is a sample of one in so many connections
  */
 function findCutOff(
@@ -157,7 +159,7 @@ function listCourse(entries: readonly Entry[], reach: number): TimeBucket[] {
   return listBuckets(answered, entries.filter(isUnanswered), listBorders(reach))
 }
 
-/** The rate of the clients before they were cut off. undefined if they are not. */
+/** Returns the rate of connections before the clients were cut off, or undefined if they are not cut off. */
 function findLostRate(course: readonly TimeBucket[], remembered: number | undefined): number | undefined {
   return course.flatMap((_, at) => {
     const since: TimeBucket = sumBuckets(course.slice(0, at + 1))

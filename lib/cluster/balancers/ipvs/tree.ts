@@ -1,4 +1,7 @@
-/** A virtual server is the simple case of the tree: one website without a name, and one pool. */
+/**
+ * Converts a virtual server into a `Pool`, the model that proxies use too.
+ * A virtual server is the simple case: one website without a name, and one pool.
+ */
 
 import type { Pool, Server, Traffic } from '@lvs/checks/balancers'
 import { formatEndpoint } from '@lvs/checks/core'
@@ -25,11 +28,11 @@ export interface VirtualServerFacts {
   /** undefined if the table is unknown. */
   readonly row: TableRow | 'missing' | undefined
   readonly hasEntries?: boolean
-  /** In the order of the row. An empty list: none of them has an established connection. */
+  /** The established connections of each server, in the order of `row`. An empty list means that no server has any. */
   readonly open?: readonly number[] | undefined
   readonly totals?: readonly (number | null)[] | undefined
   readonly forwarded?: Forwarded | undefined
-  /** Its health check shows that this endpoint works, but has another role. */
+  /** True if the health check shows that this endpoint works, but has another role. */
   hasOtherRole(endpoint: string): boolean
   findDirect(server: Pick<Configured, 'address' | 'port'>): DirectResult | undefined
   findTraffic?(endpoint: string): readonly Traffic[] | undefined
@@ -72,7 +75,7 @@ export function readVirtualServer(facts: VirtualServerFacts): Pool {
   }
 }
 
-/** Only a role that the health checks of all real servers ask for. */
+/** Returns the database role that the pool needs: the one that the health checks of all real servers test for, or else `any`. */
 function findNeed(configured: readonly Configured[]): Pool['needs'] {
   const [only = 'any', other] = new Set(
     configured.flatMap(({ isSorry, checks = [] }) =>
@@ -82,7 +85,10 @@ function findNeed(configured: readonly Configured[]): Pool['needs'] {
   return other === undefined ? only : 'any'
 }
 
-/** @param at its place in the row */
+/**
+ * Builds one server of the pool.
+ * @param at its index in the servers of the table row
+ */
 function readServer(
   server: Configured,
   at: number | undefined,

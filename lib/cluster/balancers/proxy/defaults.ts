@@ -1,4 +1,7 @@
-/** A proxy that chooses its pool by the name or the path of a request may answer each other request with an error. */
+/**
+ * Finds the ports of a proxy that have no default website.
+ * A proxy that chooses its pool by host name or path may answer each other request with an error.
+ */
 
 import type { Entrance } from '@lvs/checks/balancers'
 import { groupAlike } from '@lvs/checks/core'
@@ -8,7 +11,7 @@ export interface WithoutDefault {
   /** undefined: each address. */
   readonly address?: string | undefined
   readonly port: number
-  /** A request with these reaches one. Without both, the port has no website. */
+  /** A request with this name and path reaches a website. If both are absent, the port has none. */
   readonly name?: string | undefined
   readonly path?: string | undefined
 }

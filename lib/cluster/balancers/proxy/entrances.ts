@@ -8,7 +8,7 @@ export async function listEntrances(probes: Probes, deadline: Deadline): Promise
   )
 }
 
-/** The ports on each address that lead to pools. */
+/** Returns the ports that listen on all addresses and lead to a pool. */
 export function listProxiedPorts(all: readonly Entrance[]): number[] {
   const ports = all.flatMap(({ address, websites, ports: [port] }) =>
     address || listPoolNames(websites).length === 0 || port > 65_535 ? [] : port,

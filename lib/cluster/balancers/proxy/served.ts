@@ -1,4 +1,4 @@
-/** On a real server: what its own proxy has recorded for the clients that the directors send there. */
+/** On a real server: reads what its own proxy has recorded about the clients that the directors send there. */
 
 import {
   type Entrance,
@@ -15,16 +15,19 @@ import type { Deadline } from '@lvs/plugin'
 /** Where the clients of a virtual server arrive. */
 export interface ServedPort {
   readonly key: string
-  /** undefined: at any address that other hosts can reach. */
+  /** undefined means any address that other hosts can reach. */
   readonly address: string | undefined
   readonly port: number
 }
 
-/** A proxy has a file or a folder with its name in one of these. */
+/** An installed proxy has a file or a directory with its name in one of these directories. */
 const usualFolders: readonly string[] = ['/etc', '/run', '/var/log', '/usr/local', '/opt']
 const usualName: RegExp = /nginx|openresty|haproxy/
 
-/** It reports no problem: a real server needs no proxy, and the agent need not be allowed to read it. */
+/**
+ * Reads the traffic of these ports from the local proxies.
+ * It reports no problem: a real server needs no proxy, and the agent need not be allowed to read one.
+ */
 export async function readServedTraffic(
   ports: readonly ServedPort[],
   noteSource: NoteSource,
@@ -51,7 +54,7 @@ export async function readServedTraffic(
     .map(({ keys, traffic }) => ({ keys, traffic: traffic.map(seeFromOutside) }))
 }
 
-/** The list of all processes costs far more than these folders. */
+/** True if a proxy seems to be installed. Listing these directories costs far less than listing all processes. */
 async function mayHaveProxy(probes: Probes): Promise<boolean> {
   for (const folder of usualFolders) {
     const names = await probes.listFolder(folder, 10_000)
@@ -60,7 +63,10 @@ async function mayHaveProxy(probes: Probes): Promise<boolean> {
   return false
 }
 
-/** Whatever has failed behind its proxy, it is the real server that answers with this status. */
+/**
+ * Counts each failure as an error status.
+ * Whatever has failed behind the proxy, clients see the real server respond with this status.
+ */
 function seeFromOutside(traffic: Traffic): Traffic {
   const buckets = traffic.stretches.map(each =>
     each.failure ? { ...each, failure: { ...each.failure, kind: 'status' as const } } : each,

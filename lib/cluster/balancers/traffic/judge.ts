@@ -1,4 +1,7 @@
-/** The one judge of traffic. It compares a server with its siblings, and a pool with its past and with a limit. */
+/**
+ * Decides whether traffic shows failing or slow requests.
+ * It compares a server with its siblings (the other servers of its pool), and a pool with its own past and with a threshold.
+ */
 
 import {
   courseSeconds,
@@ -28,12 +31,12 @@ import {
 import { scaleTraffic } from './select.ts'
 import { factors, min, type Verdict, type Witness } from './verdict.ts'
 
-/** What the site file can set. */
+/** The thresholds that the site file can set. */
 export interface TrafficLimits {
-  /** Shares of failed requests. */
+  /** The thresholds for the share of failed requests. */
   readonly warning: number
   readonly critical: number
-  /** Without it, only a comparison shows that answers are slow. */
+  /** The threshold for the response time. Without it, only a comparison shows that responses are slow. */
   readonly slowMs?: number | undefined
 }
 
@@ -53,7 +56,7 @@ export function listJudged(pool: Pool): Server[] {
 export function judgePool(pool: Pool, question: TrafficQuestion): Verdict | undefined {
   const { kind, limits, since = Number.POSITIVE_INFINITY } = question
   const chosen: Server[] = listJudged(pool)
-  // The failures before a server has left or returned have had an alarm of their own.
+  // Failures from before a server left or returned have had an alarm of their own.
   const ofPool: TrafficQuestion = { ...question, since: Math.min(...pool.servers.map(sinceChange), since) }
   const verdicts = trafficSources.flatMap((source): Verdict | [] => {
     const members: Member[] = listMembers(chosen, source, since)
@@ -80,7 +83,10 @@ export function judgePool(pool: Pool, question: TrafficQuestion): Verdict | unde
   return first && { ...first, harm: roundCounts(first.harm) }
 }
 
-/** Most of a thousand virtual servers are calm, and their sums would cost time. */
+/**
+ * True if no time bucket shows a failure, a delay or a denied request.
+ * Most of a thousand virtual servers have none, and summing them would cost time.
+ */
 function isHarmless({ stretches, past = [] }: Traffic): boolean {
   return !stretches.some(each => hasHarm(each) || each.denied) && !past.some(hasHarm)
 }
@@ -89,7 +95,7 @@ function roundCounts(harm: Harm): Harm {
   return { ...harm, requests: Math.round(harm.requests), failed: Math.round(harm.failed) }
 }
 
-/** For a website or a program, whose servers are unknown. */
+/** Judges the traffic of a website or a program as a whole, because its servers are unknown. */
 export function judgeWhole(all: readonly Traffic[], question: TrafficQuestion): Verdict | undefined {
   const judge = question.kind === 'failed' ? judgeFailures : judgeTime
   return all.flatMap(each => {
@@ -135,7 +141,10 @@ export function findPoolTraffic(pool: Pool, source: TrafficSource): Traffic | un
   return parts.length > 0 ? joinTraffic(source, parts) : own
 }
 
-/** Scanners and long connections make some sources look bad for all servers alike. */
+/**
+ * True if the source shows the status of responses.
+ * With the other sources, scanners and long connections make all servers look bad alike.
+ */
 export function showsStatus({ source }: Pick<Traffic, 'source'>): boolean {
   return source === 'counters' || source === 'log'
 }
@@ -153,7 +162,7 @@ function judgeTime(traffic: Traffic, { limits, since }: TrafficQuestion): Verdic
     source === 'log' && usual?.ms !== undefined ? Math.max(2 * slowMs, factors.slow * usual.ms) : undefined
   const minMs: number | undefined = limits.slowMs ?? (slowShare === undefined ? ofPast : 2 * slowMs)
   if (minMs === undefined || !showsStatus(traffic)) return undefined
-  // The site file limits the usual time, which half of the answers need.
+  // The threshold of the site file applies to the median response time.
   const limit: number = limits.slowMs !== undefined && slowShare === undefined ? medianShare : usualLimit
   const harm = findHarm(traffic, { limit, since, slow: { minMs, minRequests: min.ofPool } })
   return (
@@ -170,8 +179,7 @@ function judgeTime(traffic: Traffic, { limits, since }: TrafficQuestion): Verdic
   )
 }
 
-/** Compares each server of a pool with its siblings. */
-
+/** A server with its traffic from one source, for the comparison with its siblings. */
 interface Member {
   readonly server: Server
   readonly traffic: Traffic
@@ -189,7 +197,7 @@ function compareFailures(members: readonly Member[], whole: Traffic, limit: numb
     const seen: Harm | undefined = find(each, share)
     return seen === undefined ? [] : { server: each.server, seen }
   })
-  // Each real server needs its own proof that a 4xx has failed, and one has it first.
+  // Each real server needs its own proof that a 4xx is a failure, and one of them has that proof before the others.
   const isShared = ({ traffic: { rejected } }: Member): boolean =>
     rejected !== undefined && rejected.code === harm.failure?.code && rejected.share > shareOf(harm) / 2
   if (others.some(isShared)) return undefined
@@ -197,7 +205,10 @@ function compareFailures(members: readonly Member[], whole: Traffic, limit: numb
   return isClear ? describeOutliers('failed', whole, outliers, siblings) : undefined
 }
 
-/** All real servers get the same requests. So the 4xx that only some of them give are not mistakes of the clients. */
+/**
+ * Finds the servers that give 4xx responses which their siblings do not give.
+ * All real servers get the same requests, so these are not mistakes of the clients.
+ */
 function compareDenials(members: readonly Member[], limit: number): Verdict | undefined {
   if (!members.some(({ traffic }) => traffic.stretches.some(({ denied }) => denied))) return undefined
   const recounted = members.map(({ traffic, ...member }): Member => {
@@ -243,7 +254,10 @@ function compareTimes(members: readonly Member[], whole: Traffic): Verdict | und
   return verdict && { ...verdict, minMs }
 }
 
-/** Then its connections only last because it allows a longer keep-alive than its siblings. */
+/**
+ * True if the log of the server shows quick responses.
+ * Then its connections only last because it allows a longer keep-alive than its siblings.
+ */
 function hasQuickLog({ traffic }: Server): boolean {
   const log: Traffic | undefined = traffic?.find(({ source }) => source === 'log')
   const { ms = slowMs, requests = 0 } = log ? sumPresent(log, 10) : {}
@@ -255,7 +269,7 @@ interface Split {
   readonly others: readonly Member[]
   /** The sum of the suspects. */
   readonly harm: TimeBucket
-  /** The others, within the same time. */
+  /** The traffic of `others` within the same time. */
   readonly siblings: readonly Witness[]
 }
 
@@ -272,7 +286,10 @@ function splitMembers(members: readonly Member[], find: (member: Member) => Harm
   return { suspects, others, harm, siblings }
 }
 
-/** One bucket of a calm server may cover hours. Its earlier successes do not show that the fault spares it. */
+/**
+ * Sums the traffic of a sibling in the last `seconds`. One bucket of a healthy server may cover hours, so its successes are
+ * scaled down: earlier ones do not show that the fault spares the server.
+ */
 function sumSibling(traffic: Traffic, seconds: number): Window {
   const past = traffic.past?.map(each => {
     const harmed: number = Math.max(each.failed, each.late ?? 0)
@@ -306,7 +323,7 @@ function describeOutliers(
   return { kind, source: whole.source, harm, outliers, siblings }
 }
 
-/** Sums the failures of the last so many seconds. */
+/** Sums the requests and failures of the last `seconds`. */
 function sumRecent(traffic: Traffic, seconds: number): Window {
   const past: readonly PastBucket[] = selectPast(traffic)
   if (past === traffic.stretches) return sumPresent(traffic, seconds)

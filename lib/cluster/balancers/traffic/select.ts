@@ -27,7 +27,7 @@ export function scaleTraffic(traffic: Traffic, factor: number): Traffic {
   return { ...traffic, stretches: buckets }
 }
 
-/** The source that shows most about the requests. */
+/** Returns the traffic from the source that shows most about the requests. */
 export function chooseTraffic(all: readonly Traffic[] = []): Traffic | undefined {
   const order: readonly TrafficSource[] = ['log', 'counters', 'connections']
   return order.flatMap(source => all.find(each => each.source === source) ?? [])[0]

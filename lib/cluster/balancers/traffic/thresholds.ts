@@ -2,13 +2,13 @@
 
 import { ownRequests, type Window } from '@lvs/checks/balancers'
 
-/** Whether the requests of the monitoring host could have caused all of it. */
+/** True if the test requests of the monitoring host could explain all these failures. */
 export function mayBeOwn({ failed, seconds, visitors }: Window): boolean {
   return visitors?.equal === undefined && failed <= 2 * ownRequests * Math.max(1, seconds / 60)
 }
 
-/** A mail needs so many seconds of harm. Two snapshots in a row prove them. */
+/** Failures must last so many seconds before they trigger a notification. Two snapshots in a row prove that. */
 export const minSecondsForMail: number = 45
 
-/** The shares of resent segments that are too much, by what confirms them. */
+/** The thresholds for the share of retransmitted segments, by the evidence that confirms the loss. */
 export const resentLimits = { withPings: 0.03, withPeers: 0.04 } as const

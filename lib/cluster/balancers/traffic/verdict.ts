@@ -1,8 +1,8 @@
-/** What the judge of traffic finds, and how clear a comparison must be for that. */
+/** The result of judging traffic, and the thresholds for comparing servers. */
 
 import type { Harm, Server, TimeBucket, TrafficSource } from '@lvs/checks/balancers'
 
-/** A server, and what its clients have got. */
+/** A server and the traffic that was measured for it. */
 export interface Witness<Seen extends TimeBucket = TimeBucket> {
   readonly server: Server
   readonly seen: Seen
@@ -11,9 +11,9 @@ export interface Witness<Seen extends TimeBucket = TimeBucket> {
 export interface Verdict {
   readonly kind: 'failed' | 'slow'
   readonly source: TrafficSource
-  /** Of the whole subject. */
+  /** The impact on the whole pool, website or program. */
   readonly harm: Harm
-  /** An answer is slow from so many milliseconds. */
+  /** A response counts as slow from so many milliseconds. */
   readonly minMs?: number | undefined
   readonly usualMs?: number | undefined
   /** Only this share of the requests is slow. */
@@ -21,11 +21,14 @@ export interface Verdict {
   /** The servers that differ from their siblings. Empty if all are alike, or unknown. */
   readonly outliers: readonly Witness<Harm>[]
   readonly siblings: readonly Witness[]
-  /** The source only shows these servers, which are this share of all. Not every real server has an agent and a log. */
+  /** Present if the source covers only these servers, which are this share of all. Not every real server has an agent and a log. */
   readonly part?: { readonly servers: readonly Server[]; readonly share: number } | undefined
 }
 
-/** An outlier has so many times the failures or the time of its siblings, and a slow pool of its own past. */
+/**
+ * How many times the failures or the response time of its siblings an outlier has.
+ * `slow` also compares a pool with its own past.
+ */
 export const factors = { failed: 4, slow: 10 }
-/** The requests that show that siblings work, that a server is slow, and that a pool is. */
+/** The minimum numbers of requests that show that siblings work, that a server is slow, and that a pool is slow. */
 export const min = { ofSiblings: 5, ofServer: 5, ofOwn: 3, ofPool: 20 }

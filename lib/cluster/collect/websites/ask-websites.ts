@@ -1,4 +1,7 @@
-/** Sends the requests that are due, and keeps all answers for the next look. So its cost hardly depends on the number of websites. */
+/**
+ * Sends the test requests to the websites that are due, and saves all responses for the next run.
+ * So the cost of a run hardly depends on the number of websites.
+ */
 
 import { formatEndpoint, orderBy } from '@lvs/checks/core'
 import {
@@ -44,7 +47,7 @@ import { type PlannedVisit, planVisits } from './plan-visits.ts'
 import { listWebPorts } from './ports.ts'
 
 const hourMs: number = 3_600_000
-/** The requests of one look: to one port of a VIP or a standby, and to all of them. */
+/** The maximum number of requests in one run: to one port of a VIP or a standby, and to all of them. */
 const budget = { ofPort: 16, ofAll: 48 }
 
 type Answers = Map<string, WebsiteAnswer>
@@ -64,10 +67,10 @@ export async function askWebsites(
     probes,
     storedAnswersSchema,
   )
-  // Another node may have seen a failure since the last good answer of this one.
+  // Another node may have seen a failure since the last good response on this one.
   const known = [...((await file.load()) ?? []), ...unpackHandover(options.handover?.packed).answers]
   const answers: Answers = new Map(known.filter(([, { time }]) => file.isFresh(time, deadline.today())))
-  // A website that has worked is not closed while a director still has it.
+  // A website that has worked is still tested while any director has it.
   const lost: PlannedVisit[] = missing.filter(({ visit }) => answers.get(identifyVisit(visit))?.isProven)
   const planned: PlannedVisit[] = [...offered, ...lost].slice(0, clusterLimits.visits)
   const began: number = deadline.today()
@@ -85,7 +88,10 @@ function addAnswer(planned: PlannedVisit, answers: Answers): PlannedVisit {
   return { ...planned, visit: { ...planned.visit, answer: answers.get(identifyVisit(planned.visit)) } }
 }
 
-/** Adds the new answers. Each port has a budget of its own, so that a closed one does not use up that of the others. */
+/**
+ * Sends the requests that are due, and adds their responses to `answers`.
+ * Each port has a budget of its own, so that a closed one does not use up that of the others.
+ */
 async function sendDue(
   planned: readonly PlannedVisit[],
   answers: Answers,
@@ -131,7 +137,10 @@ async function sendDue(
   return [...unreached.values()]
 }
 
-/** If a certificate expires at the VIP, the step depends on the one that each standby has now. */
+/**
+ * Selects the requests to standbys that must be repeated because a certificate expires at the VIP.
+ * The next step depends on the certificate that each standby has at present.
+ */
 function selectWitnesses(all: readonly PlannedVisit[], now: number): PlannedVisit[] {
   const findAtVip = indexCertificates(all.map(({ visit }) => visit))
   return all.filter(
@@ -152,7 +161,10 @@ function isDue(visit: Visit, now: number, isRepeated: boolean): boolean {
   return now - answer.time >= interval || now - (answer.page ?? answer).time >= hourMs
 }
 
-/** A refused request may get the monitoring host banned, so it rests for an hour. Only a TLS handshake that has worked is repeated. */
+/**
+ * Suspends a refused request for an hour, because it may get the monitoring host banned.
+ * Only a TLS handshake that has worked is repeated.
+ */
 function spareRefused(planned: PlannedVisit, now: number): PlannedVisit | [] {
   const { visit, usesTls } = planned
   const { answer, kind } = visit
@@ -190,15 +202,16 @@ function joinAnswers({ visit, url }: PlannedVisit, sent: WebsiteAnswer): Website
   }
 }
 
-/** Sends one request to a VIP or a director. The name of the website only goes into SNI and the Host header. */
-
-/** Seconds for an answer, as in check_vip_service. */
+/**
+ * The timeout for a response in seconds, as in check_vip_service.
+ * The name of a website only goes into SNI and the Host header. The request goes to the address of a VIP or a director.
+ */
 const patience: number = 10
-/** Seconds that the rest of the look needs. */
+/** Seconds that the rest of the run needs. */
 const reserve: number = 4
 /** Milliseconds for a connection. The kernel repeats a lost SYN after one second. */
 const connectMs: number = 1_300
-/** A pool with one broken server fails now and then. So only an error that repeats counts. */
+/** How often a failing request is sent. A pool with one broken server fails now and then, so only an error that repeats counts. */
 const tries: number = 3
 
 /** Bytes of a page. */
@@ -208,7 +221,10 @@ type Head = Partial<Pick<HttpReply, 'status' | 'headers'>>
 
 const noTime: Failure = failure('timeout', 'no time was left')
 
-/** It fails if nothing was learnt about the website, for example without a connection. */
+/**
+ * Sends the test request for a website.
+ * Returns a failure if nothing was learnt about the website, for example without a connection.
+ */
 async function sendVisit(planned: PlannedVisit, context: Context): Promise<Outcome<WebsiteAnswer>> {
   const [{ visit }, { deadline }] = [planned, context]
   const began: number = deadline.elapsed()
@@ -264,7 +280,10 @@ async function sendOnce(
   return success({ ...common, failure: shorten(clean(reply.text), 200) })
 }
 
-/** With a new cookie, the same URL may get another answer. */
+/**
+ * True if the response redirects to the same URL.
+ * One that sets a cookie does not count: with the cookie, the URL may get another response.
+ */
 function isLoop({ visit, url, usesTls }: PlannedVisit, { status = 0, headers = [] }: Head): boolean {
   const location: string | undefined = headers.find(([name]) => name === 'location')?.[1]
   if (status < 300 || status >= 400 || location === undefined) return false

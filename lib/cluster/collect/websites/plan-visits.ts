@@ -1,4 +1,7 @@
-/** Decides which requests show whether each website works. Names and paths come from the files of a director, so they are hostile. */
+/**
+ * Plans the test requests (visits) that show whether each website works.
+ * Names and paths come from the files of a director, so they are untrusted.
+ */
 
 import { matchesName, type Page } from '@lvs/checks/balancers'
 import { groupAlike, unique, uniqueBy } from '@lvs/checks/core'
@@ -13,7 +16,7 @@ export interface PlannedVisit {
   readonly visit: Visit
   /** The VIP, or the address of a standby. */
   readonly address: string
-  /** With its query. */
+  /** The path with its query string. undefined for a mere TLS handshake. */
   readonly url: string | undefined
   readonly usesTls: boolean
   readonly usesProxyHeader: boolean
@@ -21,11 +24,11 @@ export interface PlannedVisit {
 
 export interface PlannedVisits extends Omit<Websites, 'visits'> {
   readonly planned: readonly PlannedVisit[]
-  /** For the websites that only other directors have. */
+  /** The requests for the websites that only other directors have. */
   readonly missing: readonly PlannedVisit[]
 }
 
-/** One name on one port. */
+/** One website name on one port. */
 interface Offer {
   readonly name: string
   readonly port: WebPort
@@ -95,7 +98,10 @@ export function planVisits(all: readonly WebPort[], site: Site): PlannedVisits {
   }
 }
 
-/** The request of the service covers the website without a name, except for the paths that lead to other pools. */
+/**
+ * Lists the websites that the proxy has on a port.
+ * The test request of the service covers the website without a name, except for the paths that lead to other pools.
+ */
 function offerDiscovered(port: WebPort): Offer[] {
   const { usual, vip, websites } = port
   const offers: Offer[] = websites.flatMap(website => website.names.map(name => ({ name, port, website })))
@@ -109,7 +115,10 @@ function offerDiscovered(port: WebPort): Offer[] {
   ]
 }
 
-/** Without a proxy that knows the name, the site file must leave no doubt about the service. */
+/**
+ * Finds the ports for a website of the site file.
+ * Unless a proxy knows the name, the site file must leave no doubt about the service.
+ */
 function offerListed(name: string, { url, service }: SiteWebsite, ports: readonly WebPort[]): Offer[] {
   const [, scheme, number = scheme === 'https' ? '443' : '80', path] =
     /^(?:(https?):\/\/[^/:]+(?::(\d+))?)?(\/.*)?$/.exec(url ?? '') ?? []
@@ -140,7 +149,7 @@ function offerListed(name: string, { url, service }: SiteWebsite, ports: readonl
   })
 }
 
-/** If a website has TLS, its port without TLS usually redirects, or leads to the same pools. */
+/** Drops the plain HTTP requests of a website that has TLS. Its port without TLS usually redirects, or leads to the same pools. */
 function preferTls(offers: readonly Offer[]): Offer[] {
   const identify = ({ port, name }: Offer): string => `${port.vip} ${name}`
   const secure = Map.groupBy(
@@ -156,7 +165,7 @@ function preferTls(offers: readonly Offer[]): Offer[] {
   })
 }
 
-/** A rule may send one path of all websites to the same pool. One request is enough for that. */
+/** Drops repeated pages. A rule may send one path of all websites to the same pool, and one request is enough for that. */
 function dropSharedPages(offers: readonly Offer[]): Offer[] {
   const seen = new Set<string>()
   return offers.map(offer => {
@@ -178,7 +187,7 @@ function planPages(offer: Offer): PlannedVisit[] {
       ? []
       : [makeVisit(offer, { kind: 'doubtful', isPaused: isPaused || undefined })]
   }
-  // The user has chosen what that request must get.
+  // Skip the page that the request of the service covers: the user has chosen its expected response.
   const own: Page[] = pages.filter(
     ({ path }) => usual?.name !== name || (path !== usual.path && (isListed || path !== '/')),
   )
@@ -191,7 +200,10 @@ function planPages(offer: Offer): PlannedVisit[] {
   })
 }
 
-/** A standby only shows its certificates. The request of the service goes there too, so its name needs no second one. */
+/**
+ * Plans the requests to the standbys, which only read their certificates.
+ * The request of the service goes there too, so its name needs no second one.
+ */
 function planStandbys(offer: Offer): PlannedVisit[] {
   const { name, port, website, isListed } = offer
   const isAsked: boolean = port.usual?.name === name && port.usual.protocol === 'https'
@@ -218,7 +230,7 @@ function makeVisit(
   }
 }
 
-/** The first rule for a name decides. */
+/** Keeps the first of equal requests, because the first rule for a name decides. */
 function dropRepeated(planned: readonly PlannedVisit[]): PlannedVisit[] {
   return groupAlike(planned, ({ visit }) => identifyVisit(visit)).map(([first]) => first)
 }

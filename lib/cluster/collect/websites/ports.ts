@@ -1,5 +1,3 @@
-/** The ports of the VIPs that may have websites, with all that a look has learnt about them. */
-
 import { type Access, hasServer, matchesName, type Website } from '@lvs/checks/balancers'
 import { parseEndpoint, unique } from '@lvs/checks/core'
 import type { Gathered } from '#agent/run-check.ts'
@@ -16,26 +14,27 @@ import type { SentProblem, View } from '#wire/answer.ts'
 import { readTree } from '#wire/older-trees.ts'
 import type { SentProgram } from '#wire/program.ts'
 
+/** A port of a VIP that may have websites, with all that a run has learnt about it. */
 export interface WebPort {
   /** As formatService() writes it. */
   readonly service: string
   readonly vip: string
   readonly port: number
-  /** Those of the proxy that has the clients. Empty for IPVS. */
+  /** The websites of the proxy that serves the clients. Empty for IPVS. */
   readonly websites: readonly OfferedWebsite[]
-  /** Those that only other directors have on this port. They may be new, or lost by mistake. */
+  /** The websites that only other directors have on this port. They may be new, or lost by mistake. */
   readonly missing: readonly OfferedWebsite[]
   readonly namePatterns: readonly string[]
-  /** The proxy with the clients is known to serve these websites. */
+  /** True if the proxy that serves the clients is known to have these websites. */
   readonly isCertain: boolean
-  /** The request of its service. undefined unless that uses HTTP. */
+  /** The test request of the service. undefined unless that uses HTTP. */
   readonly usual: UsualRequest | undefined
-  /** No request gets an answer, and another problem reports that. */
+  /** True if no request gets a response, and another problem reports that. */
   readonly isDown: boolean
-  /** The same for the requests to these pools. */
+  /** The pools whose requests get no response, which another problem reports. */
   readonly lostPools: ReadonlySet<string | undefined>
   readonly standbys: readonly Standby[]
-  /** See Visit. */
+  /** Identifies the director and the configuration that its proxy has loaded. See `Visit`. */
   readonly generation: string | undefined
 }
 
@@ -145,7 +144,7 @@ function readUsual(call: Call | undefined): UsualRequest | undefined {
   }
 }
 
-/** The website that gets the requests for a name, if a rule names it. */
+/** Returns the website that gets the requests for a name, if a rule names it. */
 export function findWebsite(websites: readonly OfferedWebsite[], name: string): OfferedWebsite | undefined {
   return (
     websites.find(({ names }) => names.includes(name)) ??
@@ -166,7 +165,7 @@ function listAskedPool(websites: readonly OfferedWebsite[], usual: UsualRequest 
   return pool === undefined ? [] : [pool]
 }
 
-/** Other problems and remarks cover a standby whose proxy does not run. */
+/** Describes a standby as a target for requests. It skips one whose proxy does not run, which other problems and remarks cover. */
 function describeStandby(
   view: View,
   service: string,

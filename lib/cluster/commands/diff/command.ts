@@ -28,7 +28,7 @@ import { listSiteFiles } from '../status/site-files.ts'
 import { compareHosts, compareWithDisk, compareWithSnapshot, compareWithTime, type Diff } from './compare.ts'
 import { type DiffOptions, diffHelp, diffOptions } from './options.ts'
 
-/** `lvs-checks diff`: the whole comparison of some hosts, or of each host with its past. */
+/** Runs `lvs-checks diff`, which compares the settings of some hosts, or of each host with its past. */
 export async function runDiff(
   words: readonly string[],
   signal: AbortSignal,
@@ -89,7 +89,10 @@ async function listDiffs(values: DiffOptions, signal: AbortSignal, program: Stat
   })
 }
 
-/** If the cluster is known without them, the words choose among its hosts. Otherwise they are its directors. */
+/**
+ * Splits the arguments into the options of the cluster and the hosts to compare.
+ * If the cluster is known without the host names, they choose among its hosts. Otherwise they are its directors.
+ */
 async function separateNames(
   values: DiffOptions,
   { siteFolder, probes }: StatusContext,
@@ -111,7 +114,10 @@ async function separateNames(
   return { options, names: isKnown ? hosts : [] }
 }
 
-/** Those that have all these hosts. @throws Refusal */
+/**
+ * Returns the clusters that have all these hosts.
+ * @throws Refusal
+ */
 function toClusters(found: SavedSnapshot | string, names: readonly string[]): Cluster[] {
   if (typeof found === 'string') throw new Refusal(found)
   const all: Cluster[] = [found.look, ...(found.others ?? [])].map(snapshot => makeCluster(snapshot))
@@ -138,7 +144,7 @@ function findHost(word: string, { directors, realServers }: Cluster): string | u
   )?.name
 }
 
-/** As with diff(1), the output is empty without a difference. So the sum goes to stderr. */
+/** Prints the differences. As with diff(1), the output is empty without a difference, so the summary goes to stderr. */
 function renderText(all: readonly Diff[]): Result {
   const lines: string[] = groupAlike(all, ({ cluster }) => cluster).flatMap(own =>
     groupAlike(own, each => each.with).flatMap(listLines),

@@ -16,7 +16,7 @@ export interface Diff extends Comparison {
   readonly differences: readonly (SectionDifference & Partial<Change>)[]
 }
 
-/** The first host with each other one. */
+/** Compares the first host with each other one. */
 export function compareHosts(
   [other = '', ...hosts]: readonly string[],
   cluster: Cluster,

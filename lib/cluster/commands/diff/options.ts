@@ -5,7 +5,7 @@ import { directorsOptions } from '#site/options/directors-options.ts'
 import { moment } from '#site/options/moment.ts'
 import { statusOptions } from '#site/options/options.ts'
 
-/** It finds its time from that of a look. */
+/** The value of --since: a time or an age. It parses to a function of the snapshot's time, to which the value is relative. */
 const start: Kind<(now: number) => number> = {
   placeholder: 'TIME',
   expected: "a time such as 03:12, 'yesterday 23:50' or '2026-12-28 23:50', or an age such as 3h, at most 7d",

@@ -5,7 +5,10 @@ import type { Result } from '@lvs/plugin/runner'
 import { quote } from '@lvs/plugin/text'
 import { reportUnknown } from '#core/command.ts'
 
-/** The places of the manual, by the way of installing. The nearest one belongs to this version of the program. */
+/**
+ * Returns the directories that may contain the manual, one for each way of installing.
+ * The nearest one belongs to this version of the program.
+ */
 function listManualFolders(program: string): string[] {
   return [
     // The unpacked archive.

@@ -1,3 +1,8 @@
+/**
+ * `lvs-checks door`: installs or removes the privileged helper, which runs read-only checks for an unprivileged agent with
+ * the view of root.
+ */
+
 import { spawn } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
@@ -15,7 +20,7 @@ import { renderUnit, unitFile } from './unit.ts'
 
 const seconds: number = 60
 
-/** Makes the changes, and lists them. Its methods throw a RangeError if they fail. */
+/** Makes changes to this host, and lists them for the output. Its methods throw a RangeError if they fail. */
 class Changes {
   readonly lines: string[] = []
   readonly probes: Probes
@@ -38,7 +43,7 @@ class Changes {
     if (!output.ok) throw new RangeError(output.text)
   }
 
-  /** Keeps the old file if the disk is full. */
+  /** Writes a file atomically, so the old one stays if the disk is full. */
   write(path: string, text: string): void {
     this.lines.push(`+ write ${path}`)
     try {
@@ -57,7 +62,7 @@ class Changes {
   }
 }
 
-/** `lvs-checks door`: opens or closes the door for one user. A second run changes nothing. */
+/** Enables (--open) or disables (--close) the privileged helper for one user. A second run changes nothing. */
 export async function runDoor(words: readonly string[], signal: Signal, probes: Probes): Promise<Result> {
   if (asksFor(doorOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: doorHelp() }
   using deadline = startDeadline(seconds, signal)
@@ -147,7 +152,10 @@ async function startUnit(program: string, account: Account, changes: Changes): P
   else if (isCurrent && !(await isWorking(account, changes))) await changes.run('systemctl', 'restart', unit)
 }
 
-/** Root can connect to each socket, so an answer alone does not show that the user gets one. */
+/**
+ * True if the socket belongs to the user and the helper responds.
+ * Root can connect to each socket, so a response alone does not show that the user gets one.
+ */
 async function isWorking(account: Account, { deadline }: Changes): Promise<boolean> {
   const socket = statSync(locateDoor(account.uid), { throwIfNoEntry: false })
   const isOwn: boolean = socket?.uid === account.uid && (socket.mode & 0o200) !== 0
@@ -168,7 +176,7 @@ async function waitForAnswer(account: Account, deadline: Deadline): Promise<void
   const soon: Deadline = withinSeconds(20, deadline)
   let answer = await tryDoor(account, soon)
   while (!answer.ok && remaining(soon) > 2_000) {
-    // The keeper of a deleted user may refuse at the same socket, until the new one has started.
+    // The supervisor for a deleted user may refuse calls at the same socket, until the new one has started.
     await pause(answer.kind === 'refused' ? 1_000 : 100, soon)
     answer = await tryDoor(account, soon)
   }
@@ -186,7 +194,7 @@ async function closeDoor(name: string, changes: Changes): Promise<void> {
     await changes.run('systemctl', 'disable', '--now', `lvs-checks-door@${name}.service`)
   if (hasUnit) await changes.succeeds('systemctl', 'reset-failed', `lvs-checks-door@${name}.service`)
   changes.remove(`${doorSettings}/${name}`)
-  // The number of a deleted user is unknown. Without systemd, the keeper ends when its socket is gone.
+  // The uid of a deleted user is unknown. Without systemd, the supervisor ends when its socket is gone.
   const others = await Promise.all(
     listNames(doorSettings).map(each => findAccount(each, changes.probes, changes.deadline)),
   )

@@ -1,13 +1,16 @@
-/** All that the keeper runs for the reader. None of them changes the host. docs/security.md lists them too. */
+/**
+ * The allowlist of commands that the supervisor of the privileged helper runs for a worker.
+ * None of them changes the host. docs/security.md lists them too.
+ */
 
 const number = String.raw`\d[\d.]{0,9}`
-/** An address, a host name or an interface. It cannot be taken for an option. */
+/** Matches an address, a host name or an interface, but nothing that could be taken for an option. */
 const name = String.raw`[\w:][\w.:@%+-]{0,254}`
-/** An option may name a program by its path. */
+/** Matches the directory of a program, because an option may name a program by its path. */
 const folder = '(?:/usr(?:/local)?)?/s?bin/'
 const unit = String.raw`[\w*][\w.:@*\\-]{0,254}`
 
-/** Only root gets their answers. */
+/** The commands that run as root, because only root gets their output. */
 const asRoot: readonly string[] = [
   String.raw`nft -j list (?:chains|ruleset|table \w+ [A-Za-z][\w-]*)`,
   'ip6?tables(?:-legacy|-nft)?-save',
@@ -20,7 +23,7 @@ const asRoot: readonly string[] = [
   String.raw`systemctl show (?:--all )?--property=[\w,]+(?: ${unit})+`,
 ]
 
-/** They read packets of strangers, so they only get a raw socket. */
+/** The commands that only get a raw socket instead of root, because they read untrusted packets. */
 const withRawSocket: readonly string[] = [
   `ping(?: -[nr46]| -[Wwcsit] ${number}| -I ${name})*(?: --)? ${name}`,
   `(?:timeout -s INT ${number} )?(?:${folder})?arping(?: -[b0D]| -c ${number}| -[sIi] ${name})* ${name}`,
@@ -30,10 +33,10 @@ const withRawSocket: readonly string[] = [
 
 const [needsRoot, needsRawSocket] = [asRoot, withRawSocket].map(each => new RegExp(`^(?:${each.join('|')})$`))
 
-/** These end after half a second. The keeper may run three of them at once. */
+/** Matches the commands that end after half a second. The supervisor may run three of them at once. */
 export const glance: RegExp = /^(?:timeout -s INT 0\.5 |\S*ndisc6 -m -n -r 1 -w 500 )/
 
-/** undefined for any other command. Single spaces separate its words. */
+/** Returns the privileges that an allowed command gets, or undefined for any other command. Single spaces separate its words. */
 export function findRights(command: string): 'root' | 'raw socket' | undefined {
   if (needsRoot?.test(command)) return 'root'
   return needsRawSocket?.test(command) ? 'raw socket' : undefined

@@ -1,5 +1,6 @@
 /**
- * The keeper is the only part of the door that runs as root. It reads nothing from a caller: it hands each connection to a new reader.
+ * The supervisor is the only part of the privileged helper that runs as root.
+ * It reads nothing from a caller: it hands each connection to a new worker.
  * It has a script of its own, with only the files that it imports here.
  */
 import { execFile, spawn, spawnSync } from 'node:child_process'
@@ -11,13 +12,13 @@ import { findChangeable } from './ownership.ts'
 
 const maxReaders: number = 16
 const maxWaiting: number = 256
-/** Longer than the longest -t. */
+/** The maximum lifetime of a worker. It is longer than the longest -t. */
 const readerMs: number = 3_700_000
 const upgradeMs: number = 10_000
-/** systemd restarts a keeper that has been silent for twice as long. */
+/** The interval of the watchdog messages. systemd restarts a supervisor that has sent none for twice as long. */
 const watchdogMs: number = 30_000
 
-/** `lvs-checks door --keep USER`. It ends with 3 if no restart would help. */
+/** Runs the supervisor: `lvs-checks door --keep USER`. It exits with 3 if no restart would help. */
 export function keepDoor(user: string): void {
   const program: string = process.execPath
   const inode: number | undefined = inspectProgram(program)
@@ -27,7 +28,7 @@ export function keepDoor(user: string): void {
   let readers: number = 0
   const serve = async (caller: Socket): Promise<void> => {
     if (inspectProgram(program) === undefined) return void caller.destroy()
-    // The next user with this number would own the socket.
+    // The next user with this uid would own the socket.
     if (findUid(user) === uid) return startReader(program, user, caller)
     const close: string = `lvs-checks door --close --user ${user}`
     refuse(caller, `its user ${user} is gone, or has another number`, 'Disable it as root', close)
@@ -67,7 +68,10 @@ export function keepDoor(user: string): void {
   })
 }
 
-/** Returns its inode, which an upgrade changes. undefined if it is missing, as it may be during an upgrade. */
+/**
+ * Returns the inode of the binary, which an upgrade changes, or undefined if it is missing, as it may be during an upgrade.
+ * Exits if another user than root may change the binary.
+ */
 function inspectProgram(program: string): number | undefined {
   if (!existsSync(program)) return undefined
   const changeable: string | undefined = findChangeable(program)
@@ -88,7 +92,10 @@ function findUid(user: string): number | undefined {
   return status === 0 ? Number(stdout) : undefined
 }
 
-/** The first message starts the watchdog. With WatchdogSec in the unit, systemd would kill a keeper that cannot send one. */
+/**
+ * Sends a watchdog message to systemd at intervals.
+ * The first one starts the watchdog: with WatchdogSec in the unit, systemd would kill a supervisor that cannot send one.
+ */
 function feedWatchdog(): void {
   const env = { ...environment, NOTIFY_SOCKET: process.env.NOTIFY_SOCKET }
   execFile(
@@ -100,13 +107,16 @@ function feedWatchdog(): void {
   setTimeout(feedWatchdog, watchdogMs)
 }
 
-/** The caller gets a second to send its request. Otherwise it would see a broken pipe instead of these lines. */
+/**
+ * Sends a refusal and closes the connection. The caller gets a second to send its request.
+ * Otherwise it would see a broken pipe instead of these lines.
+ */
 function refuse(caller: Socket, ...lines: readonly string[]): void {
   caller.end(`${doorRefusal}${lines.join('\n')}\n\x003`)
   setTimeout(() => caller.destroy(), 1_000)
 }
 
-/** The reader prints its result to the caller. Its exit code follows, after a zero byte. */
+/** Starts a worker for one connection. The worker prints its result to the caller. Its exit code follows, after a zero byte. */
 async function startReader(program: string, user: string, caller: Socket): Promise<void> {
   const rights: string[] = giveOnly('dac_read_search', findProcessGroup())
   const reader = spawn('setpriv', [...rights, program, 'door', '--read', user], {
@@ -121,7 +131,10 @@ async function startReader(program: string, user: string, caller: Socket): Promi
   caller.end(`\0${await ended}`, () => caller.destroy())
 }
 
-/** If /proc is mounted with hidepid, this group sees all processes. The group root could also change files. */
+/**
+ * Returns the group that sees all processes if /proc is mounted with hidepid.
+ * It never returns the group root, which could also change files.
+ */
 function findProcessGroup(): string | undefined {
   return /^\S+ \/proc proc \S*\bgid=([1-9]\d*)/m.exec(readFileSync('/proc/mounts', 'latin1'))?.[1]
 }

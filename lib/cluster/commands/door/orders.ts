@@ -1,6 +1,7 @@
 /**
- * What the keeper does for a reader. It trusts no reader, because a reader parses texts of strangers.
- * An order is one line: a number, and then `run COMMAND`, `thrice COMMAND`, `statistics SOCKET`, `mode PID`, `end` or `limit SECONDS`.
+ * The requests (orders) that the supervisor of the privileged helper carries out for a worker.
+ * It trusts no worker, because a worker parses untrusted text. An order is one line: a number, and then `run COMMAND`,
+ * `thrice COMMAND`, `statistics SOCKET`, `mode PID`, `end` or `limit SECONDS`.
  */
 import { execFile } from 'node:child_process'
 import { closeSync, constants, existsSync, fstatSync, openSync, readlinkSync, statSync } from 'node:fs'
@@ -9,7 +10,7 @@ import { readerUser } from '@lvs/checks/core'
 import { findRights, glance } from './fixed-commands.ts'
 import { findChangeable } from './ownership.ts'
 
-/** One line of JSON for each order, except for `end` and `limit`. */
+/** The reply to an order, as one line of JSON. `end` and `limit` get none. */
 export interface Reply {
   readonly id: string
   /** The exit code, or the code of an error, such as `ENOENT`. */
@@ -21,14 +22,17 @@ export interface Reply {
 
 type Answer = Omit<Reply, 'id'>
 
-/** A reader must name its `limit` within this time. */
+/** A worker must send its `limit` within this time. */
 const startMs: number = 60_000
 const maxOrderLength: number = 1_000_000
-/** Bytes. More than each limit of a reader. */
+/** The maximum output of a command in bytes. It is larger than each limit of a worker. */
 const maxOutputLength: number = 33_000_000
 /** O_PATH, which Node does not name. */
 const onlyPath: number = 0o10000000
-/** Each start costs the keeper more than arping needs. So one shell starts three, and ends each output with a zero byte. */
+/**
+ * A shell script that runs a command three times at once, and ends each output with a zero byte.
+ * Starting a process costs the supervisor more than arping needs.
+ */
 const threeTimes: string = 'for _ in 1 2 3; do (output=$("$@"); printf "%s\\n\\0" "$output") & done; wait'
 const refused: Answer = { code: 'EPERM' }
 
@@ -47,7 +51,10 @@ function belongsToRoot(path: string): boolean {
 
 export const environment = { PATH: folders.filter(belongsToRoot).join(':'), LC_ALL: 'C' } as const
 
-/** The words of setpriv for the user of the reader, with one capability. No program that it starts can gain another one. */
+/**
+ * Returns the arguments of setpriv that switch to the user of the worker, with one capability.
+ * No program that it starts can gain another one.
+ */
 export function giveOnly(capability: 'dac_read_search' | 'net_raw', group?: string): string[] {
   return [
     `--reuid=${readerUser}`,
@@ -63,8 +70,8 @@ export function giveOnly(capability: 'dac_read_search' | 'net_raw', group?: stri
 }
 
 /**
- * All that is still running ends with the channel.
- * @param kill ends the reader, when the time of its first `limit` is over
+ * Carries out the orders that a worker sends on the channel. All that is still running ends with the channel.
+ * @param kill ends the worker, when the time of its first `limit` is over
  */
 export function obeyOrders(channel: Socket, kill?: () => void): void {
   const running = new Map<string, AbortController>()
@@ -125,7 +132,10 @@ async function runFixed(command: string, signal: AbortSignal, starter: string[] 
   )
 }
 
-/** The path must not contain a link, because the folder of the socket often belongs to HAProxy. */
+/**
+ * Reads the statistics of HAProxy from its socket.
+ * The path must not contain a link, because the directory of the socket often belongs to HAProxy.
+ */
 async function askHaproxy(path: string, signal: AbortSignal): Promise<Answer> {
   const descriptor: number = openSync(path, onlyPath | constants.O_NOFOLLOW)
   const pinned: string = `/proc/self/fd/${descriptor}`

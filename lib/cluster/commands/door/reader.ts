@@ -1,4 +1,4 @@
-/** The reader runs one check for a caller of the door. It allows the same calls as the restricted key for ssh. */
+/** The worker of the privileged helper runs one check for a caller. It allows the same calls as the restricted key for ssh. */
 import { readSync, writeSync } from 'node:fs'
 import { Socket } from 'node:net'
 import {
@@ -44,10 +44,10 @@ import { admitCall, type Loaders } from '../ssh/allowed.ts'
 import { findRights } from './fixed-commands.ts'
 import type { Reply } from './orders.ts'
 
-/** Bytes. Linux allows an argument of 128 KiB. */
+/** The maximum size of a request in bytes. Linux allows an argument of 128 KiB. */
 const maxRequestLength: number = 1_000_000
 
-/** `lvs-checks door --read USER`: the keeper starts it, with the connection as stdin and stdout. */
+/** Runs the worker: `lvs-checks door --read USER`. The supervisor starts it, with the connection as stdin and stdout. */
 export async function runReader(
   user: string,
   signal: Signal,
@@ -75,7 +75,7 @@ export async function runReader(
   }
 }
 
-/** Ends this process if the caller has left the queue. */
+/** Informs the caller that its check begins. Ends this process if the caller has left the queue. */
 function greetCaller(): void {
   try {
     writeSync(1, progress.begun)
@@ -84,7 +84,10 @@ function greetCaller(): void {
   }
 }
 
-/** @throws RangeError if it is invalid */
+/**
+ * Reads the request from stdin.
+ * @throws RangeError if it is invalid
+ */
 function readRequest(): DoorRequest {
   const bytes: Buffer = Buffer.allocUnsafe(maxRequestLength)
   let size: number = 0
@@ -117,18 +120,22 @@ function isWords(value: unknown): value is string[] {
   return Array.isArray(value) && value.every(word => typeof word === 'string')
 }
 
-/** @param action the fix, if the door itself is at fault */
+/**
+ * Builds the result for a refused call.
+ * @param action the fix, if the helper itself is at fault
+ */
 function refuse(text: string, action?: Action): Result {
   const lines: string[] = [shorten(text, 1_000), action?.text ?? [], action?.command ?? []].flat()
   return { exitCode: exitCodes.UNKNOWN, stdout: `${doorRefusal}${lines.map(clean).join('\n')}\n` }
 }
 
-/** The probes of the reader. It reads files itself, and asks the keeper for all that needs more than that. */
-
-/** Gives an order to the keeper. The signal ends it, and the reply has its output until then. */
+/** Sends an order to the supervisor. The signal ends the order, and the reply has its output until then. */
 type Ask = (order: string, signal?: Signal) => Promise<Reply>
 
-/** @param decline ends this process, so that the caller checks with its own rights */
+/**
+ * Returns the probes of the worker. It reads files itself, and asks the supervisor for all that needs more privileges.
+ * @param decline ends this process, so that the caller runs the check with its own rights
+ */
 function makeReaderProbes(own: Probes, decline: (problem: Failure) => never): Probes {
   const ask: Ask = connectToKeeper(() => process.exit(3))
   const command: Probes['command'] = async (program, argv, deadline) => {
@@ -180,12 +187,15 @@ function makeReaderProbes(own: Probes, decline: (problem: Failure) => never): Pr
   }
 }
 
-/** A space or a line break would change the order. */
+/** True if the text has no white space. A space or a line break would change the order. */
 function isWord(word: string): boolean {
   return /^\S+$/.test(word)
 }
 
-/** The files of keepalived name others. A copy from another host only does that by its includes. */
+/**
+ * Returns the configuration files that must belong to root, because they name other files to read.
+ * A copy from another host only does that by its includes.
+ */
 function listDeciding({ sources: { main, includes } }: ConfigFiles, owner: Owner | undefined): string[] {
   if (owner === 'another host' && includes.size === 0) return []
   return [
@@ -235,13 +245,13 @@ async function runFixed(
   const { code, signal, stdout = '', stderr = '' } = await ask(`run ${words.join(' ')}`, own.signal)
   if (code === 'ABORT_ERR')
     return { ...explainTimeout(program, own), said: { stdout, stderr }, seconds: own.seconds }
-  // The keeper runs no program that another user may change.
+  // The supervisor runs no program that another user may change.
   if (code === 'EPERM') demandRoot(path.value)
   if (typeof code === 'string' && stdout === '')
     return explainSystemError(`cannot run ${program}`, toError(code))
   const limit: number = findOutputLimit(words.join(' '))
   return success({
-    // An error beside some output means that this was too long.
+    // An error together with some output means that the output was too long.
     exitCode: typeof code === 'string' ? 0 : (code ?? undefined),
     signal: signal ?? undefined,
     stdout: stdout.slice(0, limit),

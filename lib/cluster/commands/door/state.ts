@@ -1,4 +1,4 @@
-/** What this host has of the door for one user. */
+/** Inspects the state of the privileged helper on this host. */
 import { existsSync, readFileSync } from 'node:fs'
 import type { Outcome } from '@lvs/checks/probe'
 import { askOnce, hasSystemd } from '@lvs/checks/runtime'
@@ -9,7 +9,7 @@ import type { Account } from '../permissions/account.ts'
 import { findChangeable } from './ownership.ts'
 import { renderUnit, unitFile } from './unit.ts'
 
-/** Why root must not start this program, as a sentence. */
+/** Returns a sentence that says why root must not start this binary, or undefined if it may. */
 export function findRefusal(program: string): string | undefined {
   if (!process.getBuiltinModule('node:sea').isSea()) return 'the privileged helper needs the built binary'
   // systemd would read other characters in its own way.
@@ -26,7 +26,7 @@ export function isUnitCurrent(program: string): boolean {
   return !hasSystemd() || (existsSync(unitFile) && readFileSync(unitFile, 'utf8') === renderUnit(program))
 }
 
-/** A whole call through the door, which checks nothing. */
+/** Tests the privileged helper with a complete call that checks nothing. */
 export function tryDoor(account: Account, deadline: Deadline): Promise<Outcome<Result>> {
   return askOnce(
     account,

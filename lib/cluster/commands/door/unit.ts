@@ -3,7 +3,7 @@ import { doorFolder, readerStore } from '@lvs/checks/core'
 
 export const unitFile: string = '/etc/systemd/system/lvs-checks-door@.service'
 
-/** The unit of the keeper. Each reader inherits its sandbox. */
+/** Returns the systemd unit of the supervisor. Each worker inherits its sandbox. */
 export function renderUnit(program: string): string {
   return `# lvs-checks door --open has written this file. The instance is the user that may call.
 [Unit]

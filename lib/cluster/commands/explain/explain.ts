@@ -29,7 +29,7 @@ export function explain(
   if (check !== undefined) return succeed(listRules(check))
   const having = checks.filter(({ rules }) => findRuleId(rules, first) !== undefined)
   if (having.length === 0) return refuseRule(first, checks)
-  // All checks share the rules of the door.
+  // All checks share the rules of the privileged helper.
   const explanations: string[] = Object.hasOwn(doorRules, first)
     ? having.slice(0, 1).map(each => describe(each, first, pages, 'the checks of a host'))
     : having.map(each => describe(each, first, pages))

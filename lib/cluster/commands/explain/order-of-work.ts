@@ -1,10 +1,10 @@
 import type { Step } from './remedy.ts'
 
-/** The order in which to examine a part of the cluster: frequent faults and quick looks come first. */
+/** A troubleshooting guide for one part of the cluster. Frequent faults and quick tests come first. */
 export interface OrderOfWork {
-  /** `A director` */
+  /** The part of the cluster, such as `A director`. */
   readonly title: string
-  /** The check that covers most of it. */
+  /** A sentence that names the check which covers most of the guide. */
   readonly about: string
   readonly stages: readonly Stage[]
 }
@@ -217,7 +217,7 @@ const service: OrderOfWork = {
   ],
 }
 
-/** By the word for `lvs-checks explain`, which is also the name of the page in docs/rules/. */
+/** The guides by their word for `lvs-checks explain`, which is also the name of the page in docs/rules/. */
 export const ordersOfWork: Readonly<Record<string, OrderOfWork>> = {
   director,
   'real-server': realServer,

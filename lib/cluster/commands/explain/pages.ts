@@ -6,7 +6,10 @@ import { gunzipSync, gzipSync } from 'node:zlib'
 /** The pages of docs/rules/, by their name without `.md`. */
 export type Pages = ReadonlyMap<string, string>
 
-/** The binary contains all pages as one asset, because each asset costs time at every start. */
+/**
+ * The name of the asset with the pages.
+ * The binary contains all of them as one asset, because each asset costs time at every start.
+ */
 export const pagesAsset: string = 'rule-pages'
 
 /** Reads the pages from the binary, or from the checkout if the program runs from source. */

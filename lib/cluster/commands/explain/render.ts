@@ -7,7 +7,7 @@ const width = 79
 
 const legend = 'Run the commands as root. Replace the words in capitals.'
 
-/** What `advice` means in place of a state. */
+/** Explains the state `advice`. */
 export const aboutAdvice = 'Advice does not change the state, unless you use --strict.'
 
 export function renderRemedy(check: string, id: string, rule: Rule, remedy: Remedy): string {
@@ -37,7 +37,7 @@ export function stateOf({ state }: Rule): string {
   return state === 'range' ? 'by thresholds' : state
 }
 
-/** `It is WARNING on a standby.` */
+/** Returns a sentence for each special case of a rule, such as `It is WARNING on a standby.` */
 export function describeCases({ cases = {} }: Rule): string[] {
   return Object.entries(cases).map(([name, state]) => `It is ${state} ${name}.`)
 }

@@ -1,3 +1,5 @@
+/** Finds the names, addresses, ports and ssh logins of the directors for `lvs-checks init`. */
+
 import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
 import { familyOf, fix, type Hint, orElse, parseAddress, parseHost } from '@lvs/checks/core'
@@ -14,8 +16,9 @@ import { quotePath, Refusal } from '#site/options/refusal.ts'
 import { readSshConfig } from './ssh-config.ts'
 
 /**
- * A description from an earlier day is not enough for a new file.
- * @throws Refusal unless every director has answered
+ * Rejects a cluster in which a director has not responded.
+ * A description from an earlier day is not enough for a new site file.
+ * @throws Refusal
  */
 export function refuseSilent({ site, sources, silentPeers }: FoundCluster, probes: Probes): void {
   const copy = sources.find(each => each.copy !== undefined)?.copy
@@ -56,7 +59,10 @@ export function refuseSilent({ site, sources, silentPeers }: FoundCluster, probe
     )
 }
 
-/** Without sudo, the agent cannot read its files. But under sudo, ssh has neither the keys nor the known hosts of the user. */
+/**
+ * Suggests `lvs-checks setup` if missing rights explain the failure. Without sudo, the agent cannot read its files.
+ * But under sudo, ssh has neither the keys nor the known hosts of the user.
+ */
 function adviseSetup(silence: string, probes: Probes): Hint | undefined {
   if (probes.runAsAdmin !== undefined) return undefined
   if (probes.environment('SUDO_USER').ok && /login is refused|host key is unknown/.test(silence))
@@ -79,7 +85,10 @@ export function identifyDirectors({ sources }: FoundCluster, context: Context): 
   )
 }
 
-/** A director that was named by its address gets its own host name, unless another one has the same. */
+/**
+ * Chooses the name of a director.
+ * One that was named by its address gets its own host name, unless another director has the same.
+ */
 function chooseName(director: Director, all: readonly Director[]): string {
   const shortOf = ({ description }: Director): string => description?.hostName.split('.', 1)[0] ?? ''
   const own: string = shortOf(director)
@@ -88,14 +97,17 @@ function chooseName(director: Director, all: readonly Director[]): string {
   return parseAddress(director.name) !== undefined && isUsable ? own : director.name
 }
 
-/** Only ~/.ssh/config knows this name, but ping, NRPE and the user of the monitoring system need an address. */
+/** Resolves a host name that only ~/.ssh/config knows. Ping, NRPE and the user of the monitoring system need an address. */
 async function resolveAlias({ address, description }: Director, context: Context): Promise<string> {
   const config = await readSshConfig(address, context.probes, context.deadline)
   const target: string = parseHost(config.get('hostname') ?? '') ?? address
   return target === address ? (description?.addresses[0] ?? address) : target
 }
 
-/** The block of an alias in ~/.ssh/config does not match its address, so the site file needs its login. */
+/**
+ * Returns the ssh settings for the site file, with the user, port and jump host of an alias.
+ * The block of the alias in ~/.ssh/config does not match its address.
+ */
 export async function keepLogin(
   { site, sources }: FoundCluster,
   directors: readonly Director[],
@@ -119,7 +131,7 @@ export async function keepLogin(
   }
 }
 
-/** The file has the names that init has chosen. It lists only the ports that differ from the common one. */
+/** Returns the site with the ports that differ from the common one, under the names that init has chosen for the directors. */
 export function keepPorts(site: Site, directors: readonly Director[]): Site {
   const common: number | undefined = site.transport === 'ssh' ? findSshPort(site) : site.nrpe.port
   const own = directors.flatMap(({ name, given }) => {
@@ -142,7 +154,10 @@ export async function findOwnAddresses(hosts: readonly string[], deadline: Deadl
   return [...own]
 }
 
-/** Connecting a UDP socket only chooses the route: it sends nothing, and needs no iproute2. */
+/**
+ * Returns the source address for reaching an address.
+ * Connecting a UDP socket only chooses the route: it sends nothing, and needs no iproute2.
+ */
 async function findSource(address: string): Promise<string | undefined> {
   const socket = createSocket(familyOf(address) === 4 ? 'udp4' : 'udp6')
   try {

@@ -1,3 +1,5 @@
+/** Drafts the content of a new site file for `lvs-checks init`, from the descriptions of the directors and from test requests. */
+
 import { hasServer, type Pool, splitAddress, type Tree } from '@lvs/checks/balancers'
 import { addressesOf, familyOf, formatEndpoint, isOfLoopback, networkOf, shortenKey } from '@lvs/checks/core'
 import type { Probes } from '@lvs/checks/probe'
@@ -41,19 +43,19 @@ export interface Draft {
   readonly withoutAgent?: readonly string[]
   readonly services: readonly FoundService[]
   readonly unusedPools: UnusedPools
-  /** Some section is incomplete. */
+  /** True if some section was cut at `maxEntries`. */
   readonly isCut: boolean
 }
 
-/** A site file must not be larger than its reader allows. */
+/** The maximum number of entries in a section. A site file must not be larger than its parser allows. */
 export const maxEntries: number = 2_000
-/** The services in one call of an agent. */
+/** The maximum number of services in one call of an agent. */
 const maxAsked: number = 100
 
 /**
- * Examines what the directors have described.
+ * Examines what the directors have described, and returns the content of the site file.
  * @param site has the transport that the monitoring will use
- * @param reached has the one by which the directors have answered
+ * @param reached has the one by which the directors have responded
  */
 export async function draftSite(
   directors: readonly Director[],
@@ -121,7 +123,10 @@ export async function draftSite(
   }
 }
 
-/** The kernel prefers a socket on the VIP to one on each address. */
+/**
+ * Returns the name and path that reach a website on a port without a default website.
+ * The kernel prefers a socket on the VIP to one on all addresses.
+ */
 function findWay(
   { vip, port, isBound }: LocalPort,
   directors: readonly Director[],
@@ -146,7 +151,10 @@ function listSettings(site: Site, monitoring: readonly string[]): Draft['setting
   }
 }
 
-/** The VIPs that serve. If some do, also those without any service, such as the gateway of the real servers. */
+/**
+ * Returns the VIPs whose services respond.
+ * If there are any, it adds the VIPs without a service, such as the gateway of the real servers.
+ */
 function listWorking(vips: readonly string[], services: readonly FoundService[]): ReadonlySet<string> {
   const answering = new Set(services.flatMap(({ answersAt }) => answersAt ?? []))
   if (answering.size === 0) return answering
@@ -156,7 +164,7 @@ function listWorking(vips: readonly string[], services: readonly FoundService[])
 
 /**
  * Finds the VIPs that ignore ping.
- * @param working the VIPs that a director holds, or that serve. If another one is silent, that is a fault
+ * @param working the VIPs that a director holds, or that serve. If another one does not respond, that is a fault
  */
 function examineVips(
   vips: readonly string[],
@@ -169,7 +177,7 @@ function examineVips(
   })
 }
 
-/** Also true if this host has no route there. */
+/** True if the target does not answer ping, or if this host has no route there. */
 async function ignoresPing(target: string, { probes, deadline }: Context): Promise<boolean> {
   const request = { target, packets: 3, interval: 0.2, seconds: 2, size: 56 }
   const reply = await probes.ping(request, withinSeconds(5, deadline))
@@ -177,11 +185,11 @@ async function ignoresPing(target: string, { probes, deadline }: Context): Promi
   return reply.value.sent !== undefined && reply.value.received === 0
 }
 
-/** The pools of the proxies on all directors. */
-
+/** The timeout of `askForTrees`. */
 const seconds: number = 15
 
 /**
+ * Queries the directors for the websites and pools of their proxies.
  * Call it before any connection to these services, which a proxy would count as a client.
  * @param keys each as `192.0.2.10:80`
  */
@@ -200,14 +208,14 @@ async function askForTrees(
       callAgent({ name, address }, request, readAnswer, reaching),
     ),
   )
-  // The silent director may be the one with the clients.
+  // A director that does not respond may be the one with the clients.
   const programs = answers.every(({ ok }) => ok)
     ? answers.flatMap(each => (each.ok && each.value.view?.programs) || [])
     : []
   return programs.map(each => readTree(each))
 }
 
-/** The services whose requests a proxy does not read, but passes on to working back ends: `192.0.2.10:443`. */
+/** Returns the services whose requests a proxy does not read, but passes on to working backends: `192.0.2.10:443`. */
 export function listPassedOn(trees: readonly Tree[]): Set<string> {
   const pools: Pool[] = trees.flatMap(each => each.pools)
   const broken: string[] = pools.flatMap(each => (hasServer(each) === 'yes' ? [] : each.services))
@@ -218,7 +226,7 @@ export function listPassedOn(trees: readonly Tree[]): Set<string> {
   return new Set([...all.difference(new Set([...broken, ...read]))].map(shortenKey))
 }
 
-/** The ports of the directors to which a proxy sends its clients. A port with back ends of its own is not among them. */
+/** Returns the ports of the directors to which a proxy sends its clients, except for ports with backends of their own. */
 export function listBackEndPorts(
   pools: readonly Pool[],
   directors: readonly Pick<Director, 'name' | 'addresses' | 'description'>[],
@@ -239,13 +247,14 @@ export function listBackEndPorts(
   return new Set(ports).difference(new Set(proxied))
 }
 
-/** So many real servers stand for their network. */
+/** How many real servers are tested in each network. */
 const samples: number = 4
 const connectSeconds: number = 3
 
 /**
- * Finds the real servers in networks that only the directors reach. A single silent server may be down, so it does not count.
- * @param serving the virtual servers that have answered through their VIP
+ * Finds the real servers in networks that only the directors reach.
+ * If any tested server responds, its network is reachable: a single one may be down.
+ * @param serving the virtual servers that have responded through their VIP
  */
 export async function findUnreachable(
   servers: readonly SiteEntry<readonly string[]>[],
@@ -267,7 +276,7 @@ export async function findUnreachable(
     const opened = await probes.tcp({ target: { host, port } }, withinSeconds(connectSeconds, deadline))
     if (opened.ok) return false
     if (opened.kind !== 'refused') return opened.kind === 'timeout' || opened.kind === 'unreachable'
-    // A firewall on the way may refuse in its place.
+    // A firewall on the path may have refused the connection instead of the server.
     return reply.ok && reply.value.notices.some(({ from }) => from !== host)
   }
   const networks = Map.groupBy(servers, ({ value: [address = ''] = [] }) =>
@@ -282,16 +291,18 @@ export async function findUnreachable(
 }
 
 /** The pools of a proxy that have neither a server nor a client. */
-
 interface UnusedPools {
   readonly certain: readonly string[]
-  /** Their servers are dead, and no counter shows whether they have had clients. */
+  /** The pools whose servers are dead, and for which no counter shows whether they have had clients. */
   readonly doubtful: readonly string[]
-  /** The services that only lead to certain ones: `192.0.2.10:5002`. */
+  /** The services that only lead to pools in `certain`: `192.0.2.10:5002`. */
   readonly idleServices: readonly string[]
 }
 
-/** @param pools those of all directors */
+/**
+ * Finds the pools that nobody uses.
+ * @param pools those of all directors
+ */
 export function selectUnusedPools(pools: readonly Pool[]): UnusedPools {
   const served = new Set(pools.flatMap(pool => (hasServer(pool) === 'no' ? [] : pool.services)))
   const hasDead = ({ servers }: Pool): boolean => servers.some(({ alive }) => alive === 'no')
@@ -305,7 +316,7 @@ export function selectUnusedPools(pools: readonly Pool[]): UnusedPools {
     same.every(each => each.hadClient === false || !hasDead(each)) ? name : [],
   )
   const needed = new Set(pools.flatMap(({ name, services }) => (certain.includes(name) ? [] : services)))
-  // A port without any follower of some kind. Any other one may have a redirect or a file beside its pools.
+  // Only a port for followers can be idle. Any other one may have a redirect or a file beside its pools.
   const idle = new Set(pools.flatMap(({ needs, services }) => (needs === 'follower' ? services : [])))
   return {
     certain,

@@ -11,6 +11,6 @@ export interface SiteEntry<Value> {
 
 /** A service for the site file. */
 export interface FoundService extends SiteEntry<SiteService> {
-  /** The VIP, if it has accepted a connection or answered a question. */
+  /** The VIP, if it has accepted a connection or answered a request. */
   readonly answersAt?: string
 }

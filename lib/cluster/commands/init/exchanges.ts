@@ -1,4 +1,4 @@
-/** The entries for databases and mail servers. */
+/** Recognizes databases and mail servers by a protocol handshake, and chooses their entries for the site file. */
 
 import { type Protocol, productNames, type Standing } from '@lvs/checks/parsers'
 import { type Outcome, success, type Target } from '@lvs/checks/probe'
@@ -7,7 +7,7 @@ import { quote } from '@lvs/plugin/text'
 import type { Context } from '#agent/run-check.ts'
 import type { FoundService } from './entry.ts'
 
-/** 5000 and 5001 are the ports in Patroni's example for HAProxy. */
+/** The usual ports of each protocol. 5000 and 5001 are the ports in Patroni's example for HAProxy. */
 const usualPorts: Readonly<Record<Protocol, readonly number[]>> = {
   postgresql: [5432, 5433, 6432, 5000, 5001],
   mysql: [3306],
@@ -15,7 +15,7 @@ const usualPorts: Readonly<Record<Protocol, readonly number[]>> = {
   smtp: [25, 587],
 }
 
-/** A VIP may lead to the primary and its replicas in turn. */
+/** How many handshakes are tried, because a VIP may lead to the primary and its replicas in turn. */
 const samples = 6
 
 const aboutLogin: string =
@@ -30,7 +30,7 @@ export function guessByPort(port: number): Protocol | undefined {
   return (Object.keys(usualPorts) as Protocol[]).find(each => usualPorts[each].includes(port))
 }
 
-/** FTP greets with 220 too. */
+/** Guesses the protocol from the greeting of a server. The code 220 alone does not prove SMTP: FTP greets with it too. */
 export function guessByGreeting(greeting: string): Protocol | undefined {
   if (greeting.slice(1, 5) === '\0\0\0\n') return 'mysql'
   return /^220[ -].*SMTP/.test(greeting) ? 'smtp' : undefined
@@ -50,7 +50,10 @@ export async function tryExchange(
   }
 }
 
-/** A check that the server refuses would leave an error in its log at each run. So that service keeps the mere connection. */
+/**
+ * Chooses the check of a service from its handshake.
+ * If the server refuses the handshake, the service only gets a TCP check: each run would leave an error in its log.
+ */
 export function chooseExchange({ protocol, outcome }: Exchanged): Pick<FoundService, 'note'> & {
   readonly value: NonNullable<FoundService['value']>
 } {

@@ -1,3 +1,5 @@
+/** Detects the protocol at a port of a VIP, so that `lvs-checks init` can choose a check for it. */
+
 import { formatEndpoint, parseEndpoint } from '@lvs/checks/core'
 import type { Protocol } from '@lvs/checks/parsers'
 import { findPortConvention, type HttpRequest, type ProxyVersion, type Target } from '@lvs/checks/probe'
@@ -6,7 +8,7 @@ import { type Deadline, withinSeconds } from '@lvs/plugin'
 import type { Context } from '#agent/run-check.ts'
 import { type Exchanged, guessByGreeting, guessByPort, tryExchange } from './exchanges.ts'
 
-/** A port, and the page that its check would ask for. */
+/** A port of a VIP, and the page that its check would request. */
 export interface Door {
   readonly vip: string
   readonly port: number
@@ -22,13 +24,13 @@ export type Responder =
       readonly kind: 'http' | 'https' | 'kubernetes'
       readonly status: number
       readonly isUntrusted?: boolean
-      /** It only answers after this header. */
+      /** Set if the server only responds after a PROXY header of this version. */
       readonly proxyProtocol?: ProxyVersion
     }
 
 const seconds = { connection: 3, greeting: 0.5, redis: 1, page: 5 } as const
 
-/** These servers get no request: Redis would log an attack, a printer would print it, and a log server would store it. */
+/** The ports that get no HTTP request: Redis would log an attack, a printer would print it, and a log server would store it. */
 const notForHttp: ReadonlySet<number> = new Set([
   21, 23, 25, 53, 88, 110, 139, 143, 389, 445, 465, 514, 515, 587, 601, 636, 993, 995, 1433, 1521, 1883, 2003,
   2049, 3260, 3306, 3389, 4222, 5044, 5060, 5061, 5432, 5433, 5666, 5671, 5672, 6379, 6380, 6432, 6514, 8883,
@@ -64,7 +66,7 @@ export async function identify(door: Door, context: Context): Promise<Responder>
   return plain
 }
 
-/** A server that demands the PROXY protocol closes the connection, or answers 400. */
+/** True if the server may demand the PROXY protocol: such a server closes the connection, or responds with 400. */
 function isRejection(responder: Responder): boolean {
   return 'status' in responder ? responder.status === 400 : 'hasClosed' in responder
 }
@@ -106,7 +108,10 @@ async function requestPage(
   return { kind: 'http', status: plain.value.status }
 }
 
-/** Redis logs a request with a Host header as an attack. Without this header, it only answers with an error. */
+/**
+ * True if the port answers like Redis.
+ * The request has no Host header, which Redis would log as an attack; without it, Redis only responds with an error.
+ */
 async function isRedis({ vip: host, port }: Door, { probes, deadline }: Context): Promise<boolean> {
   if (port % 1000 === 80 || port % 1000 === 443) return false
   const request = { target: { host, port }, send: 'GET / HTTP/1.0\r\n\r\n', expect: ['\n'] }
@@ -120,7 +125,10 @@ export async function acceptsConnection(server: string, { probes, deadline }: Co
   return (await probes.tcp({ target: { host, port } }, withinSeconds(seconds.connection, deadline))).ok
 }
 
-/** @param verify undefined: without TLS */
+/**
+ * Builds the GET request.
+ * @param verify whether to verify the certificate. undefined: without TLS
+ */
 function makeRequest({ vip, port, hostname, url = '/' }: Door, verify: boolean | undefined): HttpRequest {
   const { host = vip, port: named = port } = parseEndpoint(hostname ?? '') ?? {}
   const isUsual: boolean = named === (verify === undefined ? 80 : 443)

@@ -89,7 +89,7 @@ async function init(options: InitOptions, program: InitSurroundings, deadline: D
 }
 
 /**
- * Asks the directors, and tries their services.
+ * Queries the directors and tests their services, and returns the content of the site file.
  * @param path where the site file will be
  * @throws Refusal
  */
@@ -159,7 +159,8 @@ function refuseExisting(path: string, replace: boolean): void {
 }
 
 /**
- * Writes the whole file or nothing. Everybody may read it, whatever the umask is: the monitoring system may not have its user yet.
+ * Writes the site file atomically.
+ * Everybody may read it, whatever the umask is: the user of the monitoring system may not exist yet.
  * @throws Refusal
  */
 function writeSite(path: string, text: string, replace: boolean): void {
@@ -179,7 +180,7 @@ function writeSite(path: string, text: string, replace: boolean): void {
   })
 }
 
-/** True if only root may enter the folder. It may contain copies with passwords, so only the user may open it. */
+/** True if only root may enter the directory. It may contain copies with passwords, so `init` leaves it to the user to open it. */
 function isClosed(folder: string): boolean {
   const { mode, uid, gid } = statSync(folder)
   return (mode & 0o001) === 0 && uid === 0 && (gid === 0 || (mode & 0o010) === 0)

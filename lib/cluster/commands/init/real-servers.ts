@@ -54,7 +54,7 @@ function shortOf(name: string): string {
 const lookUpSeconds: number = 3
 const hostsFileLimit: number = 16_000_000
 
-/** The names of some addresses, from /etc/hosts or reverse DNS. Slow name servers only cost names. */
+/** Returns the names of these addresses, from /etc/hosts or reverse DNS. If a name server is slow, its names are omitted. */
 export async function findHostNames(
   addresses: readonly string[],
   { probes, deadline }: Context,
@@ -63,7 +63,7 @@ export async function findHostNames(
   const names: Map<string, string> = parseHosts(hosts.ok ? hosts.value : '')
   const unnamed: string[] = addresses.filter(address => !names.has(address))
   if (unnamed.length === 0) return names
-  // Nothing could stop the resolver of the system.
+  // The resolver of the system cannot be cancelled, so this uses its own.
   const resolver = new Resolver({ timeout: 1000, tries: 2 })
   const soon: Deadline = withinSeconds(lookUpSeconds, deadline)
   const lookUp = async (address: string): Promise<void> => {
@@ -78,7 +78,7 @@ export async function findHostNames(
   return names
 }
 
-/** The first line of an address counts. */
+/** Parses /etc/hosts into names by address. The first line of an address counts. */
 function parseHosts(text: string): Map<string, string> {
   const pairs = text.split('\n').flatMap(line => {
     const [first = '', name] = line.replace(/#.*/, '').trim().split(/\s+/, 2)

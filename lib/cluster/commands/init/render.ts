@@ -1,3 +1,5 @@
+/** Renders the site file that `lvs-checks init` writes, and the report that it prints. */
+
 import { dirname, resolve } from 'node:path'
 import { renderLine } from '@lvs/plugin/runner'
 import { clean, count, joinWords, quoteWord } from '@lvs/plugin/text'
@@ -54,7 +56,7 @@ function renderUnreachable({ unreachable, withoutAgent = [] }: Draft): string[] 
   ]
 }
 
-/** The text of a site file in which these real servers have an agent. By default, all have one. */
+/** Removes these real servers from the "no agent yet" lines of a site file. By default, it removes all such lines. */
 export function removeAgentMarks(text: string, names?: readonly string[]): string {
   const isMark = (line: string): boolean =>
     names?.some(name => line.trim() === `- ${flow(name)}${agentMark}`) ?? line.trimEnd().endsWith(agentMark)
@@ -76,12 +78,12 @@ function renderSection(name: string, entries: readonly SiteEntry<unknown>[]): st
   return [`${name}:`, ...lines]
 }
 
-/** Where the file is, and how the user goes on. */
+/** Where the site file was written, and what the user must do next. */
 interface Written {
   readonly path: string
   /** The folder in which `lvs-checks status` finds site files. */
   readonly siteFolder: string
-  /** Only root may enter the folder of the file. */
+  /** True if only root may enter the directory of the file. */
   readonly isClosed: boolean
   /** The file is for NRPE, but only ssh is known to work. */
   readonly needsSsh: boolean

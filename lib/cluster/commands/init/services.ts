@@ -1,3 +1,5 @@
+/** Chooses the check of each service for `lvs-checks init`, by connecting to it. */
+
 import { formatEndpoint, parseEndpoint } from '@lvs/checks/core'
 import { type Context, runCheck } from '#agent/run-check.ts'
 import type { WithoutDefault } from '#balancers/proxy/defaults.ts'
@@ -15,13 +17,13 @@ import { chooseExchange } from './exchanges.ts'
 import { acceptsConnection, type Door, identify, type Responder } from './identify.ts'
 
 interface ProxyPort extends LocalPort {
-  /** Its proxy has no website for a request without a name. */
+  /** Set if the proxy has no website for a request without a name. */
   readonly way?: WithoutDefault | undefined
-  /** It only leads to unused pools. */
+  /** True if the port only leads to unused pools. */
   readonly isIdle?: boolean
-  /** A back end on the directors listens on each address, and so on the VIP too. */
+  /** True if a backend on the directors listens on all addresses, and so on the VIP too. */
   readonly isBackEnd?: boolean
-  /** Its back ends work, and choose the website themselves. */
+  /** True if the backends of the port work, and choose the website themselves. */
   readonly isPassedOn?: boolean
 }
 
@@ -51,7 +53,10 @@ export async function findServices(
   ]
 }
 
-/** A line in the site file would declare that clients need this entry of the IPVS table. */
+/**
+ * Turns the line of an unused IPVS entry into a comment, unless it has responded or has settings.
+ * The line would declare that clients need the entry.
+ */
 function omitIfUnasked(found: FoundService): FoundService {
   const { key, value = {}, answersAt } = found
   if (answersAt !== undefined || Object.keys(value).length > 0) return found
@@ -118,7 +123,10 @@ async function examineLocalPort(local: ProxyPort, context: Context): Promise<Fou
   return { key, value: undefined, note }
 }
 
-/** A healthy router, such as an ingress, answers 503 to a request without a name. No director knows its names. */
+/**
+ * Chooses a TCP check for a router such as an ingress, which answers 503 to a request without a name even when healthy.
+ * No director knows its names.
+ */
 function chooseForRouter(responder: Responder): { value: SiteService; note: string } | undefined {
   if (!('status' in responder) || responder.kind === 'kubernetes' || responder.status !== 503)
     return undefined
@@ -133,7 +141,7 @@ function chooseForRouter(responder: Responder): { value: SiteService; note: stri
   }
 }
 
-/** The directors describe only their TCP ports, but the clients of a name server use UDP. */
+/** Tests port 53 over UDP. The directors describe only their TCP ports, but the clients of a name server use UDP. */
 async function examineNameServer(
   { vip, port }: LocalPort,
   context: Context,
@@ -143,7 +151,10 @@ async function examineNameServer(
   return found?.answersAt === undefined ? undefined : found
 }
 
-/** @param request the options that the check would not choose itself */
+/**
+ * Chooses the check and its options for a detected service.
+ * @param request the options that the check would not choose itself
+ */
 function chooseCheck(
   responder: Responder,
   { url = '/' }: Door,
@@ -152,7 +163,7 @@ function chooseCheck(
   if (responder.kind === 'exchange') return chooseExchange(responder)
   if (!('status' in responder)) return { value: { check: 'tcp' } }
   const { kind: check, status, isUntrusted, proxyProtocol } = responder
-  // A server that refuses a stranger works. But nobody may take an error of the server for the normal state.
+  // A server that refuses an unknown client works. But a server error must never become the expected state.
   const isRefusal: boolean = check !== 'kubernetes' && status >= 400 && status < 500
   const options: NonNullable<SiteService['options']> = {
     ...request,
@@ -178,8 +189,8 @@ function chooseCheck(
 }
 
 /**
- * A director that is a real server too listens on the port of its firewall mark. Then the service that answers at the VIP belongs
- * to this mark, and is not a program beside IPVS.
+ * Assigns a service found on a director's port to the firewall mark that it belongs to.
+ * A director that is a real server too listens on the port of its mark, so that service is not a program beside IPVS.
  * @param local the services that were found at the ports of the directors
  */
 export function assignToMarks(
@@ -212,11 +223,10 @@ function listAddresses({ block }: VirtualService): string {
     .join()
 }
 
-/** The entries for name servers and other UDP services. */
-
+/** The timeout of the test requests to name servers and other UDP services. */
 const seconds: string = '5'
 
-/** Asks a service the question of its health checks. undefined for a TCP service without a DNS_CHECK. */
+/** Sends a service the same query as its health checks. Returns undefined for a TCP service without a DNS_CHECK. */
 async function examineQuestion(virtual: VirtualService, context: Context): Promise<FoundService | undefined> {
   const { key, block } = virtual
   const endpoint = endpointOf(virtual)

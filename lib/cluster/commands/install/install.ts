@@ -49,7 +49,7 @@ export function installLinks(
   return { exitCode: 0, stdout: line + describeBarrier(target) }
 }
 
-/** npm may have installed the program in a home folder. */
+/** Returns a warning if other users cannot reach the binary. npm may have installed it in a home directory. */
 function describeBarrier(target: string): string {
   const barrier = listBarriers(target, 'see').at(-1)
   if (barrier === undefined) return ''
@@ -60,7 +60,7 @@ function isFolder(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isDirectory() === true
 }
 
-/** Whether the path is free, or a link to a program of this name: an older version, a moved folder. */
+/** True if the path is free, or a link to a binary of the same name, such as an older version or one in a moved directory. */
 function isOurs(path: string, target: string): boolean {
   const about = lstatSync(path, { throwIfNoEntry: false })
   if (about === undefined) return true

@@ -1,3 +1,5 @@
+/** Writes the advice that `lvs-checks objects` prints after its result, such as the lines that the site file lacks. */
+
 import { parseAddress } from '@lvs/checks/core'
 import { newestVersion, unknownVersion } from '@lvs/checks/parsers'
 import { type Probes, readRoute, resolve } from '@lvs/checks/probe'
@@ -45,7 +47,7 @@ export async function renderAdvice(planned: Planned, probes: Probes, deadline: D
   )
 }
 
-/** Only the address of the monitoring host matters to the agents. */
+/** Returns the lines that the site file lacks for this format. For NRPE, only the address of the monitoring host matters. */
 async function findMissingLines(planned: Planned, probes: Probes, deadline: Deadline): Promise<Advice[]> {
   const { format, plan, site, sources } = planned
   if (format === 'sudoers') return []
@@ -73,7 +75,10 @@ function renderMissingLines(advice: readonly Advice[], site: Site, file: string 
   return `\nTo monitor everything, ${place}:\n\n${blocks.join('\n')}\n`
 }
 
-/** The sudoers file is the same for all hosts, so it may name a user that one of them does not need. */
+/**
+ * Returns a note if the sudoers file names several users.
+ * The file is the same for all hosts, so one of them may not need each user.
+ */
 function describeSudoUsers(plan: Plan, site: Site): string {
   if (listAgentUsers(plan, site).length < 2) return ''
   const advice =
@@ -87,7 +92,10 @@ function listLines(advice: readonly Advice[]): string[] {
   return left > 1 ? [...lines.slice(0, maxLines), `  # … and ${left} more`] : lines
 }
 
-/** NRPE refuses the monitoring host until its address is known. It is probably this one. */
+/**
+ * Suggests the `monitoring` section, with the address of this host as a guess.
+ * NRPE refuses the monitoring host until its address is known.
+ */
 async function adviseMonitoring(
   { hosts }: Plan,
   site: Site,
@@ -169,8 +177,8 @@ export function describeLongWait(format: Format, { services, whole, failover }: 
 }
 
 /**
- * Names the patterns of includes that match nothing. Usually somebody has copied keepalived.conf, but not its folder, and
- * nothing would monitor what is in there.
+ * Names the include patterns that match nothing.
+ * Usually somebody has copied keepalived.conf but not its directory, and nothing would monitor what is in there.
  */
 export async function describeUnseenIncludes(
   copies: readonly Copy[],
@@ -192,7 +200,7 @@ export async function describeUnseenIncludes(
   return `\n${lines.join('\n')}\n${advice}\n`
 }
 
-/** Names the directors that their file has no @ID line for. Nothing would monitor what is in these lines. */
+/** Names the directors whose file has @ID lines, but none for their id. Nothing would monitor what is in these lines. */
 function describeUnreadLines(copies: readonly Copy[]): string {
   const lines = copies.flatMap(({ path, id = '', unreadIds = [] }) =>
     unreadIds.length === 0

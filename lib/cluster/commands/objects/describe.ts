@@ -1,3 +1,5 @@
+/** Writes or checks the files of `lvs-checks objects`, and describes the result as a finding. */
+
 import { fix, inspect } from '@lvs/checks/core'
 import { type Deadline, group, state } from '@lvs/plugin'
 import { count, formatAction, plural, say } from '@lvs/plugin/text'
@@ -53,7 +55,7 @@ function describeCurrent(unchanged: readonly string[], folder: string): string {
   return `${count(unchanged.length, 'file')} in ${folder} ${plural(unchanged.length, 'is', 'are')} up to date`
 }
 
-/** `, 1 removed, 3 unchanged` */
+/** Formats the counts that are not zero, such as `, 1 removed, 3 unchanged`. */
 function countOthers(others: Readonly<Record<string, readonly string[]>>): string {
   return Object.entries(others)
     .map(([what, { length }]) => (length === 0 ? '' : `, ${length} ${what}`))

@@ -1,4 +1,4 @@
-/** The formats of generated files: how a comment begins, and how the names end that the monitoring system reads. */
+/** The formats of generated files: how a comment begins, and the file extension that the monitoring system reads. */
 export const formats = {
   nagios: { comment: '#', extension: '.cfg' },
   icinga2: { comment: '//', extension: '.conf' },
@@ -13,7 +13,7 @@ export const usualTextfileFolder = '/var/lib/prometheus/node-exporter'
 
 export type Format = keyof typeof formats
 
-/** Their files name no host and no service, so they stay valid when the cluster changes. */
+/** The formats whose files name no host and no service, so they stay valid when the cluster changes. */
 export type MetricsFormat = Extract<Format, 'prometheus' | 'grafana'>
 
 export function isForMetrics(format: Format): format is MetricsFormat {
@@ -28,7 +28,7 @@ export interface GeneratedFile {
   readonly format?: Format
   /** Default: that of the file it replaces, or 0644. */
   readonly mode?: number
-  /** True for a file that is the same for every cluster: any run may write it, none removes it. */
+  /** True for a file that is the same for every cluster: any run may write it, and none removes it. */
   readonly isShared?: boolean
   /** True for a file that the user maintains by hand after it was generated. */
   readonly isEditable?: boolean

@@ -100,7 +100,7 @@ function validateOptions(format: Format, options: ObjectsOptions): void {
     throw new Refusal(`--main is for Nagios and Icinga 2, not for ${format}`)
 }
 
-/** No director is asked: the timer finds the hosts and services in each run. */
+/** Generates the files for Prometheus or Grafana. No director is queried: the timer finds the hosts and services in each run. */
 async function makeMetricsFiles(
   format: MetricsFormat,
   options: ObjectsOptions,
@@ -212,7 +212,7 @@ function append(result: Result, text: string): Result {
   return { ...result, stdout: result.stdout + text }
 }
 
-/** The options with which check_lvs_cluster finds the same cluster, from any folder. */
+/** Returns the options with which check_lvs_cluster finds the same cluster, from any working directory. */
 function findFiles(options: ObjectsOptions, sources: readonly DirectorSource[]): Call['options'] {
   const { site, cluster, config, 'config-id': ids, ssh, 'ssh-option': way, 'check-nrpe': program } = options
   const directors = config.map((word, at) => {
@@ -233,7 +233,7 @@ function findFiles(options: ObjectsOptions, sources: readonly DirectorSource[]):
   }
 }
 
-/** This call, for the service that asks to repeat it. */
+/** Returns the command line of this run, which a service prints when the objects must be generated again. */
 function writeCommand(format: Format, options: ObjectsOptions, sources: readonly DirectorSource[]): string {
   const { out = '', main } = options
   const all = { ...findFiles(options, sources), out: resolve(out), ...(main && { main: resolve(main) }) }
@@ -256,7 +256,10 @@ function show(finding: Finding, { colour }: ObjectsSurroundings): Result {
   }
 }
 
-/** If keepalived does not understand a file as its author meant it, part of the cluster would not be monitored. */
+/**
+ * Rejects a copy of keepalived.conf with serious errors.
+ * If keepalived does not understand a file as its author meant it, part of the cluster would not be monitored.
+ */
 async function refuseFaulty(
   { path, given, id }: Copy & Pick<DirectorSource, 'given'>,
   program: ObjectsSurroundings,
@@ -274,7 +277,7 @@ async function refuseFaulty(
   ])
 }
 
-/** The objects are for this host, but the files of NRPE are for other hosts. */
+/** Returns the examples for --help. The paths of the objects are for this host, but those of NRPE are for other hosts. */
 function listExamples(family: Family | undefined): Record<string, string> {
   const { folder } = systems[family ?? 'debian'].nagios
   return {

@@ -4,7 +4,10 @@ import { doubtText, name as hostName, network } from '#site/file/site-values.ts'
 import { commandTimeout, directorsOptions, helpOption } from '#site/options/directors-options.ts'
 import { type Format, usualTextfileFolder } from './files.ts'
 
-/** A unit of systemd contains it in several places, each with its own rules for quotes. */
+/**
+ * A directory path without special characters.
+ * A systemd unit contains it in several places, each with its own rules for quotes.
+ */
 const plainFolder: Kind<string> = {
   placeholder: 'DIR',
   expected: 'a full path of letters, digits and _ . + -',

@@ -32,7 +32,7 @@ export function planObjects(
 }
 
 /**
- * Adds the service that notices a change on the directors. The services that report all faults learn about it too.
+ * Adds the service that notices a change on the directors. The services that report all faults get --generated too.
  * @param generated the value of --generated
  */
 export function watchConfiguration(plan: Plan, generated: string): Plan {

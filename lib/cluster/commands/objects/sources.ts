@@ -16,12 +16,13 @@ import type { ObjectsOptions } from './options.ts'
 interface Sources {
   readonly site: Site
   readonly sources: readonly DirectorSource[]
-  /** Sentences about the directors whose answer was not used, and about outdated copies. */
+  /** Sentences about the directors whose response was not used, and about outdated copies. */
   readonly notes: readonly string[]
 }
 
 /**
- * Asks the directors. Files on the command line are used as they are: they may be the next configuration.
+ * Gets the configuration of each director.
+ * Files on the command line are used as they are: they may be the next configuration.
  * @throws Refusal if a part of the cluster may be unknown
  */
 export async function findSources(

@@ -1,4 +1,7 @@
-/** Settings that releases have read differently. The files that exist decide. Otherwise a note shows what applies. */
+/**
+ * Resolves the settings that releases have interpreted differently. The generated files that exist decide.
+ * Otherwise a note shows what applies.
+ */
 
 import { namesOf } from '#core/lists.ts'
 import type { Site } from '#site/file/site.ts'
@@ -14,7 +17,8 @@ interface Chosen {
 const setting = 'options: check_lvs_cluster: ssh'
 
 /**
- * In 0.2.0, the option ssh of check_lvs_cluster applied only to the service Cluster. In 0.10.0, it moved all services to ssh.
+ * Chooses between NRPE and ssh. In 0.2.0, the option ssh of check_lvs_cluster applied only to the service Cluster.
+ * In 0.10.0, it moved all services to ssh.
  * @param hasFlag the command line has --ssh
  */
 export function chooseTransport(format: Format, site: Site, hasFlag: boolean, earlier: Earlier): Chosen {
@@ -39,7 +43,10 @@ function findSudoTransport({ nrpe }: Site, { sudoUsers }: Earlier): Earlier['tra
   return sudoUsers.some(user => [nrpe.user, 'nagios', 'nrpe'].includes(user)) ? 'nrpe' : 'ssh'
 }
 
-/** 0.2.0 read the name `01` as a number. */
+/**
+ * Returns a note for each host whose name differs from that in the existing files because 0.2.0 read a name such as `01` as
+ * a number.
+ */
 export function describeRespelledHosts({ hosts }: Plan, earlier: Pick<Earlier, 'hosts'>): string[] {
   const names = new Set(namesOf(hosts))
   return [...names]

@@ -43,7 +43,7 @@ export function validateCalls({ hosts, services, whole, failover }: Plan, checks
     if (call !== undefined) validateCall(`${name} on ${host}`, call, checks)
 }
 
-/** By the modes of check_vip_service. */
+/** What to write in the site file to get each mode of check_vip_service. */
 const modeAdvice: Readonly<Record<string, string>> = {
   http: 'HTTP: write check: http or check: https',
   tcp: 'a plain connection: write check: tcp',

@@ -1,3 +1,5 @@
+/** Finds the user whose permissions `lvs-checks permissions` tests, and switches the process to that user. */
+
 import { userInfo } from 'node:os'
 import type { Probes } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
@@ -10,11 +12,11 @@ export interface Account {
   readonly gid: number
   /** The name of its primary group. */
   readonly group: string
-  /** All its groups, according to the accounts of this host. */
+  /** The ids of all its groups, according to the user database of this host. */
   readonly groups: readonly number[]
 }
 
-/** Undefined if the user does not exist. id(1) also knows the users of a directory server. */
+/** Looks up a user with id(1), which also knows the users of a directory server. Returns undefined if the user does not exist. */
 export async function findAccount(
   name: string,
   probes: Probes,
@@ -33,7 +35,7 @@ export async function findAccount(
 /** Users of Icinga 2 and NRPE, on Debian and on Red Hat. */
 const usualUsers = ['icinga', 'nagios', 'nrpe']
 
-/** The user to test, or the reason why that is impossible. Only root can test another user than itself. */
+/** Returns the user to test, or the reason why that is impossible. Only root can test another user than itself. */
 export async function chooseAccount(
   given: string | undefined,
   ofNrpe: string | undefined,
@@ -52,7 +54,7 @@ export async function chooseAccount(
   return `this host has no user ${joinWords(names)}: install the agent first, or use --user NAME`
 }
 
-/** Gives up root for good: from now on this process may do what the user may do, in all its groups. */
+/** Drops root privileges permanently: the process gets the uid and all groups of the user. */
 export function becomeUser({ uid, gid, groups }: Account): void {
   process.setgroups?.(groups)
   process.setgid?.(gid)

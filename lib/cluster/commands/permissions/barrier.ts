@@ -1,12 +1,17 @@
+/** Finds the files and directories whose mode may deny a user access to a path. */
+
 import { accessSync, type Stats, statSync } from 'node:fs'
 import { listParents } from '@lvs/checks/probe'
 import { findRealPath } from '../real-path.ts'
 import type { Use } from './record.ts'
 
-/** What a user needs to use a file or folder: nothing to see it, if the folders above it are open. */
+/**
+ * The permission that each kind of access needs on the path itself.
+ * `see` needs none, if the parent directories can be searched.
+ */
 export const needed = { read: 'r', list: 'rx', see: '' } as const satisfies Readonly<Record<Use, string>>
 
-/** A file or folder that keeps a user out. */
+/** A file or directory whose mode may deny a user access. */
 export interface Barrier {
   readonly path: string
   /** The permission that is missing, as for chmod. */
@@ -21,8 +26,8 @@ export interface Barrier {
 const bits = { '': 0, r: 4, x: 1, rx: 5 } as const
 
 /**
- * What could keep a user from a file: the file itself and the folders above it. Root looks at them before it becomes the
- * user, who may not see them.
+ * Lists what could deny a user access to a path: the path itself and its parent directories.
+ * Root calls this before it becomes the user, who may not see them.
  */
 export function listBarriers(path: string, use: Use): readonly Barrier[] {
   const real = findRealPath(path)
@@ -32,7 +37,7 @@ export function listBarriers(path: string, use: Use): readonly Barrier[] {
   return [...[...folders].map(folder => describe(folder, 'x')), ...own].filter(each => each !== undefined)
 }
 
-/** Open for everybody: no barrier for anyone. */
+/** Describes a path as a barrier. Returns undefined if stat() fails, or if all users have the permission. */
 function describe(path: string, lacks: Barrier['lacks']): Barrier | undefined {
   const about = statOf(path)
   if (about === undefined || isOpen(about.mode, lacks)) return undefined
@@ -44,7 +49,7 @@ function isOpen(mode: number, lacks: Barrier['lacks']): boolean {
   return (mode & bits[lacks]) === bits[lacks]
 }
 
-/** Whether this process has a permission, whoever grants it: the mode, a group or an access list. */
+/** True if this process has a permission, whatever grants it: the mode, a group or an ACL. */
 export function hasAccess(path: string, permission: Barrier['lacks'] | ''): boolean {
   try {
     accessSync(path, bits[permission])

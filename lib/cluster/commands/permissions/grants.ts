@@ -1,33 +1,38 @@
+/** Builds the shell commands that grant the missing permissions, for the output of `lvs-checks permissions`. */
+
 import { type Family, systems, type Tool } from '@lvs/checks/core'
 import { quoteWord } from '@lvs/plugin/text'
 import type { Account } from './account.ts'
 import type { Barrier } from './barrier.ts'
 import type { Lacks } from './lacks.ts'
 
-/** What decides how this host grants a permission. Plain data. */
+/** The facts about this host that decide which commands grant a permission. Plain data. */
 export interface Host {
   readonly account: Account
   /** Whether the checks ran as root first, which can see everything. */
   readonly isRoot: boolean
-  /** undefined for a distribution of another family. */
+  /** The family of the Linux distribution; undefined if it is not a known one. */
   readonly family: Family | undefined
   /** Programs that grant access and are not installed. */
   readonly missingTools: readonly Tool[]
   readonly enforcesSelinux: boolean
 }
 
-/** The door gives this group to its reader, which then sees all processes although /proc is mounted with hidepid. */
+/**
+ * Commands that create a group that sees all processes although /proc is mounted with hidepid.
+ * The privileged helper gives this group to its worker.
+ */
 const showProcesses: readonly string[] = [
   'groupadd -f procview',
   'mount -o remount,gid=procview /proc',
   `sed -i '/^[^#].*hidepid=/s/hidepid=[a-z0-9]*/&,gid=procview/' /etc/fstab`,
 ]
 
-/** The fewest shell commands that give the user of the agent what it lacks. */
+/** Returns the fewest shell commands that give the user of the agent what it lacks. */
 export function planCommands({ programs, door, closed, ping, processes }: Lacks, host: Host): string[] {
   const { name, gid, group } = host.account
   const barriers = new Map(closed.flatMap(each => each.barriers).map(each => [each.path, each]))
-  // A file keeps its group if the members use it. With a new group, the agent could also change some files.
+  // A file keeps its group and gets an ACL if the members use it, or if a new group would let the agent write to it.
   const { listed = [], regrouped = [] } = Object.groupBy(barriers.values(), each =>
     each.isWritableByGroup || (each.isOpenToGroup && each.gid !== 0 && each.gid !== gid)
       ? 'listed'

@@ -1,3 +1,8 @@
+/**
+ * Detects what the user of the monitoring agent lacks on this host: programs, readable files, ping, the log and the
+ * privileged helper.
+ */
+
 import { findProxies } from '@lvs/checks/balancers'
 import type { Tool } from '@lvs/checks/core'
 import { locateConfig, type Probes, readLog, readTextFile } from '@lvs/checks/probe'
@@ -14,15 +19,15 @@ import type { Asked } from './record.ts'
 export interface Lacks {
   /** Programs that are not installed. */
   readonly programs: readonly Tool[]
-  /** Absent if the door answers, and allows all calls. */
+  /** How to set up the privileged helper. Absent if it responds and allows all calls. */
   readonly door?: { readonly program: string; readonly allow: readonly string[] } | undefined
-  /** Why the door does not show everything. No command should change that unasked. */
+  /** The reasons why the privileged helper withholds data. No generated command should override them. */
   readonly refusals: readonly string[]
-  /** The files that the user cannot read without the door. */
+  /** The files that the user cannot read without the privileged helper. */
   readonly unseen: readonly string[]
-  /** The files of the calls that do not pass the door. */
+  /** The files that the user cannot read, for checks that do not run through the privileged helper. */
   readonly closed: readonly Closed[]
-  /** Such a call needs ping, which only root may run. This is its path. */
+  /** The path of ping, if a check outside the privileged helper needs it and only root may run it. */
   readonly ping?: string | undefined
   /** This host has no log of keepalived, for any user. */
   readonly noLog: boolean
@@ -30,18 +35,21 @@ export interface Lacks {
   readonly processes: boolean
 }
 
-/** A file or folder that the user cannot use, and what keeps it out. */
+/** A file or directory that the user cannot access, and the modes that deny it. */
 export interface Closed {
   readonly path: string
   readonly barriers: readonly Barrier[]
 }
 
-/** The checks do without all other programs. */
+/** The programs that must be installed. The checks work without all others. */
 export const neededPrograms: readonly Tool[] = ['arping', 'ip', 'ipvsadm', 'ndisc6', 'ping', 'tcpdump']
 
 const hour: number = 3_600_000
 
-/** Root looks at these files now. The result tells which of them are closed, after this process has become the user. */
+/**
+ * Records the barriers of the paths while the process is root.
+ * Call the returned function after the process has become the user: it lists the paths that the user cannot access.
+ */
 export function watchFiles({ paths }: Asked): () => Closed[] {
   const all = [...paths].map(([path, use]) => ({ path, use, barriers: listBarriers(path, use) }))
   return () =>
@@ -52,7 +60,7 @@ export function watchFiles({ paths }: Asked): () => Closed[] {
     )
 }
 
-/** Sends each call through the door. */
+/** Sends each call through the privileged helper. Returns the setup that is missing, or the reasons why the helper refuses. */
 export async function testDoor(
   calls: readonly AgentCall[],
   account: Account,
@@ -89,6 +97,7 @@ export async function testDoor(
   return { refusals: [...new Set(reasons)] }
 }
 
+/** Returns the path of ping if a check needs it and this process may not run it. */
 export async function findRefusedPing(
   { programs }: Asked,
   probes: Probes,
@@ -103,7 +112,10 @@ export async function findRefusedPing(
   return !answer.ok && answer.kind === 'denied' && path.ok ? path.value : undefined
 }
 
-/** A container may have a log of its own. */
+/**
+ * True if a check reads the log of keepalived and this host has none.
+ * False for keepalived in a container, which may have a log of its own.
+ */
 export async function lacksLog({ programs }: Asked, probes: Probes, deadline: Deadline): Promise<boolean> {
   if (!programs.has('journalctl')) return false
   const located = await locateConfig({}, probes)
@@ -112,6 +124,7 @@ export async function lacksLog({ programs }: Asked, probes: Probes, deadline: De
   return !log.ok && log.kind === 'missing'
 }
 
+/** True if /proc is mounted with hidepid and without a group that sees all processes. */
 export async function hidesProcesses(probes: Probes): Promise<boolean> {
   const mounts = await readTextFile('/proc/mounts', 16_000_000, probes)
   const options: string =

@@ -51,8 +51,8 @@ export async function runPermissions(
 }
 
 /**
- * Runs the checks of this host as root, and notes what they read. Then it tries the door. Finally it becomes the user of the agent,
- * and tries to read the same.
+ * Runs the checks of this host as root and records what they read. Then it tests the privileged helper.
+ * Finally it becomes the user of the agent and tries to read the same.
  */
 async function testHost(
   { user, ssh }: Values<typeof permissionsOptions>,
@@ -102,7 +102,7 @@ async function testHost(
   return renderReport({ ...found, unseen, closed: listClosed(), ping }, host, calls.length)
 }
 
-/** undefined unless it is a call of the agent, about this host. */
+/** Parses a command line as a call of the agent about this host. Returns undefined for any other call. */
 async function readOwnCall(words: readonly string[], checks: Loaders): Promise<AgentCall | undefined> {
   const call = await readAgentCall(words, 'the privileged helper', checks).catch(error => {
     if (!(error instanceof RangeError)) throw error
@@ -122,7 +122,10 @@ async function describeHost(account: Account, probes: Probes): Promise<Host> {
   }
 }
 
-/** Only the monitoring host knows them. A real server needs the same permissions for any VIP and port. */
+/**
+ * Returns typical calls for the checks that run by ssh, because only the monitoring host knows the real ones.
+ * A real server needs the same permissions for any VIP and port.
+ */
 async function findSshCalls(checks: readonly string[], probes: Probes): Promise<Calls> {
   const ofDirector: Calls = await findCalls({}, checks, probes)
   const usual: Calls =
@@ -139,7 +142,7 @@ function refuse(text: string): Result {
   return { exitCode: exitCodes.UNKNOWN, stdout: `# ${renderLine('LVS PERMISSIONS', 'UNKNOWN', text)}` }
 }
 
-/** The problems as comments, then the commands: a shell can run the whole output. */
+/** Prints the problems as shell comments, then the commands, so that a shell can run the whole output. */
 export function renderReport(lacks: Lacks, host: Host, calls: number): Result {
   const problems = listProblems(lacks, host.account.name)
   const [first, ...others] = problems
@@ -164,7 +167,7 @@ export function renderReport(lacks: Lacks, host: Host, calls: number): Result {
   }
 }
 
-/** Something that the user lacks, and what follows from that. Two sentences. */
+/** Something that the user lacks, and its effect: one sentence each. */
 interface Shortage {
   readonly text: string
   readonly effect: string

@@ -1,23 +1,25 @@
+/** Records which files and programs the checks use, so that `lvs-checks permissions` can test them as another user. */
+
 import { dirname, resolve } from 'node:path'
 import type { ConfigFiles } from '@lvs/checks/parsers'
 import { makeReadOnly, nameOnHost, type Outcome, type Probes } from '@lvs/checks/probe'
 
-/** Everything that checks asked of this host. */
+/** The files and programs that the checks have used on this host. */
 export interface Asked {
-  /** The files and folders that exist, with what the checks did with them. */
+  /** The files and directories that exist, with the kind of access. */
   readonly paths: Map<string, Use>
   /** Whether each program is installed. */
   readonly programs: Map<string, boolean>
 }
 
-/** For `see`, access to the folders above is enough. */
+/** A kind of access to a path. `see` is stat(), which only needs access to the parent directories. */
 export type Use = 'read' | 'list' | 'see'
 
 export function nothingAsked(): Asked {
   return { paths: new Map(), programs: new Map() }
 }
 
-/** Probes that write down what they are asked. */
+/** Wraps the probes so that they record each file and program in `asked`. */
 export function recordProbes(probes: Probes, asked: Asked): Probes {
   const note = (given: string, use: Use): void => {
     const path: string = resolve(nameOnHost(given))

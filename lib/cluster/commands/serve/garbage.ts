@@ -1,9 +1,14 @@
+/** Triggers garbage collection in the long-running `lvs-checks serve`, to keep its memory small. */
+
 import { collectGarbage, stopCountingGarbage } from '@lvs/checks/probe'
 
-/** `lvs-checks serve` collects after its old objects have grown by so many bytes. V8 would wait much longer. */
+/** The growth of V8's old space, in bytes, after which `lvs-checks serve` collects garbage. V8 would wait much longer. */
 const slowGrowth = { main: 16_000_000, thread: 8_000_000 }
 
-/** Replaces countGarbage() in `lvs-checks serve`. That process is often above the tight size, so it would collect too often. */
+/**
+ * Makes the main thread collect garbage by heap growth instead of by countGarbage().
+ * `lvs-checks serve` is often above the heap size at which that function collects, so it would collect too often.
+ */
 export function collectByGrowth(): void {
   stopCountingGarbage()
   watchOldObjects(slowGrowth.main)

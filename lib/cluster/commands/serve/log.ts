@@ -1,9 +1,9 @@
 import { clean } from '@lvs/plugin/text'
 
-/** One line for each event, to stderr. systemd adds the time. */
+/** The log of `lvs-checks serve`: one line for each event, to stderr. systemd adds the time. */
 export interface Log {
   event(text: string): void
-  /** For something that may happen with every check: the same line comes once an hour at most. */
+  /** Logs the same line once an hour at most. For events that may happen with every check. */
   seldom(text: string): void
 }
 

@@ -2,7 +2,7 @@ import { version } from '@lvs/checks/runtime'
 import { file, flag, integer, port, single, type Values, withDefault } from '@lvs/plugin'
 import { renderSections } from '@lvs/plugin/runner'
 
-/** The CheckCommands for Icinga 2 rely on these four. */
+/** The CheckCommands for Icinga 2 rely on these four constants. */
 export const runFolder = '/run/lvs-checks'
 export const offerFolder = 'icinga'
 export const certificateName = 'lvs-checks'
@@ -57,6 +57,9 @@ export function serveHelp(): string {
   ].join('\n')}\n`
 }
 
-/** Icinga has this output if it cannot send a check to serve. Its own function regex reads this pattern too. */
+/**
+ * Matches the output of Icinga when it cannot send a check to `lvs-checks serve`.
+ * Icinga's own function regex() reads this pattern too.
+ */
 export const unreachableOutput: RegExp =
   /^(Can't connect to|TLS handshake with|Certificate validation failed for) IfW API/

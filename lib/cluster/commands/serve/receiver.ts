@@ -1,12 +1,12 @@
 import type { Finding } from '#rules/findings.ts'
 
-/** The way by which one monitoring system sends its checks. */
+/** The interface through which `lvs-checks serve` receives checks from one monitoring system. */
 export interface Front {
-  /** Undefined if this host does not have this monitoring system. */
+  /** Returns the status for `serve --status`; undefined if this host does not have this monitoring system. */
   describe(): Finding | undefined
-  /** Answers the checks that run, and leaves the next ones to the monitoring system. */
+  /** Finishes the running checks, and leaves later ones to the monitoring system. */
   stop(): Promise<void>
 }
 
-/** So long may running checks delay the end: longer than the default of -t. */
+/** The maximum time for which running checks delay a shutdown. It is longer than the default of -t. */
 export const patienceMs = 12_000

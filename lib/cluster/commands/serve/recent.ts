@@ -1,4 +1,4 @@
-/** A monitoring system repeats the same command lines, and reading one costs as much as a check. This keeps what was read. */
+/** A bounded cache of parsed command lines. A monitoring system repeats the same ones, and parsing one costs as much as a check. */
 export class Recent<T> {
   readonly #kept = new Map<string, T>()
 

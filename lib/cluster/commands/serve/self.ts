@@ -1,3 +1,5 @@
+/** Lets `lvs-checks serve` start its own program again: in a worker thread, or after the process has died. */
+
 import { type StdioOptions, spawn } from 'node:child_process'
 import { isSea } from 'node:sea'
 import { setFlagsFromString } from 'node:v8'
@@ -5,12 +7,13 @@ import { Worker } from 'node:worker_threads'
 import { quoteWords } from '@lvs/plugin/text'
 import type { StartThread } from './runner/threads.ts'
 
-/** The words that run this program: the executable, or Node with the source. */
+/** The command line that runs this program: the executable, or Node with the source file. */
 export const ownWords = isSea() ? [process.execPath] : process.argv.slice(0, 2)
 
 /**
- * The executable has no file for a thread. Its code and some libraries are assets: see scripts/build/sea-main.ts.
- * Threads mostly look at clusters, so the code cache of `lvs-checks status` fits them.
+ * The script that starts a thread in the single executable, which has no file for that.
+ * It loads the code and some libraries from assets: see scripts/build/sea-main.ts.
+ * Threads mostly take snapshots of clusters, so the code cache of `lvs-checks status` fits them.
  */
 const runBundle = `const { getAssetKeys, getRawAsset } = require('node:sea')
 const [keys, loaded] = [getAssetKeys(), new Map()]
@@ -24,8 +27,10 @@ const load = name => keys.includes('script:' + name) ? loaded.getOrInsertCompute
 load('lvs-checks')`
 
 /**
- * Most code of a look runs a few times in a minute, so it would never pay for its compiler. A busy process reaches the higher
- * count within seconds. V8 accepts a code cache only with the usual count, so a new thread has that for a while.
+ * The number of calls after which V8 optimizes a function.
+ * Most code of a snapshot runs a few times a minute, so compiling it would never pay off.
+ * A busy process reaches the higher count within seconds.
+ * V8 accepts a code cache only with the usual count, so that count applies for a while after a thread starts.
  */
 const callsBeforeOptimizing = { usual: 400, late: 10_000 } as const
 const loadingMs: number = 10_000
@@ -46,10 +51,9 @@ export const startThread: StartThread = options => {
 }
 
 /**
- * Runs a program when this process has ended, even by SIGKILL. Until then, a shell waits for the end of its stdin.
- * @param words are in its environment meanwhile, because every user can see a command line
- * @param inherited become its file descriptors 3, 4 and so on
- * @returns cancels it
+ * Runs a program after this process has ended, even by SIGKILL. Until then, a shell waits for the end of its stdin.
+ * `words` is the command; it waits in the environment, because every user can see a command line.
+ * `inherited` become the file descriptors 3, 4 and so on. Returns a function that cancels it.
  */
 export function runAfterDeath(
   words: readonly string[],

@@ -56,10 +56,13 @@ export async function runServe(
   return options.status ? present(await askStatus(options.folder)) : serve(options, signal, registry)
 }
 
-/** After that, only the next serve ends a pause. */
+/** How long `serve --resume` tries to end a pause of Nagios. After that, only the next `serve` ends it. */
 const guardMs: number = 120_000
 
-/** The guard of a pause knows the socket and the earlier settings of Nagios. ExecStopPost of the unit knows neither. */
+/**
+ * Ends a pause of Nagios. The guard process of a pause passes the socket and the earlier settings of Nagios.
+ * ExecStopPost of the systemd unit knows neither.
+ */
 async function resume(path = findQuerySocket(), settings?: string): Promise<void> {
   if (path === undefined) return
   await (settings === undefined ? endForgottenPause(path, openLog()) : resumeNagios(path, settings, guardMs))
@@ -113,14 +116,20 @@ function prepareProcess(options: ServeOptions, registry: Loaders): [Runner, Log]
   return [new Runner(registry, limits, startThread, log), log]
 }
 
-/** After an upgrade, this process would answer differently than the executable. systemd starts the new one. */
+/**
+ * Waits until the executable is replaced or removed, and returns the line for the log.
+ * After an upgrade, this process would give other results than the executable. systemd starts the new one.
+ */
 async function waitForUpgrade(): Promise<string> {
   const started: string | undefined = identifyProgram()
   while (identifyProgram() === started) await sleep(5_000)
   return `stopping, because ${process.execPath} was ${identifyProgram() === undefined ? 'removed' : 'replaced'}`
 }
 
-/** Not by its ctime, which also changes with a new label or a hard link. */
+/**
+ * Identifies the executable by device, inode and mtime.
+ * The ctime is useless, because it also changes with a new label or a hard link.
+ */
 function identifyProgram(): string | undefined {
   const about = statOf(process.execPath)
   return about instanceof Error ? undefined : `${about.dev} ${about.ino} ${about.mtimeMs}`

@@ -1,3 +1,5 @@
+/** Reports the status of `lvs-checks serve`: on a Unix socket for `serve --status`, and to systemd. */
+
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { rmSync } from 'node:fs'
@@ -13,7 +15,7 @@ import type { Runner } from './runner/runner.ts'
 
 const socketIn = (folder: string) => join(folder, 'status')
 
-/** What this process does. It contains no command lines, so everybody may see it. */
+/** Describes what this process does. The result contains no command lines, so every user may see it. */
 export function describeWork(
   { turns, threads, connections, counts }: Runner,
   fronts: readonly Front[],
@@ -59,7 +61,7 @@ export function describeWork(
 
 const readLog = [inspect('Read the log', "journalctl -u 'lvs-checks@*'")]
 
-/** @throws EADDRINUSE if another process works in this folder */
+/** Serves the status on a Unix socket in the directory. Throws EADDRINUSE if another process uses this directory. */
 export async function offerStatus(folder: string, describe: () => Finding): Promise<Server> {
   if ((await askStatus(folder)).state === 'CRITICAL') rmSync(socketIn(folder), { force: true })
   const server = createServer(socket => {
@@ -86,7 +88,10 @@ export async function askStatus(folder: string): Promise<Finding> {
   }
 }
 
-/** A shell starts each systemd-notify, because a fork of this large process would double the cost. It ends with its input. */
+/**
+ * A shell loop that runs systemd-notify for each line of its input, and ends with that input.
+ * A fork of this large process would double the cost.
+ */
 const relay = 'while read -r status; do systemd-notify --ready "--status=$status" WATCHDOG=1; done'
 
 /**

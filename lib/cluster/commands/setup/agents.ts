@@ -1,4 +1,7 @@
-/** The steps of `lvs-checks ssh-setup`, with the login of the administrator. */
+/**
+ * Sets up and removes the agent on a host.
+ * These are the steps of `lvs-checks ssh-setup`, run with the login of the administrator.
+ */
 
 import { fix } from '@lvs/checks/core'
 import { quoteWord } from '@lvs/plugin/text'
@@ -18,7 +21,7 @@ import type { Machine } from './root-shell.ts'
 import type { Session } from './session.ts'
 import { matchDirectors, type SiteFile } from './site.ts'
 
-/** A host that needs the agent. Only a director has a machine already. */
+/** A host that needs the agent. Only a director has its `machine` at this point. */
 export interface Needed extends Target {
   readonly machine: Machine | undefined
 }
@@ -30,7 +33,7 @@ export interface AgentSettings {
   readonly opensDoor: boolean
 }
 
-/** @throws Refusal */
+/** Queries the directors for the hosts that need the agent. Throws `Refusal` if no director sends its description. */
 export async function findNeeded(
   session: Session,
   file: SiteFile,
@@ -54,7 +57,7 @@ export async function findNeeded(
   }))
 }
 
-/** Makes the keys, and lists the host for the undo. Returns the line that sets `shared`. */
+/** Creates the ssh keys, and records the host for the undo. Returns the shell line that sets the variable `shared`. */
 export function prepareKey(
   session: Session,
   address: string,
@@ -65,7 +68,7 @@ export function prepareKey(
   )
 }
 
-/** @throws Refusal */
+/** Sets up the agent and its ssh key on one host. Throws `Refusal` on failure. */
 export async function setUpAgent(
   session: Session,
   machine: Machine,
@@ -77,7 +80,7 @@ export async function setUpAgent(
   await new Keys(session, settings.owner).give(machine, target, steps)
 }
 
-/** @param keys the public keys to remove, one a line */
+/** Removes the setup of the agent from a host. `keys` are the public keys to remove, one per line. */
 export async function undoAgent(session: Session, machine: Machine, keys: string): Promise<void> {
   const script = `user=${setupUser} ours=${quoteWord(keys)}\n${undoSteps}`
   const { stderr } = await session.runScript(machine, script)

@@ -20,7 +20,10 @@ import { planSetupUndo } from './undo.ts'
 
 type ExitCode = Result['exitCode']
 
-/** `lvs-checks setup HOST …`: from the package on the monitoring host to a monitored cluster. It prints while it works. */
+/**
+ * `lvs-checks setup HOST …`: sets up the monitoring of a cluster, from a monitoring host that has only the package.
+ * It prints its progress.
+ */
 export async function runSetup(
   words: readonly string[],
   signal: AbortSignal,
@@ -47,7 +50,7 @@ export async function runSetup(
   }
 }
 
-/** @throws Refusal before the first change */
+/** Prints the plan, asks for confirmation, runs the steps and prints the result. Throws `Refusal` only before the first change. */
 async function converse(session: Session, options: SetupOptions): Promise<ExitCode> {
   const { terminal } = session
   const work: string = nameWork(options)
@@ -122,7 +125,7 @@ async function runSteps(
   return { failures, done }
 }
 
-/** It runs as the user of the monitoring system, so it shows what that will see. */
+/** Prints `lvs-checks status`. It runs as the user of the monitoring system, so it shows what that system will see. */
 async function showStatus(session: Session, { path }: SiteFile, user: string): Promise<ExitCode> {
   session.terminal.print('')
   session.terminal.print('$ sudo lvs-checks status')
@@ -132,7 +135,10 @@ async function showStatus(session: Session, { path }: SiteFile, user: string): P
   return Object.values(exitCodes).find(each => each === exitCode) ?? exitCodes.UNKNOWN
 }
 
-/** A RangeError is a text that a file cannot contain. Any other error is a mistake in this program. */
+/**
+ * Prints a `Refusal`, or a RangeError, which reports a text that a file cannot contain.
+ * Any other error is a bug, and is thrown again.
+ */
 function printFailure(terminal: Terminal, error: unknown): void {
   if (!(error instanceof Refusal || error instanceof RangeError)) throw error
   const { details = [], hint = [] } = error instanceof Refusal ? error : {}

@@ -9,9 +9,9 @@ import type { Login } from './machines.ts'
 import type { Machine } from './root-shell.ts'
 import type { Session } from './session.ts'
 
-/** A director on the command line. The setup never logs in to another one. */
+/** A director that is named on the command line. The setup never logs in to another one. */
 export interface NamedDirector {
-  /** As `init` takes it. It needs no user, because the setup logs in itself. */
+  /** The director as an argument for `lvs-checks init`. It needs no user, because the setup logs in itself. */
   readonly word: string
   readonly login: Login
   readonly machine: Machine
@@ -19,7 +19,10 @@ export interface NamedDirector {
   readonly aliases: readonly string[]
 }
 
-/** @throws Refusal */
+/**
+ * Parses the directors on the command line and resolves their names.
+ * Throws `Refusal` if none is given, or if a word is not a host.
+ */
 export function readDirectors(session: Session, words: readonly string[]): Promise<NamedDirector[]> {
   const all: string[] = [...new Set(words.flatMap(word => word.split(',')).filter(word => word !== ''))]
   if (all.length === 0) throw new Refusal('no director is given: lvs-checks setup lvs1 lvs2')
@@ -49,7 +52,10 @@ export function readDirectors(session: Session, words: readonly string[]): Promi
   )
 }
 
-/** The director for the first of these names that fits one. A name on the command line comes before its address. */
+/**
+ * Returns the director that has one of these names.
+ * A match with its name on the command line has priority over its other names and addresses.
+ */
 export function findDirector(
   directors: readonly NamedDirector[],
   ...names: readonly (string | undefined)[]

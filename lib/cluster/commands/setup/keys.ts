@@ -1,4 +1,7 @@
-/** Gives a host its key, in the same steps as the script of `lvs-checks ssh-setup`. */
+/**
+ * Installs and removes the ssh key of the monitoring host on other hosts, in the same steps as the script of
+ * `lvs-checks ssh-setup`.
+ */
 
 import { quoteWord, quoteWords } from '@lvs/plugin/text'
 import { locateHostKeys, setupUser } from '#site/file/ssh-login.ts'
@@ -19,7 +22,7 @@ export class Keys {
     this.#owner = owner
   }
 
-  /** Runs a script on this host, with the functions for keys. */
+  /** Runs a script on this host, with the shell functions for keys defined. */
   run(script: string): Promise<string> {
     return this.#session.runHere(
       `owner=${quoteWord(this.#owner)}\n${ownKeyFunctions}\n${newKeyFunctions}\n${script}`,
@@ -27,9 +30,9 @@ export class Keys {
   }
 
   /**
-   * The host sends its host keys through the connection of the administrator, which ssh has verified.
-   * @param steps add the key there, and end with `report_keys`
-   * @throws Refusal
+   * Installs the key on a host, tests the login and saves the host keys.
+   * The host sends those through the connection of the administrator, which ssh has verified.
+   * `steps` is a script that adds the key there, and ends with `report_keys`. Throws `Refusal` on failure.
    */
   async give(
     machine: Machine,
@@ -52,7 +55,7 @@ ${hasOldKey ? 'cat $key.pub' : `settle_host ${quoteWord(address)}`}`)
     if (hasOldKey) await this.removeOld(machine, address, key)
   }
 
-  /** @param kept public keys, one a line */
+  /** Removes our old keys from a host. `kept` are the public keys that stay, one per line. */
   async removeOld(machine: Machine, address: string, kept: string): Promise<void> {
     const ours: string = await this.run('list_our_keys')
     await this.#session.runScript(

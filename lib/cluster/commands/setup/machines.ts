@@ -1,3 +1,5 @@
+/** Runs shell commands for `lvs-checks setup`: on this host, or on another one with the administrator's own ssh. */
+
 import { spawn, spawnSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { text } from 'node:stream/consumers'
@@ -11,7 +13,10 @@ export type Login = Pick<TypedHost, 'host' | 'user' | 'port'>
 
 export const thisMachine: Machine = { name: 'this host', start: line => spawn('/bin/sh', ['-c', line]) }
 
-/** The configuration of the user may be meant for a terminal. No option here concerns host keys or the login. */
+/**
+ * Options that override the ssh configuration of the user, which may be meant for a terminal.
+ * None of them concerns host keys or authentication.
+ */
 const settings: readonly string[] = [
   ...[
     'RemoteCommand=none',
@@ -23,7 +28,7 @@ const settings: readonly string[] = [
   ...['ConnectTimeout=15', 'ServerAliveInterval=15', 'ControlMaster=auto', 'ControlPersist=300'],
 ]
 
-/** The ssh of the administrator. It keeps one connection to each host, so that it asks for a passphrase only once. */
+/** The ssh connections of the administrator. It keeps one to each host, so that ssh asks for a passphrase only once. */
 export class Connections implements Disposable {
   // The path of a socket must be short.
   readonly #folder: string = mkdtempSync('/tmp/lvs-checks-setup-')

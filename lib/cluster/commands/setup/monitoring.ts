@@ -1,3 +1,5 @@
+/** Detects Nagios or Icinga 2 on this host, with the paths and commands that `lvs-checks setup` needs. */
+
 import { existsSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { type Action, fix, inspect, listSystems, orElse, systems } from '@lvs/checks/core'
@@ -17,13 +19,13 @@ export interface Monitoring {
   readonly title: string
   readonly unit: string
   readonly user: string
-  /** Its main file. */
+  /** Its main configuration file. */
   readonly main: string
-  /** For the objects. */
+  /** The directory for the generated objects. */
   readonly folder: string
   /** The command that verifies its whole configuration. */
   readonly verify: string
-  /** The folders that contain the definitions of its hosts. */
+  /** The files or directories that contain the definitions of its hosts. */
   readonly sources: readonly string[]
   readonly isRunning: boolean
   readonly startsAtBoot: boolean
@@ -31,12 +33,12 @@ export interface Monitoring {
 }
 
 export const icingaData: string = '/var/lib/icinga2'
-/** It only exists while the setup waits for results. */
+/** A configuration file of Icinga 2 that only exists while the setup waits for results. */
 export const icingaListener: string = `${dirname(usualIcingaMain)}/features-enabled/lvs-checks-setup.conf`
 
 /**
- * Finds the monitoring system. If this host has both, the one that runs counts.
- * @throws Refusal
+ * Finds the monitoring system. If this host has both, it chooses the one that runs.
+ * Throws `Refusal` if there is none, or no clear choice.
  */
 export async function findMonitoring(
   format: string | undefined,
@@ -66,8 +68,8 @@ export async function findMonitoring(
 }
 
 /**
- * The nagios.cfg of Red Hat includes no folder.
- * @throws Refusal
+ * Throws `Refusal` if nagios.cfg does not include the directory of the objects.
+ * The nagios.cfg of Red Hat includes no directory.
  */
 export function refuseUnreadFolder({ format, main, folder }: Monitoring): void {
   const text: string = format === 'nagios' ? readText(main) : ''
@@ -135,7 +137,7 @@ export function adviseLog(unit: string): Action {
   return inspect('Read its log', `sudo journalctl -u ${unit} -n 30`)
 }
 
-/** A line of the shell with which root runs this program as the user of the monitoring system. */
+/** Returns the shell command with which root runs this program as the user of the monitoring system. */
 export function renderCallAs(user: string, ...words: readonly string[]): string {
   return quoteWords(['runuser', '-u', user, '--', ...ownWords, ...words])
 }

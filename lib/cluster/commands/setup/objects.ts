@@ -1,4 +1,4 @@
-/** The steps that concern Nagios or Icinga 2. */
+/** The steps of `lvs-checks setup` that write or remove the object definitions of Nagios or Icinga 2. */
 
 import { fix, type Hint } from '@lvs/checks/core'
 import { quoteWord, quoteWords } from '@lvs/plugin/text'
@@ -9,6 +9,7 @@ import { locateRecords, type Start } from './record.ts'
 import type { Session, Step } from './session.ts'
 import type { SiteFile } from './site.ts'
 
+/** Plans the step that writes the objects and reloads the monitoring system. */
 export function planObjects(session: Session, monitoring: Monitoring, { cluster, path }: SiteFile): Step {
   const { format, title, folder, unit, isRunning } = monitoring
   const stamp: string = locateRecords(cluster).reload
@@ -33,9 +34,9 @@ systemctl -q is-active ${unit} || run systemctl start ${unit}`,
 }
 
 /**
- * The objects stay if the monitoring system rejects its configuration without them. The reload is a step of its own,
- * because it also reports a configuration that was invalid before.
- * @param monitoring undefined if somebody has removed it
+ * Plans the steps that remove the objects. They stay if the monitoring system rejects its configuration without them.
+ * The reload is a step of its own, because it also reports a configuration that was invalid before.
+ * `monitoring` is undefined if the monitoring system was uninstalled.
  */
 export function planObjectsUndo(
   session: Session,
@@ -82,8 +83,8 @@ function locateFile({ format, folder }: Pick<Monitoring, 'format' | 'folder'>, n
 }
 
 /**
- * Only root may look into the folders of Icinga 2.
- * @throws Refusal if the folder is missing
+ * True if the object file of the cluster exists. It runs a script, because only root may read the directories of Icinga 2.
+ * Throws `Refusal` if the directory is missing.
  */
 export async function hasObjects(
   session: Session,
@@ -95,7 +96,10 @@ ls ${quoteWord(locateFile(monitoring, cluster))} 2>/dev/null || true`
   return (await session.runHere(script, [fix('Create it, or name another directory with -o')])) !== ''
 }
 
-/** Nagios ends if it reloads a broken configuration. Somebody else may have changed its files. */
+/**
+ * Returns the shell line that verifies the configuration before a reload.
+ * Nagios exits if it reloads a broken one, and somebody else may have changed its files.
+ */
 export function renderVerification({ verify }: Monitoring): string {
   return `step=${quoteWord(verify)}; ${verify} >&2`
 }
@@ -104,7 +108,7 @@ function adviseReload({ title, unit }: Monitoring): Hint {
   return [fix(`Correct the configuration of ${title}`), adviseLog(unit)]
 }
 
-/** Those of these hosts that the configuration of the user defines already. Ours would be duplicates. */
+/** Returns those of these hosts that the user's configuration already defines. Generated objects for them would be duplicates. */
 export async function findExistingHosts(
   session: Session,
   monitoring: Monitoring,

@@ -1,3 +1,5 @@
+/** Chooses the .deb or .rpm of this project for a host and installs it, for `lvs-checks setup --package`. */
+
 import { readFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import { fix, systems } from '@lvs/checks/core'
@@ -11,9 +13,9 @@ import { runAsAdmin } from './machines.ts'
 import type { Machine } from './root-shell.ts'
 import type { Session } from './session.ts'
 
-/** What a host shows without sudo. */
+/** The facts about a host that can be read without sudo. */
 export interface HostFacts {
-  /** That of our package. */
+  /** The installed version of lvs-checks. */
   readonly version: string | undefined
   readonly format: 'deb' | 'rpm'
   /** As `uname -m` prints it. */
@@ -30,25 +32,25 @@ export interface PackageFile {
 
 /** The first bytes of each format. */
 const signatures = { deb: '!<arch>\ndebian-binary', rpm: '\xed\xab\xee\xdb' } as const
-/** The words for each processor in the names of packages. */
+/** How the file name of a package spells each processor architecture. */
 const processors: Readonly<Record<string, RegExp>> = { x86_64: /amd64|x86_64/, aarch64: /arm64|aarch64/ }
 
-/** A host without a package mirror can still install the file itself. */
+/** Installer options with which a host without a package mirror can still install the file itself. */
 const withoutMirror = {
   deb: '--no-install-recommends',
   rpm: "--setopt=install_weak_deps=False '--disablerepo=*'",
 } as const
-/** The words of dnf, rpm and dpkg about our file. grep reads this pattern too. */
+/** Matches the messages with which dnf, rpm and dpkg reject the signature of our package. grep reads this pattern too. */
 const unsigned: RegExp =
   /lvs\.rpm is not (signed|installed|trusted)|nagios-plugins-lvs.* does not verify: .*signature|verification on package .*lvs\.deb failed/i
 
-/** A profile of the shell may print other lines. */
+/** The script that prints the `HostFacts`. Each line begins with "fact", because a shell profile may print other lines. */
 const factsScript: string = `echo "fact version $(lvs-checks --version 2>/dev/null)"
 echo "fact processor $(uname -m)"
 command -v ${systems.debian.installer} >/dev/null && echo 'fact format deb'
 sed 's/^/fact table /' /proc/net/ip_vs 2>/dev/null`
 
-/** @throws Refusal if the login fails */
+/** Reads the facts of a host. Throws `Refusal` if the login fails. */
 export async function readFacts(machine: Machine): Promise<HostFacts> {
   const output: string = await runAsAdmin(machine, factsScript)
   const read = (name: string): string[] => output.match(new RegExp(`(?<=^fact ${name} ).*`, 'gm')) ?? []
@@ -60,7 +62,7 @@ export async function readFacts(machine: Machine): Promise<HostFacts> {
   }
 }
 
-/** @throws Refusal */
+/** Reads a package file. Throws `Refusal` if it is unreadable, or neither a .deb nor an .rpm. */
 export function readPackage(path: string): PackageFile {
   let content: Buffer
   try {
@@ -75,8 +77,8 @@ export function readPackage(path: string): PackageFile {
 }
 
 /**
- * The file to install on a host. undefined if it has this version or a newer one.
- * @throws Refusal if no file fits
+ * Returns the file to install on a host; undefined if the host has this version or a newer one.
+ * Throws `Refusal` if no file fits.
  */
 export function choosePackage(
   host: string,
@@ -98,7 +100,7 @@ export function choosePackage(
   ])
 }
 
-/** The host notes the new packages, for the undo. */
+/** Copies a package to a host and installs it. The host records the new packages, for the undo. */
 export async function installPackage(session: Session, machine: Machine, file: PackageFile): Promise<void> {
   const copy = `folder=$(mktemp -d) && chmod 755 "$folder" && cat >"$folder/lvs.${file.format}" && echo "folder $folder"`
   const copied = await session.runAsRoot(machine, { line: `umask 022; ${copy}`, input: file.content })
@@ -129,7 +131,7 @@ ${grantFunctions}
     })
 }
 
-/** @param lines the last ones of the installer */
+/** Returns an error if the last lines of the installer say that it rejects the signature of the package. */
 export function explainUnsigned(host: string, path: string, lines: readonly string[]): Refusal | undefined {
   const reasons: string[] = lines.filter(line => unsigned.test(line))
   if (reasons.length === 0) return undefined

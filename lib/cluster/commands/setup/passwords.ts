@@ -6,7 +6,10 @@ const maxTries: number = 3
 export class Passwords {
   readonly #terminal: Terminal
   readonly #byHost = new Map<string, string>()
-  /** The first one that a sudo has accepted. One that the administrator types later is only for its host. */
+  /**
+   * The first password that sudo has accepted, which is tried on all hosts.
+   * One that the administrator types later is only for its host.
+   */
   #common: string | undefined
 
   constructor(terminal: Terminal) {
@@ -14,8 +17,8 @@ export class Passwords {
   }
 
   /**
-   * The answer to a question of sudo. undefined gives up.
-   * @param rejected how many answers this sudo has rejected
+   * Returns the password for a prompt of sudo, or undefined to give up.
+   * `rejected` is the number of passwords that this sudo has rejected.
    */
   async find(host: string, rejected: number): Promise<string | undefined> {
     if (rejected >= maxTries) return undefined
@@ -28,7 +31,7 @@ export class Passwords {
     return password
   }
 
-  /** The sudo of this host has accepted the last answer. */
+  /** Records that sudo on this host has accepted the last password. */
   confirm(host: string): void {
     this.#common ??= this.#byHost.get(host)
   }

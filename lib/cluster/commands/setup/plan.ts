@@ -1,3 +1,5 @@
+/** Builds the steps of `lvs-checks setup`: packages, site file, agents, objects, `lvs-checks serve` and a final test. */
+
 import { existsSync } from 'node:fs'
 import { basename } from 'node:path'
 import { fix, systems } from '@lvs/checks/core'
@@ -43,14 +45,11 @@ export interface Plan {
   begin(): Promise<void>
   /** The user as whom `status` runs at the end. */
   readonly statusUser?: string
-  /** What the administrator still has to do. It is complete after the steps. */
+  /** Lists what the administrator still has to do. The list is complete only after the steps. */
   listAdvice(): string[]
 }
 
-/**
- * Logs in to the directors, but changes nothing.
- * @throws Refusal
- */
+/** Builds the plan of a setup. It logs in to the directors, but changes nothing. Throws `Refusal` if the setup is impossible. */
 export async function planSetup(
   session: Session,
   options: SetupOptions,
@@ -115,7 +114,10 @@ ${isSettled ? `: >>${sharedRecords.serveSettled}` : ''}`)
   }
 }
 
-/** A later run uses the system and the folder of the first one. Other ones would get a second copy of the objects. */
+/**
+ * Chooses the monitoring system and the directory of the objects.
+ * A later run uses those of the first one, because others would get a second copy of the objects.
+ */
 async function chooseMonitoring(
   { monitoring, out }: SetupOptions,
   { cluster }: SiteFile,
@@ -148,7 +150,7 @@ function planInstall(session: Session, machine: Machine, file: PackageFile | und
   ]
 }
 
-/** The steps for the agents. The first one asks the directors what each host needs. */
+/** Plans the steps that set up the agents. The first step queries the directors for what each host needs. */
 class Agents {
   /** Names the hosts that this run has left with an old key. */
   aboutOldKey: string[] = []
@@ -257,7 +259,10 @@ function adviseMonitoring(
   ]
 }
 
-/** All real servers begin without an agent. So the monitoring is right, however far the setup gets. */
+/**
+ * Plans the step that writes a new site file.
+ * It marks all real servers as without an agent, so the monitoring is correct however far the setup gets.
+ */
 async function planSite(
   session: Session,
   { path, cluster }: SiteFile,
@@ -315,7 +320,7 @@ write ${quoteWord(path)} ${quoteWord(text.trimEnd())}`)
   }
 }
 
-/** How the administrator would log in to each host, by its name in the site file. The directors come first, in their order. */
+/** Returns the administrator's login for each host, by its name in the site file. The directors come first, in their order. */
 async function listLogins(
   session: Session,
   found: Draft,
@@ -335,7 +340,10 @@ async function listLogins(
   return logins
 }
 
-/** The name of a director may be in DNS, although HostName leads ssh elsewhere. */
+/**
+ * Sets the address of a director to the HostName from the ssh configuration, if that differs.
+ * Its name may be in DNS although HostName leads ssh elsewhere.
+ */
 async function addTarget(
   session: Session,
   director: Draft['directors'][number],

@@ -1,4 +1,4 @@
-/** The real servers that the plan lists. The setup logs in to no other one. */
+/** Finds the real servers for `lvs-checks setup --real-servers`, and the ssh name by which the administrator logs in to each. */
 
 import { globSync } from 'node:fs'
 import { homedir } from 'node:os'
@@ -24,15 +24,16 @@ import type { Machine } from './root-shell.ts'
 import type { Session } from './session.ts'
 import { askWithoutSite, matchDirectors, type SiteFile } from './site.ts'
 
+/** A real server that the plan lists. The setup logs in to no other one. */
 export interface ListedServer {
   readonly address: string
-  /** `web1 (192.0.2.21)` */
+  /** Its name in the plan, such as `web1 (192.0.2.21)`. */
   readonly title: string
   readonly login: Login
   readonly machine: Machine
 }
 
-/** Does some work with the directors of the site file. That file then has an agent on each real server. */
+/** Runs work that queries the directors of the site file. The work sees that file as if each real server had an agent. */
 export async function askWithSite<Answer>(
   session: Session,
   { path, site }: SiteFile,
@@ -44,7 +45,7 @@ export async function askWithSite<Answer>(
   return session.ask(find, work, new Map([[path, removeAgentMarks(await session.readText(path))]]))
 }
 
-/** Asks the directors for the addresses of their real servers. That needs our package there. */
+/** Queries the directors for the addresses of their real servers. That needs our package there. */
 export async function askForAddresses(
   session: Session,
   file: SiteFile,
@@ -63,7 +64,10 @@ export async function askForAddresses(
   })
 }
 
-/** Without our package, only the table of the kernel shows them. It lacks sorry servers, and servers that are down. */
+/**
+ * Reads the addresses of the real servers from the IPVS tables, the only source without our package.
+ * The tables lack sorry servers, and servers that are down.
+ */
 export function readAddresses(facts: readonly HostFacts[], directors: readonly NamedDirector[]): string[] {
   const services = facts.flatMap(({ table }) => [
     ...(parseTable(table, 'proc').table?.services.values() ?? []),
@@ -72,7 +76,7 @@ export function readAddresses(facts: readonly HostFacts[], directors: readonly N
   return [...addresses].filter(each => !isOfLoopback(each) && findDirector(directors, each) === undefined)
 }
 
-/** The user and the port, each only if all directors have the same. */
+/** Returns the user and the port of the directors, each only if all of them have the same. */
 export function findCommonLogin(directors: readonly NamedDirector[]): Omit<Login, 'host'> {
   const findCommon = <Value>(values: readonly Value[]) => (new Set(values).size === 1 ? values[0] : undefined)
   return {
@@ -81,7 +85,10 @@ export function findCommonLogin(directors: readonly NamedDirector[]): Omit<Login
   }
 }
 
-/** Chooses for each address the name by which the administrator logs in. They get the user and the port of the directors. */
+/**
+ * Chooses for each address the name by which the administrator logs in.
+ * The real servers get the user and the port of the directors.
+ */
 export function listServers(
   session: Session,
   addresses: readonly string[],
@@ -111,7 +118,7 @@ export function listServers(
   )
 }
 
-/** The names in ~/.ssh/config, each with the host that it stands for. */
+/** Returns the Host names in ~/.ssh/config, each with the host that it stands for. */
 function readAliases({ probes, deadline }: Context): Promise<{ alias: string; target: string }[]> {
   const folder = `${homedir()}/.ssh`
   const main: string = readText(`${folder}/config`)
@@ -133,7 +140,7 @@ function readAliases({ probes, deadline }: Context): Promise<{ alias: string; ta
   }))
 }
 
-/** Those of these names whose host key ssh knows. */
+/** Returns those of these names whose host key ssh knows. */
 async function listKnown(names: readonly string[], { probes, deadline }: Context): Promise<string[]> {
   const known: string[] = []
   for (const name of names.filter(each => /^\w[\w.-]*$/.test(each))) {
@@ -149,7 +156,7 @@ async function listKnown(names: readonly string[], { probes, deadline }: Context
   return known
 }
 
-/** The first of these names with which ssh reaches this address. A short name may belong to a host of another domain. */
+/** Returns the first of these names with which ssh reaches this address. A short name may belong to a host of another domain. */
 async function findLeading(
   names: readonly string[],
   address: string,

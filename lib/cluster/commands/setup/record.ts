@@ -1,4 +1,7 @@
-/** What the setup has made on the monitoring host. Each file is written before its change, so an undo finds half-done work too. */
+/**
+ * The directory that records what the setup has changed on the monitoring host.
+ * Each file is written before its change, so an undo finds half-done work too.
+ */
 
 import * as z from 'zod'
 import { monitoringSystems } from '#site/options/monitored.ts'
@@ -7,22 +10,23 @@ import { listFolder, readText } from '../objects/publish/survey.ts'
 
 export const recordFolder: string = '/var/lib/lvs-checks-monitoring'
 
-/** All clusters share these. */
+/** The record files that all clusters share. */
 export const sharedRecords = {
-  /** The unit that the setup has switched on. */
+  /** Names the systemd unit that the setup has enabled. */
   serve: `${recordFolder}/serve`,
-  /** From now on, only the user switches serve on. */
+  /** If this file exists, only the user enables `lvs-checks serve`, not a later setup. */
   serveSettled: `${recordFolder}/serve-settled`,
-  /** The setup has made the CA of Icinga 2. */
+  /** Exists if the setup has created the CA of Icinga 2. */
   authority: `${recordFolder}/authority`,
 } as const
 
 const startEnding: string = '.json'
 
+/** The paths of the record files of one cluster. */
 export interface Records {
-  /** It exists as soon as the setup has begun. */
+  /** Exists as soon as the setup has begun. */
   readonly start: string
-  /** It is as old as the last reload. */
+  /** Its mtime is the time of the last reload. */
   readonly reload: string
   /** A copy of the site file, if the setup has written it. */
   readonly site: string
@@ -49,18 +53,17 @@ export function hasOtherCluster(cluster: string): boolean {
 const startSchema = z.object({
   format: z.enum(monitoringSystems),
   folder: z.string(),
+  /** True if the setup enables the privileged helper on the hosts. */
   opensDoor: z.boolean(),
-  /** Somebody has made these by hand, before the first setup. */
+  /** True if the objects existed before the first setup, made by hand. */
   hadObjects: z.boolean(),
+  /** True if agents existed before the first setup, made by hand. */
   hadAgents: z.boolean(),
 })
 
 export type Start = z.output<typeof startSchema>
 
-/**
- * undefined if no setup of this cluster has begun.
- * @throws Refusal
- */
+/** Loads the record of the first setup of a cluster; undefined if none has begun. Throws `Refusal` if the file is damaged. */
 export function readStart(cluster: string): Start | undefined {
   const path: string = locateRecords(cluster).start
   const text: string = readText(path)

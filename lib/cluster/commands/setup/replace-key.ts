@@ -22,7 +22,7 @@ import type { Machine } from './root-shell.ts'
 import type { Session, Step } from './session.ts'
 import { matchDirectors, type SiteFile } from './site.ts'
 
-/** @throws Refusal */
+/** Builds the plan of `lvs-checks setup --replace-key`. Throws `Refusal` if this host has no record of a setup for the cluster. */
 export async function planNewKey(
   session: Session,
   _: SetupOptions,
@@ -88,7 +88,7 @@ function planHolder(keys: Keys, holder: KeyHolder, machine: Machine): Step {
   }
 }
 
-/** A real server, or a host of another cluster. Its site file knows its port. */
+/** Opens the connection to a real server, or to a host of another cluster. The port comes from the site file of that host. */
 async function openOther(
   session: Session,
   { address, port, site }: KeyHolder,

@@ -1,3 +1,5 @@
+/** Runs shell commands as root on a host for `lvs-checks setup`, and answers the password prompts of sudo. */
+
 import type { ChildProcessWithoutNullStreams } from 'node:child_process'
 import { addAbortListener, once } from 'node:events'
 import { fix, type Hint } from '@lvs/checks/core'
@@ -6,19 +8,19 @@ import { quoteWords } from '@lvs/plugin/text'
 import { Refusal } from '#site/options/refusal.ts'
 import type { Passwords } from './passwords.ts'
 
-/** This host, or one to which the administrator logs in. */
+/** A host on which the setup runs commands: this one, or one to which the administrator logs in. */
 export interface Machine {
   readonly name: string
-  /** Starts a line of the shell there, as the administrator. */
+  /** Starts a shell command there, as the administrator. */
   start(line: string): ChildProcessWithoutNullStreams
-  /** Why no shell has started, if ssh has ended with this message. */
+  /** Explains why no shell has started, from the last message of ssh. */
   explainSilence?(message: string): Refusal
 }
 
 export interface RootCall {
   readonly line: string
   readonly input?: string | Buffer
-  /** Gets each change as it happens. The scripts print those on stderr, after a plus. */
+  /** Called for each change as it happens. The scripts print those on stderr, after a plus sign. */
   readonly onChange?: (change: string) => void
   readonly signal?: AbortSignal
 }
@@ -29,9 +31,8 @@ const outputLimit: number = 64_000_000
 const messageLimit: number = 100_000
 
 /**
- * Runs a line as root. sudo only gets a password while it asks for one, and the input only follows when the shell of root has
- * greeted. So no other program can read the password.
- * @throws Refusal if the login or sudo fails
+ * Runs a shell command as root. sudo only gets a password while it prompts for one, and the input only follows after the
+ * root shell has printed `greeting`. So no other program can read the password. Throws `Refusal` if the login or sudo fails.
  */
 export async function runAsRoot(
   machine: Machine,

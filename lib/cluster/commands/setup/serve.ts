@@ -1,4 +1,4 @@
-/** The steps that switch `lvs-checks serve` on and off. */
+/** The steps of `lvs-checks setup` that enable and disable the service `lvs-checks serve`. */
 
 import { existsSync } from 'node:fs'
 import { defaultsOf } from '@lvs/plugin/runner'
@@ -9,10 +9,12 @@ import { adviseLog, icingaData, type Monitoring, renderCallAs } from './monitori
 import { hasOtherCluster, sharedRecords } from './record.ts'
 import type { Session, Step } from './session.ts'
 
+/** The directories of the CA and of the certificates of Icinga 2. */
 const [authority, certificates] = [`${icingaData}/ca`, `${icingaData}/certs`]
 
 /**
- * Icinga 2 only trusts what its CA has signed. `icinga2 api setup` would make one too, but it also opens a port.
+ * A script that creates the CA of Icinga 2 if there is none, because Icinga only trusts what its CA has signed.
+ * `icinga2 api setup` would create one too, but it also opens a port.
  * A satellite has the certificate of a CA, but not its key.
  */
 const makeAuthority: string = `if [ ! -e ${certificates}/ca.crt ]; then
@@ -36,7 +38,10 @@ const aboutIcinga: readonly string[] = [
   `serve listens on 127.0.0.1:${defaultsOf(serveOptions).port}. If Icinga 2 cannot connect there, disable it again.`,
 ]
 
-/** Nothing if serve cannot work here, if it is on, or if the user has switched it off after an earlier setup. */
+/**
+ * Plans the step that enables `lvs-checks serve`.
+ * There is none if serve cannot work here, if it is enabled, or if the user has disabled it after an earlier setup.
+ */
 export async function planServe(
   session: Session,
   { format, user, canUseServe }: Monitoring,
@@ -64,7 +69,10 @@ ${renderServeWait(user)}`
   ]
 }
 
-/** One command. If serve runs, it waits until serve works for the monitoring system, or prints why it does not. */
+/**
+ * Returns one shell command.
+ * If serve runs, the command waits until serve works for the monitoring system, or prints why it does not.
+ */
 export function renderServeWait(user: string): string {
   const status: string = renderCallAs(user, 'serve', '--status')
   return `if systemctl -q is-active ${quoteWord(`lvs-checks@${user}`)}; then
@@ -76,7 +84,10 @@ export function renderServeWait(user: string): string {
 fi`
 }
 
-/** Switches serve off if the setup has switched it on. Otherwise the CheckCommands avoid it by themselves. */
+/**
+ * Handles a `lvs-checks serve` that Icinga 2 cannot reach: disables it if the setup has enabled it.
+ * Otherwise the CheckCommands avoid it by themselves.
+ */
 export async function giveUpServe(session: Session, output: string): Promise<void> {
   session.report(output)
   await session.runHere(`${disableServe}\nrm -f ${sharedRecords.serve}`)
@@ -85,7 +96,10 @@ export async function giveUpServe(session: Session, output: string): Promise<voi
   )
 }
 
-/** Nothing while another cluster has a setup. */
+/**
+ * Plans the step that disables `lvs-checks serve` and removes the CA that the setup has created.
+ * There is none while another cluster has a setup.
+ */
 export function planServeUndo(session: Session, cluster: string): Step[] {
   const isMade: boolean = [sharedRecords.serve, sharedRecords.authority].some(path => existsSync(path))
   if (!isMade || hasOtherCluster(cluster)) return []

@@ -19,36 +19,36 @@ export interface Program extends SetupSurroundings {
   readonly loaders: Loaders
 }
 
-/** One line of the plan. */
+/** One step of the setup, which is one numbered line of the plan. */
 export interface Step {
   readonly title: string
   /** Further lines of the plan. */
   readonly details?: readonly string[]
-  /** The next steps do not need this one. */
+  /** True if the setup continues after this step has failed. */
   readonly mayFail?: boolean
-  /** It is skipped unless all these steps have succeeded. */
+  /** This step is skipped unless all these steps have succeeded. */
   readonly needs?: readonly Step[]
   /** For an undo: what is left if this step fails or is skipped. */
   readonly left?: string
-  /** @throws Refusal */
+  /** Performs the step. Throws `Refusal` on failure. */
   run(): Promise<void>
 }
 
 const fileLimit: number = 4_000_000
 const askingSeconds: number = 120
-/** For the scripts on this host. Those for other hosts begin with `hostStart`. */
+/** The start of each script that runs on this host. Those for other hosts begin with `hostStart`. */
 const localStart: string = `set -e; umask 022; PATH=$PATH:/usr/sbin:/sbin
 trap '[ $? = 0 ] || echo "failed step: $step"' EXIT
 run() { step=$*; printf '+ %s\\n' "$step" >&2; "$@" >&2; }
 ${writeFunction}`
 
-/** All that one run of the setup does outside of its process. */
+/** The I/O of one run of `lvs-checks setup`: the terminal, ssh, sudo and scripts. */
 export class Session implements Disposable {
   readonly connections = new Connections()
   readonly terminal: Terminal
   readonly program: Program
   readonly signal: AbortSignal
-  /** For the end of the output. */
+  /** Notes that are printed at the end of the output. */
   readonly notes: string[] = []
   hasChanged: boolean = false
   readonly #passwords: Passwords
@@ -64,7 +64,10 @@ export class Session implements Disposable {
     this.connections[Symbol.dispose]()
   }
 
-  /** The administrator may have closed a site file to all but root and the monitoring system. */
+  /**
+   * Wraps the probes so that they read a site file with sudo if access is denied.
+   * The administrator may have restricted it to root and the monitoring system.
+   */
   #addSudo(probes: Probes): Probes {
     const readFile: Probes['readFile'] = async (path, ...limits) => {
       const own = await probes.readFile(path, ...limits)
@@ -75,7 +78,7 @@ export class Session implements Disposable {
     return { ...probes, readFile }
   }
 
-  /** Empty if the file is missing. */
+  /** Reads a file. Returns an empty string if it is missing. */
   async readText(path: string): Promise<string> {
     const content = await this.program.probes.readFile(path, fileLimit)
     return content.ok ? content.value.toString() : ''
@@ -91,7 +94,7 @@ export class Session implements Disposable {
     for (const line of lines) if (line !== '') this.terminal.print(`      ${line}`)
   }
 
-  /** @throws Refusal if the login or sudo fails */
+  /** Runs a shell command as root, and prints its changes. Throws `Refusal` if the login or sudo fails. */
   runAsRoot(machine: Machine, call: RootCall): Promise<CommandResult> {
     if (this.signal.aborted) throw new Refusal('the setup was stopped')
     const onChange = (change: string): void => {
@@ -101,12 +104,12 @@ export class Session implements Disposable {
     return runAsRoot(machine, this.#passwords, { onChange, signal: this.signal, ...call })
   }
 
-  /** Lets sudo ask for its password, before any time limit runs. */
+  /** Lets sudo prompt for its password on each host, before any timeout runs. */
   async becomeRoot(machines: readonly Machine[]): Promise<void> {
     for (const machine of machines) await this.runAsRoot(machine, { line: 'true' })
   }
 
-  /** @throws Refusal that names the failed step of the script */
+  /** Runs a script as root. Throws a `Refusal` that names the failed step of the script. */
   async runScript(machine: Machine, script: string, hint?: Hint): Promise<CommandResult> {
     const result: CommandResult = await this.runAsRoot(machine, { line: 'exec sh', input: `${script}\n` })
     if (result.exitCode === 0) return result
@@ -136,8 +139,9 @@ export class Session implements Disposable {
   }
 
   /**
-   * Does some work that asks directors. It can only reach the machines that `find` returns, whatever the directors describe.
-   * @param files replace those on the disk
+   * Runs work that queries directors.
+   * The work can only reach the machines that `find` returns, whatever the directors describe.
+   * It reads `files` instead of those on the disk.
    */
   async ask<Answer>(
     find: (address: string) => Machine | undefined,
@@ -155,7 +159,7 @@ export class Session implements Disposable {
         const machine: Machine | undefined = find(address)
         if (machine === undefined) return failure('denied', 'it is not on the command line')
         try {
-          // A question must leave no file there.
+          // A query must leave no file there.
           const withoutStore = `export LVS_CHECKS_CACHE=/dev/null; ${line}`
           return success(await this.runAsRoot(machine, { line: withoutStore, signal: ended.signal }))
         } catch (error) {

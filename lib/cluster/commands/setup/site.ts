@@ -30,8 +30,8 @@ export interface SiteFile {
 }
 
 /**
- * Finds the file by the name of the cluster, or else by its directors.
- * @throws Refusal
+ * Finds the site file by the name of the cluster, or else by its directors.
+ * Throws `Refusal` if the result is ambiguous, or if the usual path belongs to another cluster.
  */
 export async function findSiteFile(
   cluster: string | undefined,
@@ -72,7 +72,7 @@ function findInSite(given: SiteDirector, directors: readonly NamedDirector[]): N
   return findDirector(directors, given.name, given.address)
 }
 
-/** The directors of the site file by their addresses, each with its name on the command line. */
+/** Maps the address of each director in the site file to the same director on the command line. */
 export function matchDirectors(
   site: Site,
   directors: readonly NamedDirector[],
@@ -81,7 +81,7 @@ export function matchDirectors(
   return new Map(all.map(({ address, given }) => [address, findInSite(given, directors)]))
 }
 
-/** @throws Refusal unless the command line and the site file have the same directors */
+/** Throws `Refusal` unless the command line and the site file have the same directors. */
 export function refuseOtherDirectors({ path, site }: SiteFile, directors: readonly NamedDirector[]): void {
   if (site === undefined) return
   const matched = matchDirectors(site, directors)
@@ -98,7 +98,7 @@ export function refuseOtherDirectors({ path, site }: SiteFile, directors: readon
     ])
 }
 
-/** @throws Refusal if this cluster needs the steps by hand */
+/** Throws `Refusal` if this cluster needs a manual setup, for example because it uses NRPE or satellites of Icinga 2. */
 export function refuseOtherWays({ path, site }: SiteFile): void {
   if (site === undefined) return
   const byHand = fix('Use the steps by hand', 'lvs-checks docs setup')
@@ -114,13 +114,16 @@ export function refuseOtherWays({ path, site }: SiteFile): void {
     ])
 }
 
-/** The options of a look at directors that no site file names yet. */
+/** Returns the options for a snapshot of directors that no site file names yet. */
 export function askWithoutSite(cluster: string, directors: readonly NamedDirector[]) {
   const config: string[] = directors.map(({ word }) => word)
   return { ...defaultsOf({ ...commonOptions, ...clusterOptions }), cluster, config, ssh: true }
 }
 
-/** From then on, the monitoring asks the agent of this real server. The file keeps its owner and its mode. */
+/**
+ * Removes a real server from `unreachable-hosts` in the site file, so that the monitoring queries its agent.
+ * The file keeps its owner and its mode.
+ */
 export async function noteAgent(session: Session, { path }: SiteFile, name: string): Promise<void> {
   const before: string = await session.readText(path)
   const text: string = removeAgentMarks(before, [name])
@@ -130,7 +133,10 @@ file=$(realpath ${quoteWord(path)}); cp -p "$file" "$file.new"
 printf %s ${quoteWord(text)} >"$file.new"; mv "$file.new" "$file"`)
 }
 
-/** A file that the user has changed is only renamed. One that the setup has not written stays. */
+/**
+ * Plans the removal of the site file. A file that the user has changed is only renamed.
+ * One that the setup has not written stays.
+ */
 export async function planSiteUndo(
   session: Session,
   { path, cluster }: SiteFile,

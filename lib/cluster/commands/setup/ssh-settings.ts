@@ -1,15 +1,19 @@
-/** The monitoring system does not read ~/.ssh/config of the administrator. So a new site file gets what it needs from there. */
+/**
+ * Copies ports and jump hosts from the administrator's ~/.ssh/config into a new site file, because the monitoring system
+ * does not read that configuration.
+ */
 
 import { formatEndpoint } from '@lvs/checks/core'
 import { parseTypedHost, type TypedHost } from '#core/typed-host.ts'
 import type { SshConfig } from '../init/ssh-config.ts'
 import type { Login } from './machines.ts'
 
+/** Returns the effective ssh configuration for a host. */
 export type ConfigReader = (host: string) => Promise<SshConfig>
 
 const usualPort: number = 22
 
-/** Where ssh connects for a login. */
+/** Returns the host and the port to which ssh connects for a login. */
 export async function findSshRoute(
   login: Login,
   read: ConfigReader,
@@ -21,7 +25,10 @@ export async function findSshRoute(
   }
 }
 
-/** The value of ProxyJump without aliases, if all these logins have the same one. The site file has only one for all hosts. */
+/**
+ * Returns the value of ProxyJump with its aliases resolved, if all these logins have the same one.
+ * The site file has only one for all hosts.
+ */
 export async function findCommonJump(
   logins: readonly Login[],
   read: ConfigReader,
@@ -42,8 +49,8 @@ async function formatJump(word: string, read: ConfigReader): Promise<string> {
 }
 
 /**
- * The section `ssh` of the site file. undefined if it would be empty.
- * @param logins by the names of the hosts in the site file
+ * Builds the section `ssh` of the site file; undefined if it would be empty.
+ * The keys of `logins` are the names of the hosts in the site file.
  */
 export async function writeSshSection(
   logins: ReadonlyMap<string, Login>,

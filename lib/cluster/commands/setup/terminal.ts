@@ -6,11 +6,14 @@ import { clean } from '@lvs/plugin/text'
 /** The dialogue with the administrator. */
 export interface Terminal {
   print(line: string): void
-  /** undefined at the end of the input. */
+  /** Prompts for one line. Returns undefined at the end of the input. */
   ask(question: string, isSecret?: boolean): Promise<string | undefined>
 }
 
-/** Node would read ahead, and so take answers away from ssh and from the next question. A shell reads one line. It takes a secret from the terminal, if there is one. */
+/**
+ * A shell script that reads one line; a secret comes from the terminal, if there is one.
+ * Node would read ahead, and so take input away from ssh and from the next prompt.
+ */
 const readLine: string = `trap 'exit 1' INT TERM HUP
 if [ "$2" = secret ] && (exec </dev/tty) 2>/dev/null; then exec </dev/tty; fi
 if [ "$2" = secret ] && stty -echo 2>/dev/null; then trap 'stty echo; echo >&2' EXIT
@@ -20,7 +23,7 @@ IFS= read -r line || [ -n "$line" ] || exit 1
 printf %s "$line"`
 
 export function openTerminal(): Terminal {
-  // A reader that has left must not end the setup between two changes.
+  // A closed pipe on stdout must not end the setup between two changes.
   process.stdout.on('error', () => undefined)
   return {
     print: line => void process.stdout.write(`${cleanLine(line)}\n`),
@@ -33,7 +36,7 @@ export function openTerminal(): Terminal {
   }
 }
 
-/** Other hosts write some of the lines. A terminal needs no protection against pipes and markup. */
+/** Sanitizes a line, which may come from another host. It keeps |, < and >, because those do no harm in a terminal. */
 function cleanLine(line: string): string {
   return line.replace(/[^|<>]+/g, clean)
 }

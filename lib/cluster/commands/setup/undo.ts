@@ -28,10 +28,10 @@ import type { Session, Step } from './session.ts'
 import { matchDirectors, planSiteUndo, type SiteFile } from './site.ts'
 
 /**
- * The objects go first, so that nobody gets an alarm. No failure on this host keeps the agents from being removed.
- * The site file and the records only go after all other steps, so that a later run can continue.
- * No director is asked: the setup has listed its hosts.
- * @throws Refusal
+ * Builds the plan of `lvs-checks setup --undo`. The objects are removed first, so that nobody gets an alarm.
+ * No failure on this host keeps the agents from being removed.
+ * The site file and the records are removed last, so that a later run can continue.
+ * No director is queried, because the setup has listed its hosts. Throws `Refusal` if there is no record of a setup.
  */
 export async function planSetupUndo(
   session: Session,
@@ -66,7 +66,10 @@ export async function planSetupUndo(
   }
 }
 
-/** @throws Refusal */
+/**
+ * Plans the steps that remove the agents and then the key.
+ * Throws `Refusal` if a real server has an agent and --real-servers is not given.
+ */
 async function planAgentsUndo(
   session: Session,
   options: SetupOptions,

@@ -1,4 +1,4 @@
-/** Which calls the restricted key and the door allow. */
+/** Decides which check calls the restricted ssh key and the privileged helper allow. */
 
 import { isAgentCheck } from '@lvs/checks/core'
 import { locateConfig, type Probes } from '@lvs/checks/probe'
@@ -6,19 +6,20 @@ import { type Check, listRiskyOptions } from '@lvs/checks/runtime'
 import { quote, quoteWords, splitWords } from '@lvs/plugin/text'
 import { type Call, readCall, wordsOf } from '#site/options/call.ts'
 
+/** A function that loads each check, by the name of the check. */
 export type Loaders = Readonly<Record<string, () => Promise<Check>>>
 
 export interface AgentCall {
   readonly check: Check
-  /** Written again from the tested options, so that the check cannot read them in another way. */
+  /** The arguments, rebuilt from the validated options, so that the check cannot parse them differently. */
   readonly argv: readonly string[]
-  /** Those that need `--allow`, also in the calls that it contains. */
+  /** The options that need `--allow`, including those of nested calls. */
   readonly risky: readonly string[]
 }
 
 /**
- * @param subject who refuses: `this key`
- * @throws RangeError if the call is not allowed
+ * Parses a call and verifies that it is allowed; throws RangeError if not.
+ * `subject` names the refusing party in the message, such as "this key".
  */
 export async function admitCall(
   words: readonly string[],
@@ -36,7 +37,7 @@ export async function admitCall(
   return call
 }
 
-/** @throws RangeError if no `--allow` would admit this call */
+/** Parses a call of the agent and lists its risky options. Throws RangeError if no `--allow` could admit this call. */
 export async function readAgentCall(
   [name = '', ...words]: readonly string[],
   subject: string,
@@ -68,7 +69,10 @@ export async function readAgentCall(
   return { check, argv: wordsOf({ ...call, options }, check), risky }
 }
 
-/** A request to a service of this host could change something. So `--allow` names all its words. */
+/**
+ * Returns the value of `--allow` that admits a test request.
+ * It contains all arguments, because a request to a service of this host could change something.
+ */
 export function nameRequest(argv: readonly string[]): string {
   return `request=${quoteWords(argv)}`
 }

@@ -1,5 +1,6 @@
 /**
- * The keys on a director or a real server. The monitoring host sets these variables, each with one public key a line:
+ * Shell code that manages authorized_keys on a director or a real server.
+ * The monitoring host sets two variables, each with one public key per line:
  * `offered` has those that it can use, the best first. `ours` has all that it has ever had.
  */
 
@@ -35,7 +36,10 @@ const sshdFunctions: string = String.raw`  # sudo removes this variable, but a p
     setting AuthorizedKeysFile | tr ' ' '\n' | sed "s|%h|$home|g; s|%u|$user|g; s|%U|$(id -u "$user")|g; s|^[^/]|$home/&|"
   }`
 
-/** Needs `sshdFunctions`. The monitoring host shows these lines if its login fails. */
+/**
+ * Shell functions that list the settings of sshd that would block the login.
+ * The monitoring host shows these lines if its login fails. They need `sshdFunctions`.
+ */
 const obstacleFunctions: string = String.raw`  # is_listed DIRECTIVE NAMES: whether one of its patterns matches one of these names.
   is_listed() (
     set -f; patterns=$(setting "$1"); shift
@@ -109,7 +113,10 @@ ${obstacleFunctions}
     sed 's/^/host key: /' /etc/ssh/ssh_host_*_key.pub
   }`
 
-/** Also needs `allow` with one option a line, and `shared` with the host keys of the other clusters. */
+/**
+ * The shell function authorize_key, which writes the restricted line of authorized_keys.
+ * It also needs the variables `allow`, with one option per line, and `shared`, with the host keys of the other clusters.
+ */
 export const entryFunction: string = String.raw`  authorize_key() {
     choose_key
     # The administrator may have limited the key to the address of the monitoring host.
@@ -129,7 +136,7 @@ OPTIONS
       edit_keys "$key" "${'$'}{from:+$from,}$entry"
   }`
 
-/** Gives the new key all options of the old one. It needs no program of ours. */
+/** A script that adds the new key with all options of the old one. It needs no program of ours. */
 export const newKeySteps: string = String.raw`{
 ${hostStart}
 
@@ -145,7 +152,7 @@ ${keyFunctions}
   report_keys
 } </dev/null`
 
-/** Removes all of `ours` except those in `kept`. */
+/** A script that removes all keys in `ours` except those in `kept`. */
 export const oldKeySteps: string = String.raw`{
 ${hostStart}
 

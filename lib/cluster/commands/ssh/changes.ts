@@ -1,4 +1,4 @@
-/** Each change of the setup, for its plan and for the head of the script. */
+/** Texts that list each change of the setup, for its plan and for the header of the script. */
 
 import { doorFolder, doorSettings, missingProgramsFile, readerStore, readerUser } from '@lvs/checks/core'
 import { setupFolder, setupUser } from '#site/file/ssh-login.ts'
@@ -6,6 +6,7 @@ import { unitFile } from '../door/unit.ts'
 import { hostRecord } from './host-start.ts'
 import { packages } from './host-steps.ts'
 
+/** What the setup changes on the monitoring host. */
 export const ownChanges: string = `This host keeps the keys, the host keys and a list of the hosts in ${setupFolder}.`
 
 const doorChanges: readonly string[] = [

@@ -1,6 +1,7 @@
 /**
- * Each director gets one call by ssh in each minute. To load the checks only to test its options would cost as much as the
- * start of Node.js. The reader behind the door tests them anyway, so it also applies the limits of the key.
+ * The fast path of `lvs-checks ssh-command`: passes the usual call to the privileged helper without loading the checks. Each
+ * director gets one call by ssh a minute, and loading the checks only to validate its options would cost as much as the
+ * start of Node.js. The worker of the helper validates them anyway, so it also applies the restrictions of the key.
  */
 
 import { newerOptionsVariable } from '@lvs/checks/core'
@@ -9,14 +10,15 @@ import type { Signal } from '@lvs/plugin'
 import type { Result } from '@lvs/plugin/runner'
 import { splitWords } from '@lvs/plugin/text'
 
+/** The call with which the monitoring host takes a snapshot. */
 interface UsualCall extends Pick<DoorRequest, 'words' | 'keyAllows'> {
   /** The value of -t. */
   readonly seconds: number
 }
 
 /**
- * Returns undefined for an unusual call, and without a door. runSshCommand() must run each call that gets no result here.
- * @param argv the words after `ssh-command`
+ * Passes the usual call to the privileged helper. Returns undefined for any other call, and without a helper.
+ * `runSshCommand` must run each call that gets no result here. `argv` are the words after `ssh-command`.
  */
 export async function forwardToDoor(
   argv: readonly string[],
@@ -28,7 +30,7 @@ export async function forwardToDoor(
   return forwardCall({ ...request, colour: false, isNrpe: false }, seconds, signal)
 }
 
-/** The call of a look, with a key as `lvs-checks ssh-setup` writes it. Any other form needs the parser of options. */
+/** Recognizes the call for a snapshot, with a key as `lvs-checks ssh-setup` writes it. Any other form needs the option parser. */
 function readUsualCall(argv: readonly string[]): UsualCall | undefined {
   const keyAllows: string[] = argv.filter((_, at) => at % 2 === 1)
   const isUsualKey: boolean =
@@ -38,7 +40,10 @@ function readUsualCall(argv: readonly string[]): UsualCall | undefined {
   return isUsualKey && seconds !== undefined ? { words, keyAllows, seconds: Number(seconds) } : undefined
 }
 
-/** The check that a client has asked for. The variables before it have no effect, except that with further options. */
+/**
+ * Splits the command of an ssh client into the check and its arguments.
+ * Environment variables before the check are ignored, except the one that carries further options.
+ */
 export function splitCommand(line: string): string[] {
   const words: string[] = splitWords(line)
   const start: number = words[0] === 'env' ? words.findIndex((word, at) => at > 0 && !/^\w+=/.test(word)) : 0

@@ -1,6 +1,10 @@
+/** The directory in which a host records the changes of the setup, for the undo. */
 export const hostRecord: string = '/var/lib/lvs-checks-setup'
 
-/** All scripts for a host begin like this. They report the failed step to the monitoring host. */
+/**
+ * The start of each script for a director or real server: common shell functions, and a trap that reports the failed step to
+ * the monitoring host.
+ */
 export const hostStart: string = String.raw`  set -e; umask 022
   trap '[ $? = 0 ] || echo "failed step: $step"' EXIT
   PATH=$PATH:/usr/local/bin:/usr/sbin:/sbin

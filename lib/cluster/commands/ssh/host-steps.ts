@@ -1,3 +1,5 @@
+/** The shell script that sets up the agent on a director or a real server. */
+
 import { listSystems, missingProgramsFile } from '@lvs/checks/core'
 import { neededPrograms } from '../permissions/lacks.ts'
 import { entryFunction, keyFunctions } from './authorized-keys.ts'
@@ -9,7 +11,10 @@ export const packages: string[] = [
   ...new Set(listSystems().flatMap(system => neededPrograms.map(program => system.packages[program]))),
 ].toSorted()
 
-/** `lvs-checks permissions` chooses the files and programs, but each kind of change must be visible in this script. */
+/**
+ * Shell functions that apply the commands that `lvs-checks permissions` prints.
+ * That command chooses the files and programs, but each kind of change must be visible in this script.
+ */
 export const grantFunctions: string = String.raw`  list_packages() {
     if command -v dpkg-query >/dev/null; then dpkg-query -W -f '${'$'}{db:Status-Status} ${'$'}{Package}\n' | sed -n 's/^installed //p'
     else rpm -qa --qf '%{NAME}\n'; fi
@@ -58,7 +63,11 @@ export const grantFunctions: string = String.raw`  list_packages() {
     esac
   }`
 
-/** Runs as root on a director or a real server, after `user`, `door` and the variables for the keys are set. Its arguments are the checks. */
+/**
+ * The script that sets up the agent.
+ * It runs as root on a director or a real server, after `user`, `door` and the variables for the keys are set.
+ * Its arguments are the checks.
+ */
 export const setupSteps: string = String.raw`{
 ${hostStart}
 

@@ -1,4 +1,4 @@
-/** The keys on the monitoring host. `setup` and `ssh-setup` both run these shell functions. */
+/** Shell functions that manage the ssh keys on the monitoring host. `setup` and `ssh-setup` both run them. */
 
 import { quoteWord, quoteWords } from '@lvs/plugin/text'
 import { secondKey, secondKeyMark } from '#site/file/setup-keys.ts'
@@ -6,15 +6,15 @@ import type { Site } from '#site/file/site.ts'
 import { narrowToHost, setupFolder, setupKey, setupUser } from '#site/file/ssh-login.ts'
 import { ownWords } from '../serve/self.ts'
 
-/** All public keys that this host has had. Only they show which line on another host is ours. */
+/** The file with all public keys that this host has had. Only they show which line on another host is ours. */
 const knownKeys: string = `${setupFolder}/public-keys`
-/** It exists from the start of a replacement to its end. */
+/** The file that lists the hosts that still have the old key. It exists from the start of a key replacement to its end. */
 export const pendingHosts: string = `${setupFolder}/hosts-with-old-key`
 
-/** A running check may need so many seconds from the choice of its keys to its login. */
+/** The time that a running check may need from the choice of its keys to its login. */
 const loginSeconds: number = 5
 
-/** The undo needs only these. */
+/** Shell functions that list keys and hosts, and end a key replacement. The undo needs only these. */
 export const ownKeyFunctions: string = `key_files='${setupKey} ${secondKey}' pending=${pendingHosts}
 list_public_keys() { cat ${setupKey}.pub ${secondKey}.pub "$@" 2>/dev/null | cut -d ' ' -f 1,2 | grep -E '^[a-z0-9-]+ AAAA[A-Za-z0-9+/=]{40,}$' || true; }
 list_our_keys() { list_public_keys ${knownKeys} | LC_ALL=C sort -u; }
@@ -32,7 +32,7 @@ end_replacement() {
   fi
 }`
 
-/** Needs `ownKeyFunctions`, and `owner`. */
+/** Shell functions that create keys and test a login. They need `ownKeyFunctions` and the variable `owner`. */
 export const newKeyFunctions: string = String.raw`# make_key FILE TYPE: keeps a key that is whole, unless its replacement has begun.
 make_key() {
   step="write the key $1"
@@ -106,14 +106,14 @@ try_login() {
   return 1
 }`
 
-/** Makes the keys that are missing, and adds these addresses to the list of hosts. */
+/** Returns a script that creates the missing keys, and adds these addresses to the list of hosts. */
 export function renderKeySteps(hostList: string, addresses: readonly string[]): string {
   return String.raw`make_keys
 list=${quoteWord(hostList)}
 write "$list" "$({ [ ! -e "$list" ] || cat "$list"; printf '%s\n' ${quoteWords(addresses)}; } | sort -u)"`
 }
 
-/** Removes the keys from this host, unless another host has one. */
+/** Returns a script that removes the keys from this host, unless another host still has one. */
 export function renderKeyRemoval(hostList: string): string {
   return `step='remove ${setupFolder}'
 left=$(list_set_up_hosts)
@@ -125,7 +125,7 @@ if [ -z "$left" ]; then rm -rf ${setupFolder}; else
 fi`
 }
 
-/** A site file for `try_login`. It has the way to this host, but only one key. */
+/** Returns a site file for the test login of `try_login`. It has the ssh settings for this host, but only one key. */
 export function writeTrialSite(name: string, site: Site): string {
   const { port, options, 'known-hosts': knownHosts } = narrowToHost(name, { ...site, transport: 'ssh' }).ssh
   const verification: string[] = [

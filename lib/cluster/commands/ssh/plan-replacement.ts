@@ -15,8 +15,8 @@ import { listOtherSites, readHostList } from './plan-undo.ts'
 import type { KeyHolder, Replacement } from './script.ts'
 
 /**
- * All clusters of this host share the key. Only the lists of root name their hosts: no director is asked.
- * @throws Refusal
+ * Lists the hosts on which the key must be replaced. All clusters of this monitoring host share the key.
+ * The hosts come only from the lists that root keeps; no director is queried. Throws `Refusal` if no host has the key.
  */
 export async function planReplacement(path: string, probes: Probes): Promise<Replacement> {
   const own: Site = await readSiteFile(path, probes)
@@ -59,7 +59,7 @@ function describeHolder(address: string, written: Site): KeyHolder {
   }
 }
 
-/** The directors of a site file with their names and addresses. None of them is asked. */
+/** Returns the directors of a site file with their names and addresses, without querying them. */
 export function listDirectors(site: Site): Director[] {
   return nameDirectors((site.directors ?? []).map(undescribed), new Set())
 }

@@ -1,3 +1,5 @@
+/** Decides for `--undo` which hosts lose the agent, and which ones another cluster still needs. */
+
 import { dirname, join, resolve } from 'node:path'
 import { fix } from '@lvs/checks/core'
 import { listParents, type Probes, readTextFile } from '@lvs/checks/probe'
@@ -11,7 +13,7 @@ import type { Target, Undo, UndoneHost } from './script.ts'
 /** The hosts of a site file, according to its directors. */
 export interface AskedCluster<Host = Pick<Target, 'address' | 'allowed'>> {
   readonly targets: readonly Host[]
-  /** No director has described itself, so the real servers are unknown. */
+  /** True if no director has sent its description, so the real servers are unknown. */
   readonly isIncomplete: boolean
   /** The paths of keepalived.conf on the directors. */
   readonly files: readonly string[]
@@ -24,12 +26,15 @@ const listPrefix = 'hosts-of-'
 const fileLimit = 1_000_000
 const nameLimit = 100_000
 
-/** The setup lists the hosts of each site file, because a host may leave its cluster or belong to a second one. */
+/**
+ * Returns the path of the host list of a site file.
+ * The setup keeps one for each, because a host may leave its cluster or belong to a second one.
+ */
 export function locateHostList(site: string): string {
   return `${setupFolder}/${listPrefix}${encodeURIComponent(findRealPath(resolve(site)))}`
 }
 
-/** The hosts that have the key for this site file, and the other clusters that still need some of them. */
+/** Returns the hosts that have the key for this site file, and the other clusters that still need some of them. */
 export async function planUndo(
   site: string,
   { targets, isIncomplete, files }: AskedCluster,
@@ -59,7 +64,10 @@ export async function planUndo(
   }
 }
 
-/** Before version 0.11.0, the setup wrote no lists. So this also looks for site files in their usual places. */
+/**
+ * Returns the paths of all other site files.
+ * Before version 0.11.0, the setup wrote no host lists, so this also searches the usual directories.
+ */
 export async function listOtherSites(site: string, probes: Probes): Promise<string[]> {
   const list = async (folder: string): Promise<readonly string[]> => {
     const names = await probes.listFolder(folder, nameLimit)
@@ -81,7 +89,10 @@ async function listNeeds(site: string, ask: Ask, probes: Probes): Promise<Need[]
   return addresses.map(address => ({ site, address }))
 }
 
-/** @throws Refusal if this cluster uses the key, but its real servers are unknown */
+/**
+ * Queries the hosts of a cluster that has no host list.
+ * Throws `Refusal` if this cluster uses the key, but its real servers are unknown.
+ */
 async function askHosts(site: string, ask: Ask, probes: Probes): Promise<readonly string[]> {
   const read = await readSiteFile(site, probes).catch(error => {
     if (!(error instanceof Refusal)) throw error

@@ -1,3 +1,5 @@
+/** Renders the shell scripts of `lvs-checks ssh-setup` for the monitoring host: the setup, the key replacement and the undo. */
+
 import { quoteWord, quoteWords } from '@lvs/plugin/text'
 import { listJumps } from '#collect/jump-host.ts'
 import type { Site } from '#site/file/site.ts'
@@ -13,9 +15,9 @@ export interface Target {
   readonly name: string
   readonly isDirector: boolean
   readonly address: string
-  /** Its own port of ssh. */
+  /** Its ssh port, if it has one of its own. */
   readonly port?: number | undefined
-  /** The text of a site file, for one login with its key. */
+  /** The text of a site file for one test login with the key. */
   readonly trialSite: string
   /** Values for --allow of `lvs-checks ssh-command`. */
   readonly allowed: readonly string[]
@@ -27,7 +29,7 @@ interface Script {
   /** The options of ssh for the login of the administrator. */
   readonly login: readonly string[]
   readonly targets: readonly Target[]
-  /** No director has described itself, so the real servers are unknown. */
+  /** True if no director has sent its description, so the real servers are unknown. */
   readonly isIncomplete: boolean
   /** The file that lists the hosts that were set up for this site file. */
   readonly hostList: string
@@ -41,7 +43,7 @@ export interface Setup extends Script {
 
 export interface Undo extends Script {
   readonly hosts: readonly UndoneHost[]
-  /** Folders with files that the checks read. */
+  /** Directories with files that the checks read. */
   readonly folders: readonly string[]
 }
 
@@ -54,17 +56,17 @@ export interface UndoneHost {
 /** A host that may have the old key. */
 export interface KeyHolder extends Pick<Target, 'name' | 'address' | 'port' | 'trialSite'> {
   readonly site: Site
-  /** Otherwise its setup has failed halfway, and it needs no new key. */
+  /** False if its setup has failed halfway. It then needs no new key. */
   readonly isSetUp: boolean
 }
 
 export interface Replacement {
   readonly holders: readonly KeyHolder[]
-  /** An earlier run has made the new key. */
+  /** True if an earlier run has created the new key. */
   readonly hasBegun: boolean
 }
 
-/** A shell script for the monitoring host. It can run again at any time. */
+/** Renders the setup script for the monitoring host. It can run again at any time. */
 export function renderSetup({ owner, opensDoor, login, targets, isIncomplete, hostList }: Setup): string {
   return `# Run this script as root on the monitoring host, or use --run. lvs-checks ssh-setup --undo undoes it.
 ${renderComment([
@@ -89,7 +91,7 @@ ${renderEnd('The setup is incomplete', isIncomplete)}
 `
 }
 
-/** The same for a new key on the hosts of all clusters. */
+/** Renders the script that replaces the key on the hosts of all clusters. */
 export function renderReplacement(
   { holders, hasBegun }: Replacement,
   owner: string,
@@ -118,7 +120,7 @@ ${holders.some(({ site }) => listJumps(site).length > 0) ? `echo ${quoteWord(jum
 `
 }
 
-/** The same for the way back. */
+/** Renders the script that undoes the setup. */
 export function renderUndo({ login, targets, hosts, folders, isIncomplete, hostList }: Undo): string {
   return `# Run this script as root on the monitoring host, or use --run. It undoes lvs-checks ssh-setup, and prints each change.
 # It logs in to each host at its end with your own ssh, and removes the key of this host there.
@@ -193,7 +195,10 @@ function listOwnLogins(login: readonly string[], targets: readonly Target[]): Ma
   return new Map(withPort.map(({ address, port }) => [address, addPort(login, port)]))
 }
 
-/** @param ownLogins the options of ssh for the hosts that need other ones than `login` */
+/**
+ * Renders the start of each script, with its common functions.
+ * `ownLogins` has the ssh options for the hosts that need other ones than `login`.
+ */
 function renderStart(
   login: readonly string[],
   ownLogins: ReadonlyMap<string, readonly string[]>,
@@ -248,12 +253,15 @@ function renderUndone({ address, neededBy }: UndoneHost): string {
   return neededBy.address === address ? remark : `${remark}; rm -f ${hostKeys}`
 }
 
-/** Double quotation marks keep the single ones inside readable. */
+/** Quotes a text for the shell with double quotation marks, which keep the single ones inside readable. */
 function quoteSettings(settings: string): string {
   return `"${settings.replace(/["$`\\]/g, '\\$&')}"`
 }
 
-/** For the command in authorized_keys. sshd reads \" as a quotation mark, and leaves all other backslashes to the shell. */
+/**
+ * Formats the --allow options for the command in authorized_keys. sshd reads \" as a quotation mark, and leaves all other
+ * backslashes to the shell.
+ */
 export function formatAllowed(allowed: readonly string[]): string {
   return allowed
     .map(each => ` --allow ${quoteWord(each)}`)
@@ -268,7 +276,7 @@ function renderTarget(
   return `set_up ${quoteWord(address)} ${quoteSettings(settings)} \\\n  ${quoteWords([locateHostKeys(address), trialSite])}`
 }
 
-/** The line before `setupSteps`. */
+/** Renders the shell line that sets the variables and arguments for `setupSteps`. */
 export function renderSettings({ address, allowed, calls }: Target, opensDoor: boolean): string {
   if (allowed.some(each => /[\0-\x1f\x7f]/.test(each)))
     throw new RangeError(

@@ -63,14 +63,14 @@ export async function runSshSetup(
   }
 }
 
-/** @throws Refusal */
+/** Returns the name of the requested operation, for messages. Throws `Refusal` if both --undo and --replace-key are given. */
 export function nameWork(given: Readonly<Record<'undo' | 'replace-key', boolean>>): string {
   if (given.undo && given['replace-key']) throw new Refusal('use either --undo or --replace-key')
   if (given.undo) return 'undo'
   return given['replace-key'] ? 'replacement of the key' : 'setup'
 }
 
-/** ssh may ask on the terminal, so the script gets the environment of the user, and no time limit. */
+/** Runs the script. ssh may prompt on the terminal, so the script gets the environment of the user, and no timeout. */
 function runScript(script: string, work: string): Result {
   const { status } = spawnSync('/bin/sh', { input: script, stdio: ['pipe', 'inherit', 'inherit'] })
   if (status !== 0) return { exitCode: exitCodes.UNKNOWN, stdout: '' }
@@ -107,7 +107,10 @@ async function writeScript(
   })
 }
 
-/** The monitoring system can write the last known descriptions. They must not choose the hosts and files for root. */
+/**
+ * Wraps the probes so that they neither load nor save state.
+ * The monitoring system can write the saved descriptions, so those must not choose the hosts and files for root.
+ */
 export function withoutMemory(probes: Probes): Probes {
   return {
     ...probes,
@@ -118,7 +121,7 @@ export function withoutMemory(probes: Probes): Probes {
   }
 }
 
-/** @throws Refusal */
+/** Throws `Refusal` if the site file names a key or forces a user, because the checks would then not use the key of the setup. */
 export function refuseOwnKey(site: Site): void {
   if (acceptsSetup(site)) return
   throw new Refusal(
@@ -127,7 +130,7 @@ export function refuseOwnKey(site: Site): void {
   )
 }
 
-/** Asks the directors of a site file for all hosts that need the agent. */
+/** Queries the directors of a site file for all hosts that need the agent. */
 export async function askCluster(
   path: string,
   login: string | undefined,
@@ -193,6 +196,7 @@ async function chooseOwner(given: string | undefined, probes: Probes, deadline: 
   ])
 }
 
+/** Lists the hosts that need the agent, each with its check calls and the options that its key must allow. */
 export function listTargets(sources: readonly DirectorSource[], site: Site, checks: Checks): Target[] {
   const plan = makePlan(sources, site)
   validateCalls(plan, checks)

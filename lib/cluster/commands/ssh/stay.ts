@@ -1,4 +1,7 @@
-/** The caller of the door is little more than a start of Node.js. So it stays for the next look of serve (ADR 0021). */
+/**
+ * Keeps `lvs-checks ssh-command` running for the next snapshot of `lvs-checks serve` (ADR 0021).
+ * The start of Node.js is most of the cost of a call that it only passes to the privileged helper.
+ */
 
 import { readSync } from 'node:fs'
 import { programService } from '@lvs/checks/core'
@@ -8,12 +11,13 @@ import { printResult, type Result } from '@lvs/plugin/runner'
 import { stayWord } from '#core/ssh-call.ts'
 import { forwardToDoor } from './forward.ts'
 
-/** Bytes. Linux allows a variable of 128 KiB. */
+/** The maximum length of a command, in bytes. Linux allows an environment variable of 128 KiB. */
 const maxCommandLength: number = 130_000
 
 /**
- * Like forwardToDoor(), but it also answers the further calls of serve. It returns for the last one, or ends the process.
- * Each call gets a new reader, and the same limits of the key.
+ * Like `forwardToDoor`, but it also handles further calls that `lvs-checks serve` sends on stdin.
+ * It returns for the last one, or ends the process.
+ * Each call gets a new worker of the privileged helper, and the same restrictions of the key.
  */
 export async function forwardCalls(
   argv: readonly string[],
@@ -30,7 +34,7 @@ export async function forwardCalls(
     process.title = 'lvs-checks: for serve'
     process.env.SSH_ORIGINAL_COMMAND = readCommand() ?? process.exit(0)
     answer = await forwardToDoor(argv, signal)
-    // A check without the door runs in this process, which may be older than the package.
+    // Without the privileged helper, a check would run in this process, which may be older than the package.
     if (answer === undefined)
       process.execve?.(process.execPath, [process.execPath, 'ssh-command', ...argv], process.env)
     if (answer && 'problem' in answer) return { ...answer, hasStayed: true }
@@ -38,7 +42,10 @@ export async function forwardCalls(
   return answer
 }
 
-/** undefined at the end of the input, and for a command that is too long. serve sends one command at a time. */
+/**
+ * Reads the next NUL-terminated command from stdin; serve sends one at a time.
+ * Returns undefined at the end of the input, and for a command that is too long.
+ */
 function readCommand(): string | undefined {
   const bytes: Buffer = Buffer.allocUnsafe(maxCommandLength)
   for (let size = 0, read = 1; read > 0 && size < maxCommandLength; ) {

@@ -76,7 +76,10 @@ const leftovers: string = `  close_door() {
     ! getent group "$user" | grep -q ':$' || run groupdel "$user"
   }`
 
-/** Runs as root on a director or a real server, after `user` and `ours` are set. Its arguments are the folders that the checks read. */
+/**
+ * The script that undoes the setup. It runs as root on a director or a real server, after `user` and `ours` are set.
+ * Its arguments are the directories that the checks read.
+ */
 export const undoSteps: string = String.raw`{
 ${hostStart}
 

@@ -3,7 +3,10 @@ import { exitCodes } from '@lvs/plugin'
 import type { Result } from '@lvs/plugin/runner'
 import { setupKey } from '#site/file/ssh-login.ts'
 
-/** An administrator may not read the key of the setup. The agents then run with their login, and advise permissions for it. */
+/**
+ * Adds the advice to use sudo to an UNKNOWN result, if this user may not read the ssh key of the setup.
+ * The agents then run with the administrator's login, and would advise permissions for that.
+ */
 export async function adviseSudo(result: Result, probes: Probes): Promise<Result> {
   if (result.exitCode !== exitCodes.UNKNOWN) return result
   const key = await probes.readFileStart(setupKey, 1)

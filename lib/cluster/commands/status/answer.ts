@@ -1,3 +1,5 @@
+/** Chooses what `lvs-checks status` checks (this host, one cluster or all site files), and takes the snapshots. */
+
 import { basename } from 'node:path'
 import { fix } from '@lvs/checks/core'
 import type { Failure, Probes } from '@lvs/checks/probe'
@@ -18,13 +20,14 @@ export interface StatusContext extends Monitor {
   readonly checks: Loaders
   readonly progress?: Progress | undefined
   readonly isForPage?: boolean | undefined
-  /** The run repeats, so each look goes into the history. Without an interval, a timer starts it. */
+  /** Set if the run repeats, so that each snapshot goes into the history. Without an interval, a timer starts each run. */
   readonly recording?: { readonly interval: number | undefined } | undefined
 }
 
 /**
- * Checks what the options name. If they name nothing: this host if it is a director or a real server, otherwise the clusters
- * of all site files. Returns a sentence if the options are wrong.
+ * Takes snapshots of what the options name.
+ * If they name nothing: of this host if it is a director or a real server, otherwise of the clusters of all site files.
+ * Returns an error message if the options are wrong.
  */
 export async function takeSnapshots(
   options: ClusterOptions,
@@ -75,7 +78,7 @@ async function askSites(
   return snapshot === undefined ? 'no site file is given' : { look: snapshot, others }
 }
 
-/** A cluster is named after its file if it was not checked, or if another one has the same name. */
+/** Gives each cluster a distinct name. It is named after its file if it was not checked, or if another one has the same name. */
 function nameClusters(all: readonly Snapshot[], paths: readonly string[]): Snapshot[] {
   const names = all.map(({ problem, layout }, at) =>
     problem === undefined ? layout.name : nameAfterFile(paths[at] ?? ''),
@@ -131,7 +134,7 @@ async function gather(
   })
 }
 
-/** Seconds between the runs of the timer for the metrics. */
+/** Returns the seconds between two runs of the timer for the metrics. */
 async function findPause({ site }: ClusterOptions, probes: Probes): Promise<number> {
   const usual = 60
   if (site === undefined) return usual

@@ -113,7 +113,10 @@ export async function runStatus(
     : { exitCode: exitCodes.OK, stdout: '' }
 }
 
-/** Returns a sentence if the options or the file are wrong. */
+/**
+ * Loads the snapshots for --from or --at, or else takes new ones.
+ * Returns an error message if the options or the file are wrong.
+ */
 async function findSnapshots(
   values: StatusOptions,
   options: ClusterOptions,
@@ -140,7 +143,7 @@ function validatePast(values: StatusOptions): string | undefined {
   return other && `use only one of --history and --${other}`
 }
 
-/** Returns the looks as --from will read them, so that both answers are the same. */
+/** Writes the file of --save. Returns the snapshots as --from will read them, so that both runs print the same. */
 async function save(path: string, taken: SavedSnapshot): Promise<{ looks: SavedSnapshot; failure?: string }> {
   const { readSavedSnapshot, writeSavedSnapshot } = await import('#wire/saved-snapshot.ts')
   const text = writeSavedSnapshot(taken)
@@ -173,7 +176,7 @@ function startPages({ every, timeout }: StatusOptions): (answer: StatusResult, s
   }
 }
 
-/** Replaces the file at once, so that nobody reads half of it. Returns the problem, as a sentence. */
+/** Replaces a file atomically, so that nobody reads half of it. Returns an error message on failure. */
 function replaceFile(path: string, text: string, access?: 'private'): string | undefined {
   const temporary = `${path}.${process.pid}.new`
   try {
@@ -200,7 +203,10 @@ function replaceFile(path: string, text: string, access?: 'private'): string | u
   }
 }
 
-/** After `sudo lvs-checks status --save`, the administrator must be able to pass the file on. */
+/**
+ * Gives a file to the user who has called sudo.
+ * After `sudo lvs-checks status --save`, the administrator must be able to pass it on.
+ */
 function giveToCaller(descriptor: number): void {
   const caller: number = Number(process.env.SUDO_UID)
   try {
@@ -210,7 +216,7 @@ function giveToCaller(descriptor: number): void {
   }
 }
 
-/** Adds why a file was not written. JSON and metrics must stay readable for programs. */
+/** Adds the message why a file was not written. With JSON or metrics it goes to stderr, so that programs can still parse stdout. */
 function addFailure(result: Result, failed: string | undefined, { output }: StatusOptions): Result {
   if (failed === undefined) return result
   const { stdout: line } = refuse(failed)
@@ -218,7 +224,7 @@ function addFailure(result: Result, failed: string | undefined, { output }: Stat
   return { exitCode: afterFailedWrite(result.exitCode), ...texts }
 }
 
-/** Returns the error of a failed write. */
+/** Writes a text to a stream. Returns the error if that fails. */
 function print(stream: NodeJS.WriteStream, text: string): Promise<Error | null | undefined> {
   if (stream.listenerCount('error') === 0) stream.on('error', () => undefined)
   return new Promise(resolve => stream.write(text, resolve))

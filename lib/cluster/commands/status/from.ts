@@ -1,4 +1,4 @@
-/** `--from` and `--at`: a saved snapshot stands for the hosts. */
+/** `lvs-checks status --from` and `--at`: loads saved snapshots instead of querying the hosts. */
 
 import { type Probes, readTextFile } from '@lvs/checks/probe'
 import type { Result } from '@lvs/plugin/runner'
@@ -12,6 +12,7 @@ import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import type { Monitor } from './history/find.ts'
 
+/** The options that make `lvs-checks status` query hosts. They conflict with `--from`, which reads a saved snapshot instead. */
 const asking = [
   'site',
   'config',
@@ -26,8 +27,8 @@ const asking = [
 export type Past = Pick<StatusOptions, 'from' | 'at'>
 
 /**
- * The looks in a file or in the history, with the options that change their answer. undefined if the question is about the present.
- * @throws Refusal
+ * Loads the snapshots from a file or from the history, and applies the options that change their result.
+ * Returns undefined without --from and --at. Throws `Refusal` for conflicting options or unusable data.
  */
 export async function loadSnapshots(
   { from, at }: Past,
@@ -49,7 +50,7 @@ async function readSnapshots(path: string, options: ClusterOptions, probes: Prob
     throw new Refusal(
       `--from asks no host: remove ${needless === 'config' ? 'the directors' : `--${needless}`}`,
     )
-  // Not imported: the schema would slow down each other run.
+  // Loaded on demand: the schema would slow down all other runs.
   const { readSavedSnapshot, savedSnapshotLimit } = await import('#wire/saved-snapshot.ts')
   const text = await readTextFile(path, savedSnapshotLimit, probes)
   if (!text.ok) throw new Refusal(`--from: ${text.text}`, text.hint)
@@ -72,7 +73,10 @@ function chooseSnapshots(saved: SavedSnapshot, options: ClusterOptions): SavedSn
   return { ...saved, look: snapshot, others: saved.others && others }
 }
 
-/** A person must not take a saved answer for the present one. With --from, programs get the same bytes as from the live run. */
+/**
+ * Adds the time of a saved snapshot to the output, so that a person does not take it for the present state.
+ * With --from, programs get the same bytes as from the live run.
+ */
 export function mentionMoment(
   result: Result,
   { look, others }: SavedSnapshot,
@@ -106,7 +110,7 @@ function addOptions(
   }
 }
 
-/** A sentence about the first host of --planned that none of these looks has. */
+/** Returns an error message about the first host of --planned that none of these snapshots has. */
 export function describeStranger(
   { planned }: ClusterOptions,
   snapshots: readonly Snapshot[],
@@ -119,7 +123,7 @@ export function describeStranger(
   return `--planned: unknown host ${quote(stranger)}, lvs-checks status -v shows their names`
 }
 
-/** @throws any other error */
+/** Formats a `Refusal` with its hint as one line. Any other error is thrown again. */
 export function formatRefusal(error: unknown): string {
   if (!(error instanceof Refusal)) throw error
   return [error.message, formatHint(error.hint)].filter(Boolean).join('. ')

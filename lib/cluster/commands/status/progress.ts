@@ -2,7 +2,7 @@ import { clean } from '@lvs/plugin/text'
 import type { Progress } from '#agent/run-check.ts'
 import { namesOf } from '#core/lists.ts'
 
-/** The part of a terminal that the line needs. */
+/** The part of a terminal that the progress line needs. */
 export interface Terminal {
   readonly isTTY?: boolean
   /** 0 or undefined if the terminal does not report its width. */
@@ -10,11 +10,14 @@ export interface Terminal {
   write(text: string): unknown
 }
 
-/** Milliseconds. A quick answer needs no line before it. */
+/** Milliseconds between two updates of the line, and before the first. A quick run shows no line. */
 const interval = 250
 const eraseLine = '\r\x1b[K'
 
-/** On a terminal, shows in one line whom some work still waits for. The line is erased when the work ends. */
+/**
+ * Runs work and, on a terminal, shows in one line which hosts or services it still waits for.
+ * The line is erased when the work ends.
+ */
 export async function withProgress<Result>(
   output: string,
   work: (progress?: Progress) => Promise<Result>,
@@ -48,7 +51,7 @@ export async function withProgress<Result>(
 
 const maxNames = 8
 
-/** `waiting for lvs2, 192.0.2.10:80 and 3 more (2 s)` */
+/** Formats the progress line: `waiting for lvs2, 192.0.2.10:80 and 3 more (2 s)`. */
 function describeWaiting(names: readonly string[], seconds: number, width: number): string {
   for (let count = Math.min(maxNames, names.length); count > 0; count--) {
     const more = count < names.length ? ` and ${names.length - count} more` : ''

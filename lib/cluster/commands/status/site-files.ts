@@ -6,7 +6,7 @@ import { siteEnding } from '#site/options/typed-words.ts'
 
 const nameLimit: number = 10_000
 
-/** The paths of the site files in a folder. Editors keep their locks in hidden files. */
+/** Returns the paths of the site files in a directory. It skips hidden files, in which editors keep their locks. */
 export async function listSiteFiles(folder: string, probes: Probes): Promise<Outcome<readonly string[]>> {
   const names = await probes.listFolder(folder, nameLimit)
   if (!names.ok) return names.kind === 'missing' ? success([]) : names
@@ -14,12 +14,15 @@ export async function listSiteFiles(folder: string, probes: Probes): Promise<Out
   return success(own.map(name => join(folder, name)))
 }
 
-/** `shop` for /etc/lvs-checks/shop.yaml. */
+/** Returns the name of a site file without its ending: `shop` for /etc/lvs-checks/shop.yaml. */
 export function nameAfterFile(path: string): string {
   return basename(path).replace(siteEnding, '')
 }
 
-/** The files of the cluster with this name, or else those that are named after it. Returns a sentence if it is unknown. */
+/**
+ * Returns the site files of the cluster with this name, or else those that are named after it.
+ * Returns an error message if the name is unknown.
+ */
 export async function chooseSiteFiles(
   name: string,
   paths: readonly string[],

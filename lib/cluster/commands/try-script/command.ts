@@ -39,7 +39,7 @@ import { readInherited } from './surroundings.ts'
 
 type Options = Values<typeof tryScriptOptions>
 
-/** For all but the script, which has its own time limit. */
+/** The timeout for everything except the script, which has its own. */
 const seconds = 30
 
 /** `lvs-checks try-script`. It is not a check, so no agent, `serve` or restricted key can start it. */
@@ -126,7 +126,10 @@ async function tryScript(
   return success(renderRun(script, launch.value, run.value, pitfalls, differences))
 }
 
-/** The keepalived of this file, if it runs. It fails if a script would see another host there. */
+/**
+ * Finds the running keepalived of this configuration file, if any.
+ * Fails if it runs in a container or another network namespace, where a script would see another host.
+ */
 async function findReachable(
   location: ConfigLocation,
   { global }: Model,
@@ -153,7 +156,10 @@ async function findReachable(
 const daemon = /keepalived(?:\.service|\.pid)?(?![\w/.-])/
 const ending = /(?<![\w-])(?:stop|restart|p?kill(?:all)?(?! -0))(?![\w.-])/
 
-/** Wider than the rule script-stops-keepalived, and for any language: a needless refusal costs less than a failover. */
+/**
+ * True if a script may stop keepalived. This test is wider than the rule script-stops-keepalived, and works for any
+ * language: a needless refusal costs less than a failover.
+ */
 export function mayStop(argv: readonly string[], source: string): boolean {
   const call: string = argv.join(' ')
   // With a number or without an argument, killall5 sends a signal to all processes.
@@ -186,7 +192,7 @@ function renderList(scripts: readonly CheckingScript[], path: string): Result {
   return print(exitCodes.OK, [...rows, '', 'Run one of them as keepalived does: lvs-checks try-script NAME'])
 }
 
-/** If keepalived has used a shell, it counts "not found" and "not executable" as a success. */
+/** True if keepalived would count the run as a success. If it has used a shell, that includes "not found" and "not executable". */
 function hasSucceeded(
   { isDynamic }: CheckingScript,
   { usesShell }: Launch,
@@ -198,7 +204,7 @@ function hasSucceeded(
   )
 }
 
-/** Arguments may contain passwords, so it only shows their number. */
+/** Renders the result of a run. It shows only the number of arguments, because they may contain passwords. */
 function renderRun(
   script: CheckingScript,
   launch: Launch,
@@ -270,13 +276,13 @@ function listOutput({ output }: ScriptRun): string[] {
   return [...lines.slice(0, maxLines), ...(isCut ? [`… (${output.total} bytes in all)`] : [])]
 }
 
-/** Programs read these variables by themselves. */
+/** Matches the environment variables that programs read without a script naming them. */
 const implicit =
   /^(?:HOME|KUBECONFIG|(?:https?|all|no)_proxy|(?:PG|MYSQL_|REDISCLI_|AWS_|ETCDCTL_|VAULT_|DOCKER_)\w+|\w+_HOME|(?:PYTHON|LD_LIBRARY_)PATH)$/i
 
 /**
- * What differs from the shell of the caller, and may matter for this script. It shows no value of a variable, except PATH.
- * @param source the commands of the script, as far as they are known
+ * Lists what differs from the shell of the caller, and may matter for this script.
+ * It shows no value of a variable, except PATH. `source` has the commands of the script, as far as they are known.
  */
 function listDifferences(
   launch: Launch,

@@ -1,3 +1,5 @@
+/** Works out how keepalived would start a script (user, path, shell), or why it would refuse to. For `lvs-checks try-script`. */
+
 import { accessSync, constants, realpathSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { fix, inspect } from '@lvs/checks/core'
@@ -27,13 +29,13 @@ export interface Launch extends Inherited {
   readonly user: User
   /** The program of the script, after the search in PATH. */
   readonly path: string
-  /** The file that the kernel gets, and the words from argv[0]. */
+  /** The file for execve(). `argv` begins with argv[0]. */
   readonly file: string
   readonly argv: readonly string[]
   readonly usesShell: boolean
 }
 
-/** It fails if keepalived would not run the script. */
+/** Returns how keepalived would start the script. Fails if keepalived would not run it. */
 export async function planLaunch(
   script: Script,
   model: Model,
@@ -82,7 +84,10 @@ export async function planLaunch(
   return success({ ...common, path, file, argv: [started, ...rest], usesShell: false })
 }
 
-/** keepalived only tests the folders of a script that gets the rights of root. */
+/**
+ * True if this diagnostic keeps keepalived from running the script.
+ * keepalived only tests the directories of a script that gets the rights of root.
+ */
 function isRefusal({ rule }: HostDiagnostic, { uid, gid }: User, path: string): boolean {
   if (rule !== 'script-insecure' && rule !== 'script-linked-folder')
     return (hostRules[rule] as Rule).traits?.includes('script cannot run') === true
@@ -92,7 +97,7 @@ function isRefusal({ rule }: HostDiagnostic, { uid, gid }: User, path: string): 
   return uid === 0 || gid === 0 || setsRoot
 }
 
-/** The first executable file with this name. Without PATH, the C library has a default. */
+/** Finds the first executable file with this name in PATH. Without PATH, it uses the default of the C library. */
 export function searchPath(
   name: string,
   { environment: { PATH = '/bin:/usr/bin' }, folder }: { environment: NodeJS.ProcessEnv; folder: string },
@@ -109,7 +114,7 @@ export function searchPath(
     })
 }
 
-/** The user must enter each folder, and execute the file. keepalived gives it no further groups. */
+/** True if the user can enter each directory and execute the file. keepalived gives it no supplementary groups. */
 function mayRun({ uid, gid }: User, path: string): boolean {
   const groups: number[] = process.getgroups?.() ?? []
   try {

@@ -20,17 +20,20 @@ export interface ScriptRun {
   readonly exitCode: number | undefined
   readonly signal: string | undefined
   readonly seconds: number
-  /** It has got SIGTERM at its time limit. */
+  /** True if it got SIGTERM at its timeout. */
   readonly isLate: boolean
   /** stdout and stderr, in their order. */
   readonly output: BoundedBytes
 }
 
 const outputLimit = 8_192
-/** keepalived waits so many ms between SIGTERM and SIGKILL. */
+/** The milliseconds that keepalived waits between SIGTERM and SIGKILL. */
 const grace = 2_000
 
-/** Like keepalived, it does not end the programs that a script has started in time, such as a restarted service. */
+/**
+ * Runs a script once, with the timeout and the signals of keepalived.
+ * Like keepalived, it does not end the programs that a script has started in time, such as a restarted service.
+ */
 export async function runOnce(
   launch: Launch,
   timeout: number,
@@ -98,7 +101,7 @@ function start(
   }
 }
 
-/** The pipes of Node.js are sockets, so `echo >/dev/stderr` would fail only here. */
+/** Opens a FIFO for the output of the script. The pipes of Node.js are sockets, so `echo >/dev/stderr` would fail only here. */
 async function openPipe(
   { uid, gid }: User,
   probes: Probes,
@@ -116,7 +119,7 @@ async function openPipe(
   }
 }
 
-/** A program in the background still has the pipe. Without a reader, its next output would end it. */
+/** Lets cat drain the pipe, which a background program still has open. Without a reader, its next output would end that program. */
 function discardRest(reading: number): void {
   spawn(findProgram('cat') ?? 'cat', {
     cwd: '/',

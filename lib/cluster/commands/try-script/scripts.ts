@@ -11,7 +11,10 @@ export interface CheckingScript extends Script {
   readonly users?: readonly (Tracker & { readonly instance: string })[]
 }
 
-/** A MISC_CHECK has the name of its real server. If a name repeats, it gets a number: `192.0.2.21:80/2`. */
+/**
+ * Lists each vrrp_script and MISC_CHECK. A MISC_CHECK has the name of its real server. If a name repeats, it gets a number:
+ * `192.0.2.21:80/2`.
+ */
 export function listScripts({ scripts, instances, virtualServers }: Model): CheckingScript[] {
   const tracked = scripts.flatMap(({ name, timeout = 1, ...script }): CheckingScript[] => {
     if (name === undefined) return []

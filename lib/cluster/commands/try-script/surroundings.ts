@@ -1,3 +1,8 @@
+/**
+ * Reads the environment, working directory and umask that keepalived passes to its scripts: from the running process, or
+ * else from its systemd unit.
+ */
+
 import { readlinkSync } from 'node:fs'
 import { isNewer } from '@lvs/checks/parsers'
 import {

@@ -69,7 +69,7 @@ export async function runWhatIf(
   }
 }
 
-/** @throws Refusal */
+/** Makes the prediction, from a saved snapshot or from the live cluster. Throws `Refusal` for wrong options and on a timeout. */
 async function ask(
   values: WhatIfOptions,
   given: ClusterOptions,
@@ -107,7 +107,10 @@ async function ask(
   }
 }
 
-/** The site file of a monitoring host. A host name could mean something else in each of several clusters. */
+/**
+ * Finds the site file on this monitoring host.
+ * It must be only one, because a host name could mean something else in each of several clusters.
+ */
 async function findSite(
   { cluster }: ClusterOptions,
   { siteFolder, probes }: CommandContext,

@@ -84,12 +84,12 @@ export type WhatIfOptions = Values<typeof whatIfOptions>
 
 const questions = ['fail', 'stop', 'reboot', 'reload', 'restart'] as const
 
-/** The options that ask a question of their own. */
+/** Returns the names of the given options that each select a scenario, such as --fail or --stop. */
 export function listQuestions(options: WhatIfOptions): string[] {
   return questions.filter(name => [options[name] ?? []].flat().length > 0)
 }
 
-/** What is wrong with these options together, in one sentence. */
+/** Returns an error message if the options do not fit together. */
 export function validateWhatIf(options: WhatIfOptions): string | undefined {
   const [first, second] = listQuestions(options)
   const verb =

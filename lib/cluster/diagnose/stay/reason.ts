@@ -1,3 +1,8 @@
+/**
+ * Finds out why a VIP has not moved although its service fails: from the trackers of its owner and the VRRP priorities of
+ * the standbys.
+ */
+
 import { groupAlike } from '@lvs/checks/core'
 import { findDefeat, findPriority, type Obstacle, toObstacle } from '@lvs/checks/simulation'
 import type { Cluster } from '#model/cluster.ts'
@@ -8,7 +13,10 @@ import { findConfigRule } from '#rules/rule-index.ts'
 import type { Instance, Standing, TrackerState } from '#wire/answer.ts'
 import { findInstance } from '#wire/floating.ts'
 
-/** `isForeseen`: the trackers are not known to fail, and the priorities are those that a failure would cause. */
+/**
+ * Why a VIP stays on its director.
+ * With `isForeseen`, the trackers are not known to fail, and the priorities are those that a failure would cause.
+ */
 export type StayReason = Unnoticed | (Obstacle & { readonly trackers: Trackers; readonly isForeseen?: true })
 
 type Known = Instance & { readonly standing: Standing }
@@ -20,7 +28,7 @@ export interface Holder {
   /** The instance, then the others of its sync group. */
   readonly members: readonly Known[]
   readonly instances: readonly Instance[]
-  /** Those in its keepalived.conf. */
+  /** The problems in its keepalived.conf. */
   readonly mistakes: readonly Problem[]
 }
 
@@ -28,7 +36,7 @@ function isKnown(instance: Instance | undefined): instance is Known {
   return instance?.standing !== undefined
 }
 
-/** The instance of this director that has a VIP, or that a floating address follows. */
+/** Returns the instance of this director that has a VIP, or that a floating address follows. */
 export function findOwner(
   vip: string,
   director: string | undefined,
@@ -41,6 +49,7 @@ export function findOwner(
     : findInstance(floating, instances)
 }
 
+/** Returns the one director that has a VIP. Returns undefined unless its instance is MASTER, and has not just taken over. */
 export function findHolder(vip: string, cluster: Cluster): Holder | undefined {
   const { findVip, findDirector, problems } = cluster
   const [name, ...others] = findVip(vip).holders
@@ -56,7 +65,7 @@ export function findHolder(vip: string, cluster: Cluster): Holder | undefined {
   return { name, instance, members: [instance, ...together], instances, mistakes }
 }
 
-/** Follows a failure from the trackers of the holder to the election. */
+/** Finds why the VIP stays, by following a failure from the trackers of its owner to the election. */
 export function findReason(holder: Holder, cluster: Cluster): StayReason | undefined {
   const listed = holder.members.flatMap(({ standing }) => standing.trackers)
   const all = groupAlike(listed, ({ kind, name }) => `${kind} ${name}`).map(([each]) =>
@@ -101,7 +110,7 @@ function some(trackers: readonly TrackerState[]): Trackers | undefined {
   return first && [first, ...others]
 }
 
-/** It may test a service. */
+/** True if a tracker may test a service: it is a script, process or file that keepalived does not ignore. */
 function isWatching({ kind, ignoredFor }: TrackerState): boolean {
   return (kind === 'script' || kind === 'process' || kind === 'file') && ignoredFor === undefined
 }
@@ -110,7 +119,7 @@ function findRival({ name, held: [vip] }: Instance, { instances }: Director): In
   return instances.or([]).find(each => (vip === undefined ? each.name === name : each.notHeld.includes(vip)))
 }
 
-/** What keeps a standby from taking over while these trackers fail on the holder. */
+/** Returns what keeps a standby from taking over while these trackers fail on the VIP owner. */
 function explainStandby(holder: Holder, standby: Director, trackers: Trackers): StayReason | undefined {
   const about = { director: standby.name, trackers }
   const rival = findRival(holder.instance, standby)
@@ -124,7 +133,10 @@ function explainStandby(holder: Holder, standby: Director, trackers: Trackers): 
   return elect(holder, standby, trackers, [findCurrent, findCurrent], fails)
 }
 
-/** What would keep a healthy standby from taking over if all trackers failed. If one can move the VIP, a small weight is only a preference. */
+/**
+ * Returns what would keep a healthy standby from taking over if all trackers failed.
+ * If one of them can move the VIP, a small weight is only a preference.
+ */
 function foresee(
   holder: Holder,
   standby: Director,
@@ -138,7 +150,10 @@ function foresee(
   return reason && 'holder' in reason ? { ...reason, isForeseen: true } : undefined
 }
 
-/** The election as the standings show it. Unlike the simulation, it needs no description of the directors. */
+/**
+ * Evaluates the election from the observed priorities, and returns why the standby does not take over.
+ * Unlike the simulation, it needs no description of the directors.
+ */
 function elect(
   { name: holder, members }: Holder,
   standby: Director,
@@ -173,7 +188,10 @@ function elect(
   return { ...toObstacle(defeat, { director, holder }, own?.[0], failing), trackers: own ?? trackers }
 }
 
-/** Without a log, check_keepalived_config shows which scripts cannot run. */
+/**
+ * Marks a tracked script as not run if check_keepalived_config shows that it cannot run.
+ * Without a log, nothing else shows that.
+ */
 function addMistake(tracker: TrackerState, { mistakes }: Holder): TrackerState {
   if (tracker.state !== 'unknown' || tracker.program === undefined) return tracker
   const [refusal] = mistakes.flatMap(({ rule, values }) =>
@@ -191,13 +209,16 @@ function explainUntracked({ instance, mistakes }: Holder): StayReason {
   return script === undefined ? { kind: 'untracked' } : { kind: 'script-unused', script }
 }
 
-/** One standby that takes over is enough. Otherwise the reason of one that runs says most. */
+/**
+ * Combines the reasons of all standbys. There is none if one standby can take over.
+ * Otherwise the reason of one that runs is the most useful.
+ */
 function askAll(reasons: readonly (StayReason | undefined)[]): StayReason | undefined {
   if (reasons.includes(undefined)) return undefined
   return reasons.find(each => each && !['FAULT', 'stopped', 'host down'].includes(each.kind)) ?? reasons[0]
 }
 
-/** Another instance has left the holder because of a failure there. */
+/** Finds another instance that has left the VIP owner because of a failure there. No sync group has moved this VIP along. */
 function findLeft({ name, members, instances }: Holder, { findVip }: Cluster): StayReason | undefined {
   for (const other of instances) {
     const hasFailed =

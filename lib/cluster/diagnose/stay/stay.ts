@@ -1,3 +1,5 @@
+/** Explains why no failover has saved a service that fails on the director with its VIP. */
+
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import type { Service } from '#model/parts.ts'
@@ -6,9 +8,12 @@ import { hasTrait } from '#rules/rule-index.ts'
 import type { Stay } from '../details.ts'
 import { findHolder, findOwner, findReason, type Holder } from './reason.ts'
 
-/** Seconds after a change of role in which a service that does not run has probably never started. */
+/** For this many seconds after a change of role, a service that does not run has probably never started. */
 const afterChange = 3_600
-/** undefined unless this fault is a failure on the one director that has a VIP, and the reason is known. */
+/**
+ * Returns why the VIP has not moved.
+ * Returns undefined unless this fault is a failure on the one director that has a VIP, and the reason is known.
+ */
 export function findStay(fault: Fault, cluster: Cluster): Stay | undefined {
   if (hasTrait(fault.cause.rule, 'address not moved')) return findMover(fault.cause, cluster)
   if (isOfWebsite(fault.cause)) return undefined
@@ -46,7 +51,7 @@ function findCaveat(
   return sockets.some(({ socket }) => socket === 'not started') ? 'started by notify' : undefined
 }
 
-/** The notify script of the new MASTER that an address has not followed. */
+/** Finds the notify script of the new MASTER that should have moved a floating address, but has not. */
 function findMover({ host, vips, variant }: Problem, cluster: Cluster): Stay | undefined {
   const [vip] = vips ?? []
   const instance = vip === undefined ? undefined : findOwner(vip, host, cluster)
@@ -66,7 +71,7 @@ function isLocalOutage({ place, state, services = new Set() }: Problem): boolean
   )
 }
 
-/** The holder fails a direct request too, but a standby answers it. */
+/** True if the VIP owner fails a direct request too, but a standby responds to it. */
 function isWorseThanStandby({ name }: Holder, service: Service | undefined): boolean {
   const { direct = [] } = service ?? {}
   return (
@@ -75,7 +80,10 @@ function isWorseThanStandby({ name }: Holder, service: Service | undefined): boo
   )
 }
 
-/** A service that also runs on a standby does not wait for a change of role. */
+/**
+ * Returns the notify script that should have started the service.
+ * A service that also runs on a standby does not wait for a change of role.
+ */
 function findNotify(
   { instance }: Holder,
   service: Service | undefined,

@@ -1,4 +1,7 @@
-/** Routers and clients send the packets for a VIP to the director that has announced it last, even if it has lost the VIP since. */
+/**
+ * Detects stale ARP entries after a failover. Routers and clients send the packets for a VIP to the director that has
+ * announced it last, even if it has lost the VIP since.
+ */
 
 import { fitToDirectors } from '@lvs/checks/advice'
 import {
@@ -23,7 +26,7 @@ import type { Director, Vip } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 import { isUnheard } from './moved-addresses.ts'
 
-/** Seconds for which a router of Cisco keeps an ARP entry. */
+/** Seconds for which a Cisco router keeps an ARP entry. */
 const maxEntrySeconds = 4 * 3_600
 /** Seconds. In an ordinary failover, both directors change their roles within this time. */
 const handOver = 5
@@ -71,7 +74,10 @@ function reportStale(entries: readonly VipNeighbour[], holder: Director): Findin
   return [finding]
 }
 
-/** Another director has left the MASTER role long after the holder has taken it, so both were MASTER. */
+/**
+ * Reports a past split brain: another director has left the MASTER role long after the VIP owner has taken it, so both were
+ * MASTER.
+ */
 function guessSplit(vips: readonly Vip[], holder: Director, { began }: Snapshot): Finding[] {
   const splits = vips.flatMap(({ address, instances }) => {
     const since: number | undefined = instances.get(holder.name)?.past?.master?.since
@@ -96,7 +102,10 @@ function guessSplit(vips: readonly Vip[], holder: Director, { began }: Snapshot)
   return [finding]
 }
 
-/** The other VIPs of their instances have moved with them, even if the monitoring host has no entry for these. */
+/**
+ * Returns the actions that announce the VIPs again. They include the other VIPs of the same instances, which have moved too,
+ * even if the monitoring host has no entry for these.
+ */
 function adviseAnnouncement(
   failing: readonly string[],
   { name, manager, model, instances }: Director,

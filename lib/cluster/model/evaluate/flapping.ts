@@ -1,3 +1,5 @@
+/** Finds the cause of a flapping VRRP instance by comparing the logs of all directors. */
+
 import { adviseOnCause, type Counted, countCauses, describeCause, joinClauses } from '@lvs/checks/advice'
 import { elsewhere, inspect, joinAbout, orderBy, placeholder } from '@lvs/checks/core'
 import { foreignKinds } from '@lvs/checks/parsers'
@@ -9,22 +11,29 @@ import { arePartners } from '../filtered-adverts.ts'
 import type { Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 
+/** A disturbance of the VRRP roles, with the director that has logged it. */
 interface HostUpset extends Upset {
   readonly host: string
 }
 
-/** Seconds from a cause on one director to the takeover by another one, with the time between their answers. */
+/**
+ * The maximum seconds from a cause on one director to the takeover by another one, including the time between the responses
+ * of their agents.
+ */
 const takeover = 20
-/** Seconds by which the answers of two agents may differ. */
+/** Seconds by which the responses of two agents may differ. */
 const slack = 5
 
-/** These log errors in the log are the same fault. */
+/** For a kind of cause, the log error that reports the same fault. */
 const logErrorsOf = new Map([
   ['slow script', 'log-errors:script-slow'],
   ['crash', 'log-errors:unclean-end'],
 ])
 
-/** Each director reports that its roles come and go, but the cause is in only one of their logs. The problem belongs to that director. */
+/**
+ * Reports flapping on the director that causes it.
+ * Each director reports that its roles come and go, but the cause is in only one of their logs.
+ */
 export function judgeFlapping(facts: Facts): Problem[] {
   const flapping = facts.findings.filter(
     ({ rule, values }) => rule === 'flapping' && values.window !== undefined,
@@ -81,7 +90,7 @@ export function listRootUpsets(host: string, instance: string, parts: Parts): Ho
   return listRoots(findPartners(host, instance, parts))
 }
 
-/** The same instance on each director. */
+/** Returns the same instance on each director, by the name of the director. */
 function findPartners(host: string, name: string, { directors, findDirector }: Parts): Map<string, Instance> {
   const own = findDirector(host)
     ?.instances.or([])
@@ -95,7 +104,7 @@ function findPartners(host: string, name: string, { directors, findDirector }: P
   )
 }
 
-/** The upsets that no log of another director explains, oldest first. */
+/** Returns the disturbances that no log of another director explains, oldest first. */
 function listRoots(partners: ReadonlyMap<string, Instance>): HostUpset[] {
   const all = [...partners].flatMap(([host, { past }]) =>
     (past?.upsets ?? []).map(each => ({ ...each, host })),
@@ -113,7 +122,7 @@ function listRoots(partners: ReadonlyMap<string, Instance>): HostUpset[] {
   return roots.toSorted((one, other) => other.seconds - one.seconds)
 }
 
-/** @param senders all directors, if their logs show no other cause */
+/** Describes one cause of flapping. `senders` are all directors, if their logs show no other cause. */
 function describe(
   { detail, ...cause }: Counted<HostUpset>,
   senders: readonly string[],

@@ -1,4 +1,4 @@
-/** The problems of services on a floating address, for the role that each director really has. */
+/** Reinterprets the problems of services on a floating address, for the role that each director really has. */
 
 import { fix, thisHost } from '@lvs/checks/core'
 import { reportService as report } from '@lvs/checks/rules'
@@ -47,7 +47,10 @@ export function interpretForRole(
   }
 }
 
-/** The agent of a holder may wait for a notify script, although that has run already. */
+/**
+ * Reports a service that has not started on the owner of a floating address.
+ * Its agent may still wait for a notify script, although that has run already.
+ */
 export function judgeUnstarted(facts: Facts): Problem[] {
   const unstarted: FloatingRole[] = facts.roles.filter(({ isHeld, isUnstarted }) => isHeld && isUnstarted)
   return unstarted.map(({ host, key, vip, port }) => {

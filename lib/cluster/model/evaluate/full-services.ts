@@ -3,8 +3,9 @@ import { readSent } from '../normalize/findings.ts'
 import type { Problem } from '../problem.ts'
 
 /**
- * A director cannot see whether real servers just below their uthreshold are still full, so it only sends advice. That becomes
- * a problem if the test request fails through the VIP, although a real server answers directly.
+ * Reports services whose real servers are full.
+ * A director cannot see whether real servers just below their uthreshold are still full, so it only sends advice.
+ * That becomes a problem if the test request fails through the VIP, although a real server responds directly.
  */
 export function judgeFullServices(facts: Facts): Problem[] {
   return facts.directors.flatMap(({ name: host, shares }) =>

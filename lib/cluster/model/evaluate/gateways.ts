@@ -1,4 +1,7 @@
-/** With NAT, the answers of real servers must pass the director that has the VIP. Only the whole cluster shows whether they do. */
+/**
+ * With NAT, the responses of real servers must pass the director that has the VIP.
+ * Only the whole cluster shows whether they do.
+ */
 
 import { fitToDirectors } from '@lvs/checks/advice'
 import { daemon, elsewhere, fix, groupAlike, inspect, thisHost, unique } from '@lvs/checks/core'
@@ -8,7 +11,7 @@ import { toProblem } from '../normalize/findings.ts'
 import type { Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 
-/** Reports the gateways that are not on the director with the VIP. A service that answers needs none, as with SNAT. */
+/** Reports the gateways that are not on the director with the VIP. A service that responds needs none, as with SNAT. */
 export function judgeGateways(parts: Parts): Problem[] {
   const { findVip, directors } = parts
   const apart = [...parts.gateways].flatMap(([service, gateways]) => {
@@ -43,7 +46,10 @@ export function judgeGateways(parts: Parts): Problem[] {
   })
 }
 
-/** A real server takes a failed health check for a client. But its answer to a director needs no gateway. */
+/**
+ * True if a gateway problem is only about a response to a director, which needs no gateway.
+ * A real server takes a failed health check for a client.
+ */
 export function isAnswerToDirector({ values }: Problem, { directors }: Parts): boolean {
   return (
     values.gateway === undefined && directors.some(({ addresses }) => addresses.includes(`${values.client}`))

@@ -1,4 +1,4 @@
-/** A single check sees one host. The facts of the other hosts decide what its finding means. */
+/** Reinterprets the finding of a single check, which sees only one host, with the facts of the other hosts. */
 
 import { type Action, fix, makeReporter, thisHost } from '@lvs/checks/core'
 import { namesAddress } from '@lvs/checks/parsers'
@@ -20,7 +20,7 @@ import { isAnswerToDirector } from './gateways.ts'
 import { isOfFollower } from './leaders.ts'
 import { interpretSecondHolder, interpretUnanswered, isAboutHolder } from './vip-ownership.ts'
 
-/** Returns undefined if the finding is the usual state of this cluster. */
+/** Returns what a finding means for the cluster; undefined if it is the usual state of this cluster. */
 export function interpret(finding: Problem, facts: Facts): Problem | undefined {
   if (isOfUnloadedVip(finding, facts)) return undefined
   if (hasTrait(finding.rule, 'silent host')) return interpretSilence(finding, facts)
@@ -55,7 +55,10 @@ export function interpret(finding: Problem, facts: Facts): Problem | undefined {
   }
 }
 
-/** The checks of a director read its files. A VIP that keepalived has not loaded from there yet is not missing. */
+/**
+ * True if a finding is about VIPs that keepalived has not loaded yet.
+ * The checks of a director read its files, but such a VIP is not missing.
+ */
 function isOfUnloadedVip(
   { host, check, about: { vips = [] } }: Problem,
   { findDirector, index }: Parts,
@@ -67,7 +70,10 @@ function isOfUnloadedVip(
   )
 }
 
-/** A host whose agent has answered is up, although it may drop ping, or be behind a jump host. */
+/**
+ * Rewrites the finding of a silent host whose agent has responded.
+ * That host is up, although it may drop ping, or be behind a jump host.
+ */
 function interpretSilence(finding: Problem, facts: Facts): Problem {
   const { rule, variant, host, check, about, report } = finding
   if (variant === 'up' || !facts.snapshot.views.some(each => each.host === host)) return finding
@@ -81,7 +87,10 @@ function interpretSilence(finding: Problem, facts: Facts): Problem {
   return { ...toProblem(host, up, facts, check), report }
 }
 
-/** Unlike a stale entry for a VIP, one that was set by hand on a director says nothing about the clients. */
+/**
+ * Removes the links to other problems from a permanent neighbour entry on a director or real server.
+ * Unlike a stale entry for a VIP, one that was set by hand says nothing about the clients.
+ */
 function interpretNeighbour(finding: Problem, { directors, realServers }: Parts): Problem {
   const isOnMember: boolean = [...directors, ...realServers].some(({ name }) => name === finding.host)
   return isOnMember && finding.values.entry === 'permanent'
@@ -89,7 +98,7 @@ function interpretNeighbour(finding: Problem, { directors, realServers }: Parts)
     : finding
 }
 
-/** A tracked script that can stop keepalived is only advice, until keepalived has ended. */
+/** Adds to a stopped keepalived the tracked script that can stop it. Until keepalived has ended, such a script is only advice. */
 function interpretStop(finding: Problem, { snapshot }: Facts): Problem {
   const { host, values, actions } = finding
   const [stopper] = snapshot.reports.flatMap(report => (report.host === host ? (report.stoppers ?? []) : []))
@@ -105,7 +114,10 @@ function interpretStop(finding: Problem, { snapshot }: Facts): Problem {
   }
 }
 
-/** A server that refuses the address of a director refuses all clients of its proxy, not only the check. */
+/**
+ * Turns a refused login into an outage if the server refuses the address of a director.
+ * It then refuses all clients of that proxy, not only the check.
+ */
 function interpretRefusal(finding: Problem, { directors }: Parts): Problem {
   const { place, values, services: [service] = [] } = finding
   const proxy = directors.find(({ addresses }) =>

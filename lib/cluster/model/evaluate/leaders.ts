@@ -7,7 +7,10 @@ import { toProblem } from '../normalize/findings.ts'
 import type { LeaderCandidate, Leadership, Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 
-/** The failure of a leader script is the usual state of a follower, unless the script has timed out. */
+/**
+ * True if a problem only reports the failure of a leader script.
+ * That is the usual state of a follower, unless the script has timed out.
+ */
 export function isOfFollower(
   { rule, host, about: { trackers = [] } }: Problem,
   { leaderships, isOneHost, findDirector }: Parts,
@@ -19,7 +22,7 @@ export function isOfFollower(
   return trackers.length > 0 && trackers.every(isExpected)
 }
 
-/** Only the whole cluster shows a wrong number of leaders. */
+/** Reports a wrong number of leaders, or a VIP on a follower. Only the whole cluster shows that. */
 export function judgeLeaderships(parts: Parts): Problem[] {
   return parts.isOneHost ? [] : parts.leaderships.flatMap(each => judgeLeadership(each, parts))
 }

@@ -1,4 +1,4 @@
-/** Without its source, a fault looks like health. So the cluster reports a source that it has had, and has lost. */
+/** Reports a data source, such as a log, that a host has had and has lost. Without its source, a fault looks like health. */
 
 import { elsewhere, fix, groupAlike, thisHost } from '@lvs/checks/core'
 import { say } from '@lvs/plugin/text'
@@ -11,7 +11,7 @@ import type { Service } from '../parts.ts'
 import { listVipsOf, type Problem } from '../problem.ts'
 import { findLimits } from '../traffic.ts'
 
-/** Each host has at most one problem. */
+/** Reports the lost sources, at most one for each host. */
 export function judgeLostSources(facts: Facts): Problem[] {
   const { trafficSettings = [] } = facts.snapshot
   const ignoresTraffic: boolean =
@@ -42,7 +42,7 @@ export function listUnseenServices(facts: Facts): Set<string> {
   )
 }
 
-/** Returns the services whose alarm has rested on this source, unless their clients have left its host since. */
+/** Returns the services whose alarm was based on this source, unless their clients have left its host since. */
 function listUnproven({ source, sighting: { alarms = [] } }: Failing, facts: Facts): Service[] {
   const host = facts.findDirector(source.host) ?? facts.realServers.find(({ name }) => name === source.host)
   const isServer: boolean = facts.findDirector(source.host) === undefined
@@ -64,7 +64,10 @@ function reportLoss({ source }: Failing, facts: Facts): Problem {
   return toProblem(host, finding, facts)
 }
 
-/** An UNKNOWN about a service keeps the question about clients from becoming OK. It cannot wait for further runs. */
+/**
+ * Reports a lost source that had shown failures, as an UNKNOWN about its services.
+ * That keeps the state of the clients from becoming OK, so it cannot wait for further runs.
+ */
 function reportDoubt(failing: Failing, facts: Facts): Problem {
   const { name, reason = 'it is not readable' } = failing.source
   const services: Service[] = listUnproven(failing, facts)

@@ -14,7 +14,7 @@ import type { Problem } from '../problem.ts'
 import { orderViews } from '../vips.ts'
 import { checkAdverts } from './vip-ownership.ts'
 
-/** The problems of addresses that need more than keepalived: a script that binds them, or a route that leads to them. */
+/** Reports the problems of addresses that need more than keepalived: a script that binds them, or a route that leads to them. */
 export function judgeMovedAddresses(facts: Facts): Problem[] {
   const { layout, views } = facts.snapshot
   if (layout.isOneHost) return []
@@ -114,7 +114,10 @@ function judgeFloating(floating: FloatingAddress, facts: Facts): Problem[] {
   })
 }
 
-/** No check sees the routers. But if nothing arrives at the director, they are what is left. */
+/**
+ * Reports a VIP whose packets do not reach its owner.
+ * No check sees the routers, but if nothing arrives at the director, they are the remaining cause.
+ */
 function judgeRoute({ address: vip, holders, floating }: Vip, facts: Facts): Problem[] {
   const { reports, views } = facts.snapshot
   const [holder, second] = holders
@@ -127,7 +130,7 @@ function judgeRoute({ address: vip, holders, floating }: Vip, facts: Facts): Pro
   const isListening =
     sockets.length > 0 && sockets.every(({ socket }) => socket === 'open' || socket === 'VIP only')
   const isElsewhere = isEverywhere && isListening && services.every(isRefused)
-  // A packet filter that only drops ping is common.
+  // A firewall that only drops ping is common.
   if (services.length === 0 || !(isUnheard(vip, { reports }) || isElsewhere)) return []
   const role = isEverywhere ? 'is the MASTER for' : 'has'
   const text = say`${thisHost} ${role} ${vip}, but does not seem to get its packets: the network may not route them to ${holder}`
@@ -146,7 +149,7 @@ function findOutage({ check, problems }: Report): SentProblem | undefined {
   )
 }
 
-/** Neither a ping nor a connection to this VIP has got any answer. */
+/** True if neither a ping nor a connection to this VIP has got any response. */
 export function isUnheard(vip: string, { reports }: Pick<Snapshot, 'reports'>): boolean {
   return reports.every(each => {
     if (each.host !== vip) return true

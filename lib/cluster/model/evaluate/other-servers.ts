@@ -1,4 +1,7 @@
-/** No file on a director lists the entries of ipvsadm, a script or ldirectord. Only the cluster knows which ones it needs. */
+/**
+ * Watches the IPVS entries that ipvsadm, a script or ldirectord has added.
+ * No file on a director lists them, so only the cluster knows which ones it needs.
+ */
 
 import { elsewhere, fix, inspect, shortenKey } from '@lvs/checks/core'
 import { reportDrift as report } from '@lvs/checks/rules'

@@ -1,4 +1,7 @@
-/** A replica with old data passes each health check. Nobody is hurt until a failover. */
+/**
+ * Reports database replicas that do not follow their leader.
+ * A replica with old data passes each health check, and no client is affected until a failover.
+ */
 
 import { adviseGrant, adviseOnReplication } from '@lvs/checks/advice'
 import {
@@ -32,7 +35,7 @@ function listKnown({ services }: Parts): Replica[] {
   return services.flatMap(({ replicas }) => replicas.filter(({ state }) => state !== 'unknown'))
 }
 
-/** The cluster has asked the replicas of this service by their names. */
+/** True if the replicas of this service were queried by their names. */
 export function hasKnownReplicas({ replicas, pools }: Service, parts: Parts): boolean {
   const names = new Set(namesOf(listKnown(parts)))
   return (
@@ -68,7 +71,7 @@ function reportReplica(same: NonEmpty<Replica>, { index }: Parts): Problem {
   }
 }
 
-/** The replicas that are not proven to follow, but not broken either. */
+/** Returns a gap for the replicas that are not proven to follow, but not broken either. */
 export function listReplicaGaps(replicas: readonly Replica[]): Gap[] {
   const open: Replica[] = replicas.filter(each => each.state !== 'follows' && !isBroken(each))
   return groupAlike(open, ({ state, reason }) => `${state} ${reason}`).map(same => ({

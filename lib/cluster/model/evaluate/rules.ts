@@ -1,4 +1,4 @@
-/** The second stage runs each rule on the facts. */
+/** The second stage of the cluster model: runs each rule on the facts, and sorts the problems. */
 
 import { addressesOf } from '@lvs/checks/core'
 import { namesOf } from '#core/lists.ts'
@@ -26,7 +26,7 @@ import { judgeTrees, judgeTunnels } from './trees.ts'
 import { judgeOwnership } from './vip-ownership.ts'
 import { judgeWebsites } from './websites.ts'
 
-/** A ClusterRule only adds problems. It never sees those of another one, so their order does not matter. */
+/** A rule of the cluster. It only adds problems, and never sees those of another rule, so their order does not matter. */
 export type ClusterRule = (facts: Facts) => readonly Problem[]
 
 export const rules: readonly ClusterRule[] = [
@@ -80,7 +80,10 @@ function reportUnreadable(
   )
 }
 
-/** The order is that of the configuration, not that of the answers or the rules. The findings of one check keep theirs. */
+/**
+ * Sorts problems in the order of the configuration, not that of the responses or the rules.
+ * The findings of one check keep their order.
+ */
 function sortProblems(
   problems: readonly Problem[],
   { directors, realServers, vips, services, index }: Parts,

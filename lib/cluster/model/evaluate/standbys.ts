@@ -53,12 +53,12 @@ export function judgeStandbys({ services, findings, findVip, findDirector }: Fac
   })
 }
 
-/** All directors may share a broken back end. So a standby has a fault of its own only if the holder does not have it too. */
+/** True if a standby has a fault of its own, which the VIP owner does not have too. All directors may share a broken backend. */
 function isOwnFault(host: string, service: Service, findings: readonly Problem[], { holders }: Vip): boolean {
   if (holders.includes(host) || service.answersOn(host).or(true)) return false
   const [own, usual] = [[host], holders].map(hosts => service.direct.find(each => hosts.includes(each.host)))
   const ofVip = findings.filter(({ place, services }) => place === 'service' && services?.has(service))
   const reasons = [usual?.problem?.rule, ...ofVip.map(({ rule, values }) => values.reason ?? rule)]
-  // Without an answer of the holder, only a working VIP shows that the back ends work.
+  // Without a response of the VIP owner, only a working VIP shows that the backends work.
   return !reasons.includes(own?.problem?.rule) && (usual !== undefined || ofVip.length === 0)
 }

@@ -43,10 +43,13 @@ export function judgeTunnels(facts: Facts): Problem[] {
   })
 }
 
-/** A broken agent must not keep the judge busy. */
+/** The maximum number of problems from one call, so that a broken agent cannot keep the judge busy. */
 const maxProblems: number = 50
 
-/** The cluster judges in place of this check, so the options of its call apply. They may turn advice into a problem. */
+/**
+ * Converts findings to problems of the given check.
+ * The cluster judges in place of this check, so the options of its call apply. They may turn advice into a problem.
+ */
 function reportAs(check: string, host: string, findings: readonly Finding[], facts: Facts): Problem[] {
   if (findings.length === 0) return []
   const given = facts.snapshot.reports.flatMap(each =>
@@ -125,7 +128,7 @@ function findDowntime(
     : undefined
 }
 
-/** The pools that this request may reach. @param websites those of its service */
+/** Returns the pools that this request may reach. `websites` are those of its service. */
 export function listAskedPools(websites: readonly Website[], request: PageRequest | undefined): string[] {
   if (request === undefined) return listPoolNames(websites)
   const host: string = request.host?.toLowerCase().replace(/:\d+$/, '') ?? ''

@@ -1,3 +1,8 @@
+/**
+ * Finds VIPs that several directors have (split brain) or none, and refines the findings of check_vip_conflict with that
+ * knowledge.
+ */
+
 import { fitToDirectors } from '@lvs/checks/advice'
 import {
   type Action,
@@ -23,7 +28,10 @@ export const checkAdverts: Action = elsewhere(
   inspect('On each director, check that the adverts of the other one arrive', 'tcpdump -c 20 -ni any vrrp'),
 )
 
-/** Each director hears who answers for a VIP. But only their agents together know which of them has it. */
+/**
+ * Reports VIPs with several owners or none.
+ * Each director sees who responds for a VIP, but only their agents together know which of them has it.
+ */
 export function judgeOwnership(facts: Facts): Problem[] {
   const doubled: Vip[] = facts.vips.filter(each => each.floating === undefined && isDoubled(each))
   return [...reportDoubled(doubled), ...reportOrphans(facts)]
@@ -33,7 +41,10 @@ export function isDoubled({ instances, holders }: Vip): boolean {
   return instances.size > 0 && holders.length > 1
 }
 
-/** check_vip_conflict cannot tell the other director from a stranger. */
+/**
+ * Turns a reported split brain into an address conflict if only one director has the VIP. check_vip_conflict cannot tell the
+ * other director from a foreign host.
+ */
 export function interpretSecondHolder(finding: Problem, { findVip }: Parts): Problem {
   const { rule: reportedRule, servers, values, actions } = finding
   const vips: Vip[] = [...(finding.vips ?? [])].map(findVip)
@@ -48,7 +59,10 @@ export function interpretSecondHolder(finding: Problem, { findVip }: Parts): Pro
   }
 }
 
-/** check_vip_conflict does not know how the other directors run keepalived. */
+/**
+ * Fits the actions for an unanswered VIP to the directors. check_vip_conflict does not know how the other directors run
+ * keepalived.
+ */
 export function interpretUnanswered(finding: Problem, parts: Parts): Problem {
   return hasManager(parts) ? { ...finding, actions: adviseStatus(parts) } : finding
 }
@@ -65,7 +79,10 @@ function adviseStatus(parts: Parts): Hint {
   )
 }
 
-/** A BACKUP may not know the MASTER on a second network. If the MASTER hears no other host, it is the unknown one itself. */
+/**
+ * True if the unknown host in an address conflict is the VIP owner. A BACKUP may not know the MASTER on a second network.
+ * If the MASTER sees no other host, it is the unknown one itself.
+ */
 export function isAboutHolder({ host, vips = new Set() }: Problem, { findings, findVip }: Facts): boolean {
   const isContent = (name: string) =>
     name !== host && !findings.some(other => other.host === name && other.check === check)
@@ -81,7 +98,7 @@ function reportDoubled(vips: readonly Vip[]): Problem[] {
   })
 }
 
-/** For directors that cannot send ARP requests. */
+/** Reports failing VIPs that no director has. This is for directors that cannot send ARP requests. */
 function reportOrphans(facts: Facts): Problem[] {
   const { findings, findVip } = facts
   if (findings.some(({ rule }) => rule === 'vip-unanswered')) return []

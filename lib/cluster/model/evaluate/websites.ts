@@ -1,4 +1,7 @@
-/** Judges the last answer of each website. Websites with the same fault are one problem. */
+/**
+ * Reports failing websites and bad certificates, from the last test request to each website.
+ * Websites with the same fault are one problem.
+ */
 
 import { formatLogCommand, listServing } from '@lvs/checks/balancers'
 import {
@@ -36,7 +39,7 @@ import type { Problem } from '../problem.ts'
 type Group = NonEmpty<Visit>
 type SeenCertificate = NonNullable<WebsiteAnswer['certificate']>
 
-/** A broken agent must not keep the judge busy. */
+/** The maximum number of problems of each kind, so that a broken agent cannot keep the judge busy. */
 const maxProblems: number = 50
 
 export function judgeWebsites(facts: Facts): Problem[] {
@@ -83,7 +86,7 @@ function hasExpired(visit: Visit): boolean {
   return endOf(visit) < (visit.answer?.time ?? 0)
 }
 
-/** The request of the service has met the same certificate, and has a problem of its own. */
+/** True if the test request of the service has met the same certificate, and reports a problem of its own. */
 function isReported(visit: Visit, { snapshot: { direct = [] }, findings, index }: Facts): boolean {
   const [service] = index.findServices(visit.service)
   if (visit.standby !== undefined)
@@ -99,7 +102,10 @@ function isReported(visit: Visit, { snapshot: { direct = [] }, findings, index }
   )
 }
 
-/** A downtime may name the website, another name of it, its pool, or all servers of that. */
+/**
+ * Returns a function that tells whether a website is in a downtime.
+ * A downtime may name the website, another name of it, its pool, or all servers of that pool.
+ */
 function indexDowntimes({ planned = [] }: Snapshot, { trees }: Parts): (visit: Visit) => boolean {
   if (planned.length === 0) return () => false
   const given = new Set<string | undefined>(planned)
@@ -126,12 +132,15 @@ function excuse(problem: Problem): Problem {
   return { ...problem, clients: 'nothing yet', values }
 }
 
-/** `shop.example.com`, or `shop.example.com/api` if the rest of it may work. */
+/** Returns the name of a tested page: `shop.example.com`, or `shop.example.com/api` if the rest of the website may work. */
 export function nameVisit({ name, path = '/', kind }: Visit): string {
   return kind === 'listed' ? name : name + path.replace(/\/$/, '')
 }
 
-/** The keys that all problems of websites have. They lie on the way of no other request, so they explain nothing. */
+/**
+ * Returns the fields that all problems of websites have.
+ * Such a problem lies on the path of no other request, so it explains nothing.
+ */
 function locate(own: Group, websites: readonly string[], { index }: Parts) {
   const [keys, vips] = [unique(own.map(each => each.service)), unique(own.map(each => each.vip))]
   return {
@@ -213,7 +222,7 @@ function reportLoss(own: Group, parts: Parts): Problem {
   }
 }
 
-/** `the certificate of shop.example.com expired 3 days ago` */
+/** Returns a sentence such as `the certificate of shop.example.com expired 3 days ago`. */
 function describeExpiry(own: Group, where = ''): string {
   const [{ answer }] = own
   const days: number = (endOf(own[0]) - (answer?.time ?? 0)) / dayMs
@@ -230,7 +239,7 @@ function reportExpiry(own: Group, onStandby: readonly Visit[], parts: Facts): Pr
   const [{ answer, vip, service, name }] = own
   const certificate = answer?.certificate as SeenCertificate
   const days: number = (certificate.end - (answer?.time ?? 0)) / dayMs
-  // An answer of an earlier run does not show what a standby has today.
+  // A response from an earlier run does not show what a standby has today.
   const isRenewed = (each: Visit): boolean =>
     each.answer?.certificate !== undefined &&
     each.answer.time >= Math.min(parts.snapshot.began, answer?.time ?? 0) &&

@@ -1,4 +1,7 @@
-/** Turns the traffic of real clients into entries. */
+/**
+ * Converts the traffic of real clients to evidence entries: whether it shows that a service or a website works, fails, or
+ * neither.
+ */
 
 import {
   countIdle,
@@ -25,21 +28,24 @@ import type { OwnTree } from '../parts.ts'
 import { listPoolTraffic, listSeen } from '../traffic.ts'
 import { type Entry, isSuspicious, type KeyedEntry } from './evidence.ts'
 
-/** A TrafficContext is what the entries of one tree have in common. */
+/** What the entries of one tree have in common. */
 export interface TrafficContext {
   readonly director: string
   readonly time: number
   /** Seconds since the proxy has loaded its configuration. */
   readonly loadAge?: number | undefined
-  /** Our requests to websites in the last minute. Counters contain them too. */
+  /** The number of test requests to websites in the last minute. Counters contain them too. */
   readonly visits: number
 }
 
-/** Seconds. A log may wait in a buffer for some. */
+/** The minimum seconds without requests that count as silence. A log may wait in a buffer for some. */
 const minSilence: number = 6
-/** The usual rate would have brought so many requests. */
+/** Silence only counts if the usual rate would have brought this many requests. */
 const minMissing: number = 2 * ownRequests
-/** Seconds. Counters do not show when within a longer time the clients of a website have come. */
+/**
+ * The longest time bucket, in seconds, that proves that a website works.
+ * Counters do not show when within a longer time its clients have come.
+ */
 const maxWebsiteWindow: number = 100
 
 export function readTraffic(
@@ -75,7 +81,7 @@ function rateTraffic(
     return { result: 'unknown', reason: 'some fail' }
   if (measureSilence([traffic]) > 0) return { result: 'unknown', reason: 'clients stopped' }
   const succeeded: number = present.requests * (1 - (rejected?.share ?? 0)) - present.failed
-  // Several services and people may ask within a minute.
+  // Several services and people may send test requests within a minute.
   const ownPerMinute: number = source === 'counters' ? 3 * ownRequests + context.visits : ownRequests
   const { age } = sumBusy(traffic)
   const isRecent: boolean = age <= freshSeconds && Number(stretches[countIdle(traffic)]?.seconds) <= maxWindow
@@ -102,7 +108,10 @@ export function measureSilence(all: readonly Traffic[]): number {
   return age >= minSilence && age < presentSeconds && (requests * age) / seconds >= minMissing ? age : 0
 }
 
-/** The sum of a service may hide a small part that fails, or that no source shows. Such a part adds an unknown entry. */
+/**
+ * Returns the traffic entries of each service.
+ * The sum of a service may hide a small part that fails, or that no source shows. Such a part adds an unknown entry.
+ */
 export function listServiceTraffic(tree: OwnTree, context: TrafficContext): KeyedEntry[] {
   const seen = listSeen(tree)
   const sums = new Set<Traffic>(seen.map(({ traffic }) => traffic))
@@ -146,7 +155,10 @@ export function listUnseenServers(pool: Pool): Server[] {
     : []
 }
 
-/** A website only gets traffic that cannot belong to another one. Its worst part decides. */
+/**
+ * Returns the traffic entry of each website. A website only gets traffic that cannot belong to another one.
+ * Its worst part decides.
+ */
 export function listWebsiteTraffic(tree: OwnTree, context: TrafficContext): KeyedEntry[] {
   const hasPool = (block: Website): boolean => listPoolNames([block]).length > 0
   const pooled = new Set(tree.websites.filter(hasPool).flatMap(({ names }) => names))

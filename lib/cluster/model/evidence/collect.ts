@@ -1,4 +1,7 @@
-/** Collects the evidence of a snapshot. */
+/**
+ * Collects the evidence of a snapshot: what test requests, real clients, health checks and the kernel show about each
+ * service, website and server.
+ */
 
 import {
   describeDefect,
@@ -121,7 +124,7 @@ const reasons: Readonly<Record<Service['test'], Reason>> = {
   none: 'not asked',
 }
 
-/** A wrong answer still shows that connections work. */
+/** Returns the entries for the test requests of a service. A wrong response still shows that connections work. */
 function listRequests(service: Service, reports: readonly Report[], parts: Parts, time: number): Entry[] {
   const director: string | undefined = findOnlyHolder(parts.findVip(service.vip))
   const answers: boolean | undefined = service.answers.or(undefined)
@@ -147,7 +150,6 @@ function listRequests(service: Service, reports: readonly Report[], parts: Parts
 }
 
 /** Turns what a balancer knows about its servers into entries. */
-
 function listServerEntries(
   tree: OwnTree,
   context: TrafficContext,
@@ -185,12 +187,15 @@ function listServerEntries(
   )
 }
 
-/** undefined for a server that is meant to have no clients. */
+/** True if IPVS sends clients to this server; undefined for one that is meant to have no clients. */
 function isForwarded({ inUse, whyUnused }: Server): boolean | undefined {
   return whyUnused === 'missing' || whyUnused === 'weight 0' ? false : inUse === 'yes' || undefined
 }
 
-/** keepalived only shows its results in the IPVS table. If a proxy has no health checks, the agent has tried a connection. */
+/**
+ * True if a server passes its health check. keepalived only shows its results in the IPVS table.
+ * If a proxy has no health checks, the agent has tried a connection.
+ */
 function passesCheck(server: Server, { balancer }: OwnTree): boolean | undefined {
   if (balancer.proxy) return server.alive === 'unknown' ? undefined : server.alive === 'yes'
   return server.isUnchecked || server.isStray || server.isBackup ? undefined : isForwarded(server)
@@ -215,12 +220,12 @@ function listPoolEntries(tree: OwnTree, { director, time }: TrafficContext): Key
   })
 }
 
-/** Lists the lasting sources of all hosts. */
-
+/** The name under which the agent of a host is listed among its sources. */
 const agentName: string = 'the agent'
-/** One service needs no more entries to show that its sources fail. */
+/** The maximum number of failed sources of one service. It needs no more entries to show that its sources fail. */
 const maxFailures: number = 10
 
+/** Lists the permanent data sources of all hosts, each with whether it is readable. */
 function listHostSources(snapshot: Snapshot, { directors, realServers }: Parts): HostSource[] {
   const views = new Map(snapshot.views.map(each => [each.host, each]))
   const reportsOf = Map.groupBy(snapshot.reports, ({ host }) => host)
@@ -244,7 +249,7 @@ function listHostSources(snapshot: Snapshot, { directors, realServers }: Parts):
   })
 }
 
-/** Returns the search for the sources that would show the clients of a service, but fail. */
+/** Returns a function that finds the sources that would show the clients of a service, but fail. */
 function indexFailures(
   sources: readonly HostSource[],
   { directors, findVip }: Parts,
@@ -271,8 +276,7 @@ function readChecks(name: string, isReadable: boolean, reports: readonly Report[
   return { name, isReadable, hasOwnAlarm: true, reason: text, actions }
 }
 
-/** Turns our requests to websites into entries. Most answers come from earlier snapshots. */
-
+/** Turns the test requests to websites into entries. Most responses come from earlier snapshots. */
 function listVisitEntries(
   { websites, ended }: Snapshot,
   findHolder: (vip: string) => string | undefined,
@@ -320,7 +324,10 @@ function listVisitEntries(
   ]
 }
 
-/** A good answer expires if a turn to repeat it was missed, and at a reload or a failover. A bad one lasts until a better one comes. */
+/**
+ * Rates the response of a website. A good one expires if a turn to repeat it was missed, and at a reload or a failover.
+ * A bad one lasts until a better one comes.
+ */
 function rateAnswer(
   visit: Visit,
   answer: WebsiteAnswer,

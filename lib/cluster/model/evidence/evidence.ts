@@ -1,11 +1,15 @@
-/** Evidence is what the sources of one snapshot have shown about the services, websites and servers. It contains no opinion. */
+/**
+ * The types of the evidence: what the sources of one snapshot have shown about the services, websites and servers.
+ * It contains no verdict.
+ */
 
 import type { SourceReport } from '@lvs/checks/balancers'
 import type { Service } from '../parts.ts'
 
+/** Where an entry comes from. `our request` is a test request. */
 export type EvidenceSource = 'our request' | 'real clients' | 'health check' | 'kernel'
 
-/** A Reason says why a source shows nothing. */
+/** Why a source shows nothing. */
 export type Reason =
   | 'not asked'
   | 'no result'
@@ -18,20 +22,20 @@ export type Reason =
   | 'source failed'
   | 'expired' // it is too old, or from before a reload or a failover
 
-/** Coverage limits what an entry proves. */
+/** What an entry covers, which limits what it proves. */
 export interface Coverage {
   /** `VIP`: the path of the clients. `direct`: the own address of a director or a server. */
   readonly path: 'VIP' | 'direct'
   /** The director that has handled the requests, if that is known. */
   readonly director?: string | undefined
   readonly layer: 'ping' | 'connection' | 'certificate' | 'answer'
-  /** The path of our request to a website. */
+  /** The path of the test request to a website. */
   readonly page?: string | undefined
   /** The name of a pool, or the key of a virtual server. */
   readonly pool?: string | undefined
 }
 
-/** An Entry is what one source has shown about one subject. An old entry has the result `unknown`, so no reader compares times. */
+/** What one source has shown about one subject. An old entry has the result `unknown`, so no reader compares times. */
 export interface Entry {
   readonly source: EvidenceSource
   readonly result: 'works' | 'fails' | 'unknown'
@@ -47,29 +51,32 @@ export interface Entry {
   readonly counts?: { readonly requests: number; readonly failed: number; readonly seconds: number }
 }
 
-/** A HostSource is a lasting source of one host. */
+/** A permanent data source of one host, such as its agent or a log. */
 export interface HostSource extends SourceReport {
   readonly host: string
   /** A rule reports its failure at once, so its loss needs no second alarm. */
   readonly hasOwnAlarm?: true
 }
 
-/** Evidence has one record for each subject. */
+/** The entries about each service, website, VIP and server. */
 export interface Evidence {
-  /** An absent source is not a lost one: its agent may be silent or old, and its program may be stopped. */
+  /**
+   * The data sources of all hosts.
+   * An absent source is not a lost one: its agent may be silent or old, and its program may be stopped.
+   */
   readonly sources: readonly HostSource[]
-  /** @param key as formatService() writes it */
+  /** Returns the entries of a service, by its key as formatService() writes it. */
   readonly ofService: (key: string) => readonly Entry[]
   readonly ofWebsite: (name: string) => readonly Entry[]
   readonly ofVip: (address: string) => readonly Entry[]
-  /** undefined if no run has seen the VIP of this service move in that direction. */
+  /** Returns a past failover like the next one; undefined if no run has seen the VIP of this service move in that direction. */
   readonly ofFailover: (service: Service, next: Handover) => PastFailover | undefined
   readonly websites: Records
-  /** The real servers and back ends, as each director sees them. */
+  /** Returns the entries of the real servers and backends, as each director sees them. */
   readonly listServers: () => Records
 }
 
-/** A Handover is a failover that may come. */
+/** A failover that may happen. */
 export interface Handover {
   readonly from: string
   readonly to: string
@@ -78,14 +85,14 @@ export interface Handover {
   readonly vips: ReadonlySet<string>
 }
 
-/** A PastFailover is a failover that has happened. */
+/** A failover that has happened. */
 export interface PastFailover {
   readonly time: number
   /** Why it proves nothing: `it is more than 90 days old`. */
   readonly flaw: string | undefined
 }
 
-/** Records are the entries of some subjects, by their names. */
+/** The entries of some subjects, by their names. */
 export type Records = ReadonlyMap<string, readonly Entry[]>
 
 export interface KeyedEntry {

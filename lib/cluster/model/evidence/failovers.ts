@@ -1,4 +1,7 @@
-/** What the failovers of the past show about the next one. */
+/**
+ * Decides whether a past failover proves that the next one will work: it must be recent, of the same kind, and with
+ * unchanged settings.
+ */
 
 import { orderBy } from '@lvs/checks/core'
 import { clusterFiles } from '#probe/stored-files.ts'
@@ -52,7 +55,7 @@ export function indexFailovers(snapshot: Snapshot, parts: Parts): Evidence['ofFa
   }
 }
 
-/** From outside, a director without its link looks dead. */
+/** True if a past failover had the same trigger as the next one. From outside, a director without its link looks dead. */
 function isSameEvent({ event }: Failover, next: Handover): boolean {
   return event === next.event || (event === 'death' && next.event.startsWith('interface '))
 }

@@ -1,4 +1,4 @@
-/** The sentence and the step of a problem may depend on the other problems. Its state does not. */
+/** Improves the text and the actions of a problem with what the other problems and directors of the cluster show. */
 
 import {
   findBalancer,
@@ -28,6 +28,7 @@ import { isOfWebsite, type Problem, shareService } from '../problem.ts'
 import { findStepDown } from './local-effects.ts'
 import { adviseOnExpiry } from './renewals.ts'
 
+/** Returns a problem with the text and the actions that fit the other problems. Its state stays the same. */
 export function advise(problem: Problem, all: readonly Problem[], parts: Parts): Problem {
   return adviseByRule(problem.isDoubted ? problem : addKnownFix(problem, parts), all, parts)
 }
@@ -54,7 +55,10 @@ function adviseByRule(problem: Problem, all: readonly Problem[], parts: Parts): 
   }
 }
 
-/** The settings for ARP only hide a VIP. Behind NAT, the real server would still keep the packets for that address. */
+/**
+ * Returns the actions for a real server that responds for a VIP.
+ * The ARP settings only hide a VIP: behind NAT, the real server would still keep the packets for that address.
+ */
 function adviseOnTakenVip({ actions, servers, vips, isDoubted }: Problem, { services, index }: Parts): Hint {
   if (isDoubted || servers === undefined || vips === undefined) return actions
   const uses = services
@@ -65,7 +69,10 @@ function adviseOnTakenVip({ actions, servers, vips, isDoubted }: Problem, { serv
   return [elsewhere(fix(text))]
 }
 
-/** keepalived would stop itself again, so the service must start first. */
+/**
+ * Returns the actions for a dead service that has stopped keepalived.
+ * The service must start first, or keepalived would stop itself again.
+ */
 function adviseOnStart(problem: Problem, all: readonly Problem[], parts: Parts): Hint {
   const [start] = findStepDown(problem, all, parts)?.actions ?? []
   return start === undefined
@@ -73,7 +80,10 @@ function adviseOnStart(problem: Problem, all: readonly Problem[], parts: Parts):
     : problem.actions.toSpliced(1, 0, fix('Then start keepalived', start.command))
 }
 
-/** A proxy that has lost the writable server may use a replica. A promotion would then make two leaders. */
+/**
+ * Returns the actions for a read-only database.
+ * A proxy that has lost the writable server may use a replica, and a promotion would then make two leaders.
+ */
 function adviseOnLeader(problem: Problem, all: readonly Problem[]): Hint {
   const lost = all.find(each => each.rule === 'back-end-down' && shareService(problem, each))
   if (lost === undefined) return problem.actions
@@ -84,7 +94,7 @@ function adviseOnLeader(problem: Problem, all: readonly Problem[]): Hint {
   return [check, ...problem.actions.slice(0, 1).map(orElse)]
 }
 
-/** Names the director behind a failing service, and how the others answer. */
+/** Adds to a failing service which director is behind it, and how the others respond. */
 function addComparison(problem: Problem, all: readonly Problem[], parts: Parts): Problem {
   const [service] = problem.services ?? []
   if (problem.state === 'UNKNOWN' || service === undefined) return problem
@@ -97,7 +107,10 @@ function addComparison(problem: Problem, all: readonly Problem[], parts: Parts):
   return { ...problem, text: say`${problem.text}; ${comparison}`, values: { ...problem.values, comparison } }
 }
 
-/** What the holder knows about a failing service: the last error of its program, or else where that sends the clients. */
+/**
+ * Describes what the VIP owner knows about a failing service: the last error of its program, or else where that sends the
+ * clients.
+ */
 function describeProgram({ rule, values }: Problem, { key, vip, branches }: Service, parts: Parts): string {
   if (hasTrait(values.reason ?? rule, 'certificate')) return ''
   const holder = parts.findDirector(parts.findVip(vip).holders[0])
@@ -109,7 +122,10 @@ function describeProgram({ rule, values }: Problem, { key, vip, branches }: Serv
   return names.length === 0 || other ? '' : `. ${program?.name} sends the clients to ${joinWords(names, 3)}`
 }
 
-/** `d1 holds the VIP, but d2 answers well`; undefined for a virtual server, and unless exactly one director holds it. */
+/**
+ * Compares the directors, as in `d1 holds the VIP, but d2 answers well`.
+ * Returns undefined for a virtual server, and unless exactly one director has the VIP.
+ */
 function compareDirectors(
   { rule, values, hasOwnFix }: Problem,
   service: Service,
@@ -146,16 +162,21 @@ function compareDirectors(
   return failing.length === 0 ? start : `${start}, and ${withVerb(failing, 'fails', 'fail', 3)} too`
 }
 
-/** A proxy may have logged why the requests fail. If the fix is on the proxy, nobody needs to look at its back ends. */
-
-/** An error that is so much older than the last failure belongs to another fault. That of our last request is one check old. */
+/**
+ * A logged error that is this much older than the last failure belongs to another fault.
+ * That of the last test request is one check interval old.
+ */
 const maxLeadSeconds: number = 90
 
+/**
+ * Sets the known fix if the proxy has logged why the requests fail.
+ * If the fix is on the proxy, nobody needs to inspect its backends.
+ */
 function addProxyFix(problem: Problem, parts: Parts): Problem {
   const { rule, place, traffic, values, services: [service] = [] } = problem
   const failure = traffic?.kind === 'failed' ? traffic.harm.failure : undefined
   const status = values.defect === 'invalid answers' ? 502 : (failure?.code ?? values.status)
-  // With `status`, the proxy has only passed on the answer of a server.
+  // With `status`, the proxy has only passed on the response of a server.
   if (service === undefined || status === undefined || failure?.kind === 'status') return problem
   const host =
     traffic?.tree.director ?? (place === 'director' ? problem.host : parts.findVip(service.vip).holders[0])
@@ -179,7 +200,7 @@ function addProxyFix(problem: Problem, parts: Parts): Problem {
   }
 }
 
-/** All websites of a proxy may share one log. */
+/** Returns the last logged error of a proxy if it belongs to this problem. All websites of a proxy may share one log. */
 function findOwnError(
   { about, traffic }: Problem,
   service: Service,
@@ -192,12 +213,11 @@ function findOwnError(
   return error.pools?.some(each => pools.has(each)) === false ? undefined : error.text
 }
 
-/** Compares what the directors report about the same back ends. */
-
+/** Compares what the directors report about the same backends. */
 function comparePools(problem: Problem, all: readonly Problem[], parts: Parts): Problem {
   if (problem.hasOwnFix) return problem
   const identify = ({ servers = new Set(), values }: Problem): string => `${[...servers]} ${values.cause}`
-  // Only the holder knows who serves the clients.
+  // Only the VIP owner knows who serves the clients.
   const { text } =
     all.findLast(
       each => each.rule === problem.rule && each.values.isHeld && identify(each) === identify(problem),
@@ -205,7 +225,7 @@ function comparePools(problem: Problem, all: readonly Problem[], parts: Parts): 
   return comparePoolAcrossDirectors({ ...problem, text }, parts)
 }
 
-/** If another director has these back ends, they work, and the fault lies on the way to them. */
+/** Adds to a problem that another director can use the same backends. They work then, and the fault lies on the path to them. */
 function comparePoolAcrossDirectors(problem: Problem, { directors, trees, findDirector }: Parts): Problem {
   const { host, servers = new Set(), about, values, rule } = problem
   const select = (director: Director | undefined): Server[] =>

@@ -3,7 +3,7 @@ import type { Parts } from '../parts.ts'
 import type { ClusterSettings } from '../settings/settings.ts'
 import type { Grouped } from './group.ts'
 
-/** A Context is the parts of a cluster, with their faults and their past. */
+/** The parts of a cluster with their faults and their past: what the steps that join faults need. */
 export interface Context extends Parts, Grouped {
   readonly began: number
   readonly ended: number

@@ -1,4 +1,4 @@
-/** Several checks and rules may report one thing. Only the problem that shows most remains. */
+/** Removes duplicate problems. Several checks and rules may report one thing, and only the problem that shows most remains. */
 
 import { hasTrait } from '#rules/rule-index.ts'
 import { hasKnownReplicas } from '../evaluate/replicas.ts'
@@ -6,6 +6,7 @@ import { isDoubled } from '../evaluate/vip-ownership.ts'
 import type { Parts } from '../parts.ts'
 import { isOfWebsite, type Problem, shareService } from '../problem.ts'
 
+/** True if another problem reports the same thing and shows more. */
 export function isDuplicate(problem: Problem, all: readonly Problem[], parts: Parts): boolean {
   const { rule, reportedRule = rule, host, shows } = problem
   const hasOnHost = (test: (other: Problem) => boolean): boolean =>
@@ -41,7 +42,10 @@ export function isDuplicate(problem: Problem, all: readonly Problem[], parts: Pa
   }
 }
 
-/** The agents show two directors best. The holder shows a stranger best: to the others, it is one of two unknown hosts. */
+/**
+ * True if another problem shows the second owner of a VIP better. The agents show two directors best.
+ * The VIP owner shows a foreign host best: to the others, that is one of two unknown hosts.
+ */
 function isSecondHolderKnown(problem: Problem, all: readonly Problem[], { findVip }: Parts): boolean {
   const { report, reportedRule, host, vips = new Set() } = problem
   if (reportedRule === undefined) return report !== undefined && vips.values().map(findVip).some(isDoubled)
@@ -52,7 +56,7 @@ function isSecondHolderKnown(problem: Problem, all: readonly Problem[], { findVi
   )
 }
 
-/** The cluster has found the cause in the logs of all directors. */
+/** True if the cluster has found the cause of this flapping in the logs of all directors. */
 function isFlappingTraced({ rule, report, values, instances }: Problem, all: readonly Problem[]): boolean {
   if (report === undefined || values.window === undefined) return false
   return all.some(
@@ -60,7 +64,10 @@ function isFlappingTraced({ rule, report, values, instances }: Problem, all: rea
   )
 }
 
-/** The death of a director is one fault, with the servers that run there. So is that of a server in several pools. */
+/**
+ * True if other problems already cover these lost servers.
+ * The death of a director is one fault, with the servers that run there. So is that of a server in several pools.
+ */
 function isLossKnown(
   { variant, host, servers }: Problem,
   all: readonly Problem[],
@@ -77,7 +84,10 @@ function isLossKnown(
   return !variant && servers?.values().every(name => isOnDeadDirector(name) || isInEmptyPool(name)) === true
 }
 
-/** The doubt after a lost source only keeps an alarm from ending. A request that fails does the same. */
+/**
+ * True if a test request fails for each service of a lost source.
+ * The doubt after a lost source only keeps an alarm from ending, and a failing request does the same.
+ */
 function isHarmStillSeen({ place, services = new Set() }: Problem, all: readonly Problem[]): boolean {
   const seen: Problem[] = all.filter(
     each => each.check === 'check_vip_service' && each.clients === 'all fail',
@@ -87,12 +97,15 @@ function isHarmStillSeen({ place, services = new Set() }: Problem, all: readonly
   )
 }
 
-/** The agent of the standby knows why a request to it fails. */
+/** True for a problem with which the agent of a standby explains why a request to it fails. */
 function isCauseOnStandby({ rule, values: { role }, breaks = [] }: Problem): boolean {
   return role === 'proxy' ? breaks.length > 0 : role !== undefined && rule !== 'standby-failed'
 }
 
-/** The routers are only suspects if the director has no such problem. */
+/**
+ * True for a problem of a director that may explain its unreachable VIP.
+ * The routers are only suspects if it has no such problem.
+ */
 function isSuspect({ rule, state, clients, traffic }: Problem): boolean {
   if (hasTrait(rule, 'guess') || traffic !== undefined) return false
   return state === 'CRITICAL' || (state === 'WARNING' && clients !== 'nothing yet')

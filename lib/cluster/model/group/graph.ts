@@ -1,3 +1,5 @@
+/** The dependency graph of a cluster, along which a symptom is traced to its causes. */
+
 import { addressesOf, unique } from '@lvs/checks/core'
 import { type Dependency, dependencies, type Part } from '@lvs/checks/rules'
 import { namesOf } from '#core/lists.ts'
@@ -7,13 +9,13 @@ import { listInstanceVips } from '../filtered-adverts.ts'
 import type { Parts, Service, Vip } from '../parts.ts'
 import { hasUnseenHolder } from '../vips.ts'
 
-/** One part of a cluster on some hosts, as far as some subjects need it. */
+/** A node of the graph: one part of a cluster on some hosts, as far as some subjects need it. */
 export interface Node {
   readonly part: Part
-  /** undefined: on any host. */
+  /** The hosts of the part; undefined for any host. */
   readonly hosts: readonly string[] | undefined
   readonly subjects: Subjects<Service>
-  /** All dependencies on the way to it are certain. */
+  /** True if all dependencies on the path to it are certain. */
   readonly isCertain: boolean
 }
 
@@ -55,7 +57,7 @@ export class Graph {
     }
   }
 
-  /** Adds what the subjects stand on: the real servers of a service, and the instances of a VIP with all that they track. */
+  /** Adds what the subjects depend on: the real servers of a service, and the instances of a VIP with all that they track. */
   complete(subjects: Subjects<Service>): Subjects<Service> {
     const known = <T>(list: readonly T[]) => (list.length === 0 ? undefined : new Set(list))
     const { services } = subjects
@@ -77,7 +79,7 @@ export class Graph {
     }
   }
 
-  /** A part, and everything that it depends on. */
+  /** Yields a node, and everything that it depends on. */
   *walk(node: Node): Generator<Node> {
     yield node
     for (const dependency of dependencies[node.part] ?? []) {
@@ -93,7 +95,7 @@ export class Graph {
     return { part: dependency.on, hosts: this.#locate(node, dependency, subjects), subjects, isCertain }
   }
 
-  /** The subjects that need a dependency; undefined if none does. */
+  /** Returns the subjects that need a dependency; undefined if none does. */
   #narrow(
     { part, hosts = [], subjects, isCertain }: Node,
     { on, if: condition }: Dependency,
@@ -151,7 +153,10 @@ export class Graph {
     }
   }
 
-  /** A director may run with another file than the one that the monitoring host has. A sorry server only counts in a table. */
+  /**
+   * Returns the real servers of a service, from its configuration and from the tables.
+   * A director may run with another file than the one that the monitoring host has. A sorry server only counts in a table.
+   */
   #listServers(service: Service): string[] {
     const seen = service.branches.flatMap(({ pools }) => pools.flatMap(({ servers }) => servers))
     return [
@@ -165,7 +170,7 @@ export class Graph {
   }
 }
 
-/** True unless they name different things of the same kind. */
+/** True unless two sets of subjects name different things of the same kind. */
 export function doOverlap(
   one: Subjects<Service>,
   other: Subjects<Service>,
@@ -174,7 +179,7 @@ export function doOverlap(
   return kinds.every(kind => other[kind] === undefined || one[kind]?.isDisjointFrom(other[kind]) !== true)
 }
 
-/** This director has the VIP, or nobody is known to have it and this director cannot tell. */
+/** True if this director has the VIP, or if nobody is known to have it and this director cannot tell. */
 function mayHold(director: string, { holders, instances }: Vip): boolean {
   // Without VRRP, a router may also send clients to a director that is down or has lost the VIP.
   if (instances.size === 0) return true

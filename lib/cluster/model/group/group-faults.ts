@@ -9,10 +9,13 @@ import { doesHurt, isOfWebsite, isOutage, type Problem, places, problemsOf } fro
 import { listHarms } from './harms.ts'
 import { traceOrigins } from './trace.ts'
 
-/** Its harms depend on the consequences that remain in the end. */
+/** A fault without its impacts, which depend on the consequences that remain in the end. */
 type Draft = Omit<Fault, 'harms'>
 
-/** The independent faults. Those that hurt users come first. What could not be checked, and planned work, come last. */
+/**
+ * Groups the problems into independent faults. Those that affect clients come first.
+ * What could not be checked, and planned work, come last.
+ */
 export function groupFaults(problems: readonly Problem[], parts: Parts): Fault[] {
   const isExpected = expectPlanned(parts)
   const origins = traceOrigins(problems, parts)
@@ -51,7 +54,7 @@ export function groupFaults(problems: readonly Problem[], parts: Parts): Fault[]
     ]
   }
   const found = groupByFault(causes).flatMap(collect)
-  // Planned work must not hide the trouble of another host, even if it may explain it.
+  // Planned work must not hide the problem of another host, even if it may explain it.
   const { excused = [], open = [] } = Object.groupBy(found, ({ isPlanned }) =>
     isPlanned ? 'excused' : 'open',
   )
@@ -82,12 +85,15 @@ export function groupFaults(problems: readonly Problem[], parts: Parts): Fault[]
   })
 }
 
-/** Only such a downtime also excuses the requests that fail. */
+/** True if the problem is about a website in a downtime. Only such a downtime also covers the requests that fail. */
 function isWebsiteInDowntime({ values }: Problem): boolean {
   return values.downtime === 'website' && values.isHeld === true
 }
 
-/** Problems with the same key are one fault. A VIP that does not answer ping belongs to the outage of its services. */
+/**
+ * Groups the causes that have the same key into one fault.
+ * A VIP that does not respond to ping belongs to the outage of its services.
+ */
 function groupByFault(unsorted: readonly Problem[]): NonEmpty<Problem>[] {
   const causes = unsorted.toSorted(byState)
   const outages = new Map(causes.filter(isOutage).map(each => [each.host, each]))
@@ -104,7 +110,7 @@ function byState(one: Problem, other: Problem): number {
   )
 }
 
-/** A known fault does not become unknown because it blinds a check. */
+/** Returns the worst state of a cause and its consequences. A known fault does not become UNKNOWN because it blinds a check. */
 function stateOf(cause: Problem, consequences: readonly Problem[]): State {
   return worst([cause.state, ...consequences.flatMap(({ state }) => (state === 'UNKNOWN' ? [] : state))])
 }
@@ -130,13 +136,16 @@ function keyOf(problem: Problem): string {
     : `${place} ${rule} ${variant} ${about} ${problem.about.pools ?? ''}`
 }
 
-/** What the checks of services have seen counts more than what other checks expect. */
+/** Returns the worst impact on clients. What the checks of services have seen counts more than what other checks expect. */
 function findImpact(hurting: readonly Problem[]): Impact | undefined {
   const seen = hurting.filter(({ place }) => place === 'service')
   return worstImpact(seen.length > 0 ? seen : hurting)
 }
 
-/** While two directors have a VIP, a fault of the second one only hurts because of that. */
+/**
+ * True if lost adverts have caused a split brain.
+ * While two directors have a VIP, a fault of the second one only affects clients because of that.
+ */
 function splitsBrain({ cause, consequences }: Draft): boolean {
   return cause.breaks?.includes('adverts') === true && consequences.some(({ rule }) => rule === 'split-brain')
 }
@@ -159,14 +168,14 @@ export function isUnexplained({ rule, shows, variant, state, values }: Problem):
   return state !== 'UNKNOWN' && ((shows === 'service' && variant === undefined) || shows === 'VIP')
 }
 
-/** Returns the test for problems that follow from planned work. It does not ask whether clients are hurt. */
+/** Returns a function that tells whether a problem follows from planned work. It ignores whether clients are affected. */
 function expectPlanned(parts: Parts): (problem: Problem) => boolean {
   const { directors, planned: names, isOneHost, instances } = parts
   const usesVrrp = instances.length > 0 || directors.some(each => each.instances.or([]).length > 0)
   const [able = [], unknown = [], absent = []] = [true, undefined, false].map(ability =>
     directors.flatMap(each => (canHold(each, usesVrrp) === ability ? each.name : [])),
   )
-  // No downtime excuses the last director. One host alone does not know the others.
+  // No downtime covers the last director. One host alone does not know the others.
   const [last, ...others] = able.length > 0 ? able : unknown
   const planned = new Set(names.filter(name => name !== last || others.length > 0 || isOneHost))
   const isAnyPlanned = (...names: readonly (string | undefined)[]) =>

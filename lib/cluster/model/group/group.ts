@@ -1,4 +1,7 @@
-/** The last stage joins the problems with one cause, and chooses their steps. */
+/**
+ * The last stage of the cluster model: removes duplicates, joins the problems with one cause into faults, and chooses their
+ * actions.
+ */
 
 import type { Fault } from '../fault.ts'
 import type { Parts } from '../parts.ts'
@@ -9,6 +12,7 @@ import { groupFaults } from './group-faults.ts'
 import { listLocalEffects } from './local-effects.ts'
 import { linkTraffic } from './traffic.ts'
 
+/** The problems of a cluster, and the faults that they form. */
 export interface Grouped {
   /** Each problem once, in the order of the configuration. */
   readonly problems: readonly Problem[]

@@ -3,7 +3,7 @@ import type { Parts } from '../parts.ts'
 import { isOfWebsite, type Problem } from '../problem.ts'
 import { listAsked } from '../services.ts'
 
-/** Lists the worst harm of a fault to each target. What a request has shown comes before what a check expects. */
+/** Lists the worst impact of a fault on each target. What a request has shown comes before what a check expects. */
 export function listHarms({ hurting, alike, consequences }: Omit<Fault, 'harms'>, parts: Parts): Harm[] {
   const { seen = [], expected = [] } = Object.groupBy(hurting, ({ place }) =>
     place === 'service' ? 'seen' : 'expected',
@@ -27,7 +27,7 @@ export function listHarms({ hurting, alike, consequences }: Omit<Fault, 'harms'>
     }
   }
   for (const each of [...seen, ...expected]) add(each)
-  // Ping is the only witness for a VIP whose services nobody asks.
+  // Ping is the only evidence for a VIP whose services get no test request.
   const isUnasked = (vip: string): boolean =>
     parts.index.isVip(vip) && listAsked(parts).every(each => each.vip !== vip)
   for (const each of [...alike, ...consequences])

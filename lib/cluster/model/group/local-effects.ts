@@ -1,4 +1,7 @@
-/** The graph has no dependencies between a program on a director and its keepalived. These links take their place. */
+/**
+ * Links the problems of a program on a director with those of its keepalived.
+ * The dependency graph has no edges between the two.
+ */
 
 import { isOfLoopback } from '@lvs/checks/core'
 import type { RuleId } from '#rules/findings.ts'
@@ -18,7 +21,10 @@ export function listLocalEffects(problem: Problem, all: readonly Problem[], part
   ]
 }
 
-/** A dead service and the tracked script that notices it are one fault. A script that names the program describes it best. */
+/**
+ * Links a dead service with the tracked script that notices it, because they are one fault.
+ * A script that names the program describes it best.
+ */
 function listTrackerEffects(problem: Problem, all: readonly Problem[]): string[] {
   const { host, rule, state, values } = problem
   if (namesProgram(problem)) return ['service-down', 'standby-unready:service-down']
@@ -31,7 +37,10 @@ function listTrackerEffects(problem: Problem, all: readonly Problem[]): string[]
   return values.role === 'holder' ? ['script-failed', 'no-takeover'] : ['script-failed']
 }
 
-/** If the directors run the database themselves, its synchronous replica is that of a standby. */
+/**
+ * True if this problem of a standby explains hanging commits.
+ * If the directors run the database themselves, its synchronous replica is that of a standby.
+ */
 function isReplicaLost(problem: Problem, all: readonly Problem[]): boolean {
   const { rule, place, values } = problem
   const isDead: boolean = values.role === 'standby' && hasTrait(values.reason ?? rule, 'no socket')
@@ -55,7 +64,7 @@ function namesProgram({ shows, values }: Problem): boolean {
   return shows === 'tracker' && values.program !== undefined
 }
 
-/** A wrong route, or a rule for all protocols, stops the ping of the VIP too. */
+/** True if this problem also stops the ping of the VIP: a wrong route, or a firewall rule for all protocols. */
 function stopsPing({ rule, values }: Problem): boolean {
   if (values.role !== 'holder') return false
   return rule === 'firewall-refuses'
@@ -63,7 +72,10 @@ function stopsPing({ rule, values }: Problem): boolean {
     : hasTrait(rule, 'way back')
 }
 
-/** A director that is its own only real server has a notify_down that stops keepalived. Returns the problem about that. */
+/**
+ * Returns the problem of a keepalived that has stopped itself because of this dead service.
+ * A director that is its own only real server has a notify_down that stops keepalived.
+ */
 export function findStepDown(
   { rule, host }: Problem,
   all: readonly Problem[],

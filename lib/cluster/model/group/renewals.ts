@@ -1,11 +1,13 @@
-/** Nobody should renew a certificate whose successor is already on a director. */
-
 import type { CertificateFile } from '@lvs/checks/balancers'
 import { type Action, elsewhere, fix, type Hint } from '@lvs/checks/core'
 import { joinWords } from '@lvs/plugin/text'
 import type { Parts } from '../parts.ts'
 import { isOfWebsite, type Problem } from '../problem.ts'
 
+/**
+ * Returns the actions for an expiring certificate.
+ * If its successor is already on a director, they are a reload or a copy instead of a renewal.
+ */
 export function adviseOnExpiry(problem: Problem, parts: Parts): Hint {
   const { place, host, about, services: [service] = [] } = problem
   if (service === undefined) return problem.actions
@@ -27,8 +29,8 @@ export function adviseOnExpiry(problem: Problem, parts: Parts): Hint {
 }
 
 /**
- * Returns the reload of each proxy that has not loaded the file of a certificate.
- * @param hosts those that serve the old certificate. A reload of others alone would not help
+ * Returns the action that reloads each proxy that has not loaded the new file of a certificate.
+ * `hosts` are those that serve the old certificate; a reload of others alone would not help.
  */
 export function adviseReload(
   service: string,
@@ -49,7 +51,10 @@ export function adviseReload(
   return elsewhere(fix(text, program.reload))
 }
 
-/** Only its path can show to which website a file belongs. If no path names this website, each file may be its own. */
+/**
+ * Returns the changed certificate files of a website. Only its path can show to which website a file belongs.
+ * If no path names this website, each file may be its own.
+ */
 function listChanged(files: readonly CertificateFile[], website: string | undefined): string[] {
   const domain: string | undefined = website?.replace(/^www\./, '')
   const selectNamed = (name: string | undefined): CertificateFile[] =>

@@ -1,3 +1,5 @@
+/** Root cause analysis: follows each problem through the dependency graph to the problems that explain it. */
+
 import { unique } from '@lvs/checks/core'
 import { isNamed, type Part } from '@lvs/checks/rules'
 import { severity } from '@lvs/plugin'
@@ -12,7 +14,7 @@ interface Origin {
   readonly causes: ReadonlySet<Problem>
   /** Otherwise they are only possible causes. */
   readonly isCertain: boolean
-  /** Problems on its way that do not explain it. */
+  /** True if there are problems on its path that do not explain it. */
   readonly hasOthersOnItsWay?: boolean
 }
 
@@ -77,7 +79,7 @@ function isGrave(link: CauseLink): boolean {
   return isProven(link) && place !== 'service' && !isSmallMistake && findRule(check, rule)?.clients !== 'slow'
 }
 
-/** The links that fill all needs; undefined if one stays open. */
+/** Returns the links that fill all needs; undefined if one stays open. */
 function fill(needs: readonly Need[], counts: (link: CauseLink) => boolean): CauseLink[] | undefined {
   const used: CauseLink[][] = []
   for (const need of needs) {
@@ -96,25 +98,28 @@ interface CauseLink {
   readonly cause: Problem
   /** `none`: its rule says that it cannot be the cause. */
   readonly certainty: 'certain' | 'possible' | 'none'
-  /** It only explains the share of these real servers. */
+  /** Set if the cause only explains the share of these real servers. */
   readonly servers?: ReadonlySet<string>
 }
 
-/** A problem needs a cause for each of its services or VIPs. It is explained if all of them have one. */
+/** One service or VIP of a problem, with its possible causes. The problem is explained if each of them has a cause. */
 interface Need {
   readonly links: readonly CauseLink[]
   /** Each of these real servers needs a cause, unless one cause concerns them all. */
   readonly servers: ReadonlySet<string>
 }
 
-/** A problem of these parts only hurts the real servers that it names. */
+/** A problem of these parts only affects the real servers that it names. */
 const ofSomeServers: readonly Part[] = [
   ...(['host', 'program', 'delivery', 'tunnel', 'gateway'] as const),
   ...(['way', 'health check', 'member', 'answers', 'other'] as const),
 ]
-/** A problem of these parts hurts all VIPs, even if it names one. */
+/** A problem of these parts affects all VIPs, even if it names one. */
 const forAllVips: readonly Part[] = ['host', 'reach', 'way', 'health check', 'gateway']
-/** Services and VIPs of one host. A broken agent must not keep the judge busy, so its further symptoms get no cause. */
+/**
+ * The maximum number of services and VIPs that are traced for one host.
+ * A broken agent must not keep the judge busy, so its further symptoms get no cause.
+ */
 const maxFollowed = 5_000
 
 /** Finds the possible causes of each problem. */
@@ -163,12 +168,15 @@ function linkCauses(problems: readonly Problem[], parts: Parts): Map<Problem, Ne
   return new Map(problems.map(each => [each, findNeeds(each)]))
 }
 
-/** The server has answered, so only a way back that skips the director explains a wrong source address. */
+/**
+ * True if the cause is a return path that skips the director.
+ * The server has responded, so nothing else explains a wrong source address.
+ */
 function skipsDirector({ cause: { breaks = [] } }: CauseLink): boolean {
   return breaks.includes('gateway')
 }
 
-/** The parts on which a problem lies. */
+/** Returns the parts on which a problem lies. */
 function listBroken(problem: Problem): Set<Part> {
   const { breaks, state, check, rule, peer, place } = problem
   const parts = new Set(breaks)
@@ -182,7 +190,10 @@ function listBroken(problem: Problem): Set<Part> {
   return isAside ? parts : parts.add('other')
 }
 
-/** A problem about real servers is explained server by server, and any other one by service or by VIP. */
+/**
+ * Splits a symptom into the pieces that each need a cause.
+ * A problem about real servers is explained server by server, and any other one by service or by VIP.
+ */
 function listShares(symptom: Problem): Subjects<Service>[] {
   const { servers, services, vips } = symptom
   if (servers !== undefined) return [symptom]
@@ -196,8 +207,8 @@ function listShares(symptom: Problem): Subjects<Service>[] {
 }
 
 /**
- * The part that a symptom shows, and all that it depends on.
- * @param unhealthy real servers that fail their health checks
+ * Returns the part that a symptom shows, and all that it depends on.
+ * `unhealthy` are the real servers that fail their health checks.
  */
 function listNodes(
   { shows: part, host, place }: Problem,
@@ -209,7 +220,7 @@ function listNodes(
   const hosts = place === 'service' ? [...(subjects.servers ?? [])] : [host]
   const nodes = [...graph.walk({ part, hosts, subjects, isCertain: true })]
   if (part !== 'reach' && part !== 'agent') return nodes
-  // If the directors do not reach a real server either, the way from the monitoring host is not the cause.
+  // If the directors do not reach a real server either, the path from the monitoring host is not the cause.
   return nodes.filter(node => (unhealthy.has(host) ? node.hosts === hosts : node.isCertain))
 }
 
@@ -237,7 +248,10 @@ function liesOn({ part, subjects }: Node, cause: Problem, symptom: Problem, { fi
   ])
 }
 
-/** A mistake in a script only matters to what tracks it. But a grave one also explains an error in the log that names no script. */
+/**
+ * True if a mistake in a script can only explain a symptom that is known to track it.
+ * But a grave one also explains an error in the log that names no script.
+ */
 function needsKnownTracker(cause: Problem, symptom: Problem): boolean {
   const { check, trackers, instances, state } = cause
   if (check !== 'check_keepalived_config' || trackers === undefined || instances !== undefined) return false
@@ -268,7 +282,7 @@ function linkAt({ part, isCertain }: Node, cause: Problem, symptom: Problem): Ca
   }
 }
 
-/** For the effects that a rule names itself. */
+/** Links a cause with an effect that its rule names explicitly. */
 function linkByName(cause: Problem, effect: Problem, subjects: Subjects<Service>): CauseLink | undefined {
   // The model has compared their pools and servers already.
   if (hasTrait(effect.rule, 'of traffic')) return { cause, certainty: 'certain' }
@@ -307,8 +321,8 @@ function listNeeded(
 }
 
 /**
- * Returns a search for the mistakes in one file that may make it differ from the other: keepalived loses what it cannot read.
- * A lesser mistake does not count, because it would hide the difference.
+ * Returns a function that finds the mistakes in one file that may make it differ from the other:
+ * keepalived loses what it cannot read. A lesser mistake does not count, because it would hide the difference.
  */
 function indexMisreadings(
   problems: readonly Problem[],
@@ -332,7 +346,7 @@ function indexMisreadings(
         ].filter(each => severity(each.state) <= severity(state))
 }
 
-/** A mistake stays in its block, unless its rule says otherwise. */
+/** True if a mistake in a file concerns these subjects. A mistake stays in its block, unless its rule says otherwise. */
 function concerns(mistake: Problem, share: Subjects<Service>): boolean {
   if ('leavesBlock' in (findRule(mistake.check, mistake.rule) ?? {})) return true
   const isOfInstance = ({ instances, services }: Subjects<Service>) =>

@@ -1,4 +1,7 @@
-/** Real clients and our own requests often show the same harm. The problem that shows more remains. */
+/**
+ * Links the problems in the traffic of real clients with the other problems.
+ * Real clients and test requests often show the same failure, and the problem that shows more remains.
+ */
 
 import { ownRequests, type Server, shareOf } from '@lvs/checks/balancers'
 import { orderBy } from '@lvs/checks/core'
@@ -9,16 +12,19 @@ import type { Service } from '../parts.ts'
 import { doClientsNotice, isOfWebsite, isOutage, type Problem } from '../problem.ts'
 import { findOutliers } from '../traffic.ts'
 
-/** With this share, our own request has not failed by chance. */
+/** If this share of all requests fails, a test request has not failed by chance. */
 const nearlyAll: number = 0.9
 
 export interface TrafficLinks {
   readonly duplicates: ReadonlySet<Problem>
-  /** The harms that a problem explains, each as `RULE:VARIANT`. */
+  /** The traffic problems that each problem explains, as `RULE:VARIANT`. */
   readonly effects: ReadonlyMap<Problem, readonly string[]>
 }
 
-/** The largest harm comes first, because its server may explain the smaller ones. */
+/**
+ * Finds the duplicates and the causes of the traffic problems.
+ * The largest one comes first, because its server may explain the smaller ones.
+ */
 export function linkTraffic(problems: readonly Problem[]): TrafficLinks {
   const kept = new Set(problems.filter(({ traffic }) => traffic === undefined))
   const effects = new Map<Problem, string[]>()
@@ -47,7 +53,10 @@ export function linkTraffic(problems: readonly Problem[]): TrafficLinks {
   return { duplicates: new Set(problems).difference(kept), effects }
 }
 
-/** A milder problem must not replace a worse one. Otherwise more failures would lower the state. */
+/**
+ * True if only the first problem is CRITICAL.
+ * A milder problem must not replace a worse one, or more failures would lower the state.
+ */
 function isWorse(one: Problem, other: Problem): boolean {
   return one.state === 'CRITICAL' && other.state !== 'CRITICAL'
 }
@@ -55,12 +64,12 @@ function isWorse(one: Problem, other: Problem): boolean {
 function isCovered(symptom: Problem, finding: TrafficFinding, harm: Problem): boolean {
   if (finding.kind === 'slow' && symptom.clients !== 'slow') return false
   const { status, reason } = symptom.values
-  // Our request meets the errors of the clients by chance, and that must not change the state from run to run.
+  // A test request meets the errors of the clients by chance, and that must not change the state from run to run.
   const isSample: boolean = status === undefined ? reason === 'status' : Number(status) >= 500
   return isSample || !isWorse(symptom, harm)
 }
 
-/** A request of the monitoring host has failed, and may have taken the same way. */
+/** True if the problem is a failed test request that may have taken the same path as these clients. */
 function isOwnSymptom(problem: Problem, { pool, websites }: TrafficFinding, harm: Problem): boolean {
   const { place, rule, values, about, services = new Set<Service>() } = problem
   if (place !== 'service' || !doClientsNotice(problem) || hasTrait(rule, 'of traffic')) return false
@@ -73,7 +82,7 @@ function isOwnSymptom(problem: Problem, { pool, websites }: TrafficFinding, harm
   )
 }
 
-/** The log only shows the whole program, but our own request has met the same status at a website. */
+/** True if the log only shows the whole program, but a test request has met the same status at a website. */
 function namesWebsite(problem: Problem, { pool, websites, harm }: TrafficFinding): boolean {
   const { code } = harm.failure ?? {}
   return (
@@ -85,7 +94,7 @@ function namesWebsite(problem: Problem, { pool, websites, harm }: TrafficFinding
   )
 }
 
-/** Its clients leave at once, so the connections of a healthy server look long beside them. */
+/** True if another server of the pool fails. Its clients leave at once, so this server only seems slow. */
 function failsOnSibling(problem: Problem, { source, siblings }: TrafficFinding): boolean {
   return (
     source === 'lifetimes' &&
@@ -94,7 +103,7 @@ function failsOnSibling(problem: Problem, { source, siblings }: TrafficFinding):
   )
 }
 
-/** It names a server, or a fault that the traffic does not show. */
+/** True if a failed test request shows more than the traffic: it names a server, or a fault that the traffic does not show. */
 function showsMore(symptom: Problem, { harm, kind }: TrafficFinding): boolean {
   const { servers, clients, rule, values } = symptom
   if (servers !== undefined || values.namesCause) return true
@@ -106,7 +115,7 @@ function showsMore(symptom: Problem, { harm, kind }: TrafficFinding): boolean {
   return isAll && (kind === 'slow' || shareOf(harm) >= nearlyAll || hasTrait(reason, 'no connection'))
 }
 
-/** Another problem hurts the same clients, and is closer to the cause. */
+/** True if another problem affects the same clients, and is closer to the cause. */
 function mayExplain(cause: Problem, finding: TrafficFinding, harm: Problem): boolean {
   const { tree, pool, outliers } = finding
   const { place, host, state, about, servers, services } = cause
@@ -127,7 +136,7 @@ function mayExplain(cause: Problem, finding: TrafficFinding, harm: Problem): boo
       own !== tree.director &&
       tree.pools.some(other => other.servers.some(each => each.host === own && servers?.has(each.name))))
   if (servers !== undefined) return suspects.some(isNamed)
-  // A lost packet does not make a server answer with an error.
+  // A lost packet does not make a server respond with an error.
   const isOfPackets: boolean = tree.balancer.proxy === undefined || cause.shows === 'sole owner'
   if (isOfPackets && finding.harm.failure?.kind === 'status') return false
   return outliers.length === 0 && (place === 'VIP' || host === tree.director)

@@ -1,4 +1,7 @@
-/** An error of the monitoring takes the place of the result that it has prevented. Snapshots before 0.12.0 contain these results. */
+/**
+ * Turns the collection errors of a snapshot into reports, which take the place of the results that the errors prevented.
+ * Snapshots before 0.12.0 already contain these reports.
+ */
 import { type Action, elsewhere, fix, orElse, parseEndpoint, thisHost } from '@lvs/checks/core'
 import { count, joinWords, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import { toOwnReport } from '#agent/summarize.ts'
@@ -79,7 +82,10 @@ function judgeCollectionError(collectionError: CollectionError, snapshot: Snapsh
   }
 }
 
-/** A copy is enough for the other checks, so that an older agent causes no alarm. */
+/**
+ * Reports a director that sends no description.
+ * A copy of its file is enough for the other checks, so that an older agent causes no alert.
+ */
 function reportUndescribed(
   { host, isOld, usesSsh }: Of<'no description'>,
   { sources = [], reports, lapses = [], isOnlyConfiguration }: Snapshot,

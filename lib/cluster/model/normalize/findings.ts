@@ -1,3 +1,5 @@
+/** Converts the findings of the single checks, from old and new agents, into the problems of the cluster model. */
+
 import { addressesOf, groupAlike } from '@lvs/checks/core'
 import type { Finding } from '#rules/findings.ts'
 import { findLinks, findRule, hasTrait } from '#rules/rule-index.ts'
@@ -14,10 +16,13 @@ type Origin = Pick<Report, 'host' | 'check' | 'peer' | 'port' | 'protocol'>
 
 type Content = ProblemData & Pick<Problem, 'rule' | 'variant' | 'state' | 'text'>
 
-/** A broken agent must not keep the judge busy. */
+/** The maximum number of problems from one host, so that a broken agent cannot slow down the analysis. */
 const maxPerHost: number = 200
 
-/** Reads what the single checks have reported. Agents also judge pools and tunnels, but that only counts if they send no facts. */
+/**
+ * Returns the problems that the single checks have reported.
+ * What an agent finds about pools and tunnels only counts if it sends no facts about them.
+ */
 export function readFindings(snapshot: Snapshot, parts: Parts): Problem[] {
   const withTree = new Set(listProxyTrees(parts).map(({ director }) => director))
   const tunnels: Tunnels = indexTunnels(snapshot, parts)
@@ -36,7 +41,7 @@ export function readSent(sent: SentProblem, origin: Origin, parts: Parts): Probl
   return locate({ rule, variant, state, text, ...readData(sent, origin.check, parts) }, origin, parts)
 }
 
-/** @param check the one whose table has the rule */
+/** Converts a finding about a host into a problem. `check` names the check whose rule table has the rule. */
 export function toProblem(
   host: string,
   finding: Finding,
@@ -70,7 +75,10 @@ function locate(content: Content, origin: Origin, parts: Parts): Problem {
   }
 }
 
-/** The check of a proxy assumes the interface on which clients arrive. Only a missing route or a dead gateway is certain. */
+/**
+ * True if the finding rests on an assumption: the check of a proxy assumes the interface on which clients arrive.
+ * Only a missing route or a dead gateway is certain.
+ */
 function assumesInterface({ rule, values: { role, cause, gateway } }: Content): boolean {
   if (role !== 'holder' || !hasTrait(rule, 'way back')) return false
   return rule !== 'no-route-back' || gateway !== undefined || /^(?:device|detour) /.test(`${cause}`)
@@ -91,7 +99,10 @@ function readData(problem: SentProblem, check: string, cluster: Parts): ProblemD
   return about === undefined ? adaptOlder(problem, check, cluster) : { about, clients, values, actions }
 }
 
-/** Agents of 0.2.0 send sentences, and the addresses in them. Only completeVips() reads such sentences. */
+/**
+ * Converts a problem from an agent of 0.2.0, which sends only a sentence and the addresses in it.
+ * Only `completeVips` parses such sentences.
+ */
 function adaptOlder(
   { rule, state, text, hint, mentions }: SentProblem,
   check: string,
@@ -107,7 +118,10 @@ function adaptOlder(
   }
 }
 
-/** "and 2 more" are the other VIPs with the same wrong holders. Any other list stays incomplete, so that it hides no fault. */
+/**
+ * Expands "and 2 more" in a sentence to the other VIPs with the same wrong owners.
+ * Any other list stays incomplete, so that it hides no fault.
+ */
 function completeVips(named: readonly string[], text: string, { vips, findVip }: Parts): readonly string[] {
   const holdersOf = (vip: string) => {
     const { instances, holders } = findVip(vip)

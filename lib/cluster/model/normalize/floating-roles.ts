@@ -1,10 +1,13 @@
-/** An agent takes itself for the holder of an address that it has. That is wrong if all directors have the address, or none. */
+/**
+ * Corrects which director owns a floating address. An agent takes its host for the owner of every address that it has.
+ * That is wrong if all directors have the address, or none.
+ */
 
 import type { LocalService, View } from '#wire/answer.ts'
 import { listOccurrences } from '#wire/floating.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 
-/** A FloatingRole is the true role of one director, for one service on such an address. */
+/** The true role of one director, for one service on a floating address. */
 export interface FloatingRole {
   readonly host: string
   readonly key: string
@@ -12,9 +15,9 @@ export interface FloatingRole {
   readonly port: number | undefined
   readonly isHeld: boolean
   readonly isBound: boolean
-  /** A notify script may start the service only on the MASTER. */
+  /** True if the instance has a notify script, which may start the service only on the MASTER. */
   readonly hasScript: boolean
-  /** Its agent waits for that script. */
+  /** True if the agent reports the service as not started, because it waits for that script. */
   readonly isUnstarted: boolean
 }
 

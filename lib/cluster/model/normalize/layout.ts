@@ -1,5 +1,3 @@
-/** The layout comes from the files. The answers of the directors complete it. */
-
 import { fix, groupAlike, unique } from '@lvs/checks/core'
 import { findOwnServers } from '@lvs/checks/parsers'
 import { describeFailure } from '#agent/summarize.ts'
@@ -8,12 +6,16 @@ import { emptyLayout, listServices } from '#site/plan/layout.ts'
 import type { Layout } from '#wire/layout.ts'
 import type { Snapshot, Source } from '#wire/snapshot.ts'
 
+/** Returns the layout from the configuration files, completed with the responses of the directors. */
 export function readLayout(snapshot: Snapshot): Layout {
   const { directors, services } = readOwnServers(snapshot)
   return { ...snapshot.layout, directors, services: joinMarks(services, snapshot) }
 }
 
-/** Directors may have themselves as a server. Each then has that address, and only that of the holder serves. */
+/**
+ * Adjusts the layout for directors that have themselves as a server.
+ * Each director then has that address, and only the server of the VIP owner serves clients.
+ */
 function readOwnServers({ layout, sources = [], views }: Snapshot): Pick<Layout, 'directors' | 'services'> {
   const found = findOwnServers(
     sources.map(({ name, model, description }) => ({
@@ -44,7 +46,10 @@ function readOwnServers({ layout, sources = [], views }: Snapshot): Pick<Layout,
   return { directors, services }
 }
 
-/** Directors may give the same clients different firewall marks. That is one service, with the mark of the active director. */
+/**
+ * Merges services for which the directors give the same clients different firewall marks.
+ * The result has the mark of the active director.
+ */
 function joinMarks(services: Layout['services'], { sources = [], views }: Snapshot): Layout['services'] {
   const isActive = (name: string): boolean =>
     views.some(({ host, instances = [] }) => host === name && instances.some(({ held }) => held.length > 0))
@@ -59,7 +64,10 @@ function joinMarks(services: Layout['services'], { sources = [], views }: Snapsh
   })
 }
 
-/** One host under two names would look like a split brain, or would hide that nobody watches the other director. */
+/**
+ * Returns an error if two directors are the same host.
+ * That would look like a split brain, or would hide that the other director is not monitored.
+ */
 export function findDuplicateHost({ sources = [] }: Snapshot): Snapshot['problem'] {
   const described = sources.filter(({ silence, description }) => !silence && description?.addresses.length)
   const keyOf = ({ description: each }: Source) =>
@@ -71,7 +79,7 @@ export function findDuplicateHost({ sources = [] }: Snapshot): Snapshot['problem
   ])
 }
 
-/** The look of a run that has checked nothing. */
+/** Returns the snapshot of a run that could check nothing. */
 export function makeFailedSnapshot(
   name: string,
   problem: Snapshot['problem'],

@@ -1,4 +1,4 @@
-/** The first stage turns the answers of old and new agents into facts and evidence. */
+/** Turns the responses of old and new agents into facts and evidence. This is the first stage of the cluster model. */
 
 import { AddressIndex } from '#site/plan/address-index.ts'
 import type { Report } from '#wire/answer.ts'

@@ -1,6 +1,6 @@
 /**
- * The monitoring host may have no way into the network of the real servers. Its silence is no fault while the directors
- * work there: it becomes a gap.
+ * Turns failed pings and silent agents into gaps if the monitoring host has no path to the network of the real servers.
+ * That is no fault as long as the directors reach the network.
  */
 
 import { familyOf, fix, groupAlike, networkOf } from '@lvs/checks/core'
@@ -40,7 +40,7 @@ const gaps = {
   },
 } as const satisfies Record<string, Gap>
 
-/** Reach is the part of the model that shows where the monitoring host and the directors get answers. */
+/** The part of the cluster model that shows from where the monitoring host and the directors get responses. */
 interface Reach extends Pick<Parts, 'directors' | 'realServers' | 'findVip'> {
   readonly services: readonly (VirtualService & Pick<Service, 'answers'>)[]
   readonly index: AddressIndex
@@ -57,7 +57,7 @@ function observeReach(snapshot: Snapshot): Reach {
   return { ...listHosts(snapshot, findVip), findVip, services, index }
 }
 
-/** Finds the real servers and gateway VIPs to which the monitoring host has no way. */
+/** Finds the real servers and gateway VIPs to which the monitoring host has no path. */
 function findOutOfReach(snapshot: Snapshot): Map<string, Gap> {
   const silences = new Map(
     snapshot.reports.flatMap(({ host, check, problems }) => {
@@ -84,7 +84,10 @@ function findOutOfReach(snapshot: Snapshot): Map<string, Gap> {
   return unreached
 }
 
-/** A check that has no way to its host proves nothing, so its result is a gap. */
+/**
+ * Returns the reports of a snapshot, with a gap for each host that is out of reach.
+ * A check that has no path to its host proves nothing.
+ */
 export function listResults(snapshot: Snapshot): readonly Report[] {
   const unreached: Map<string, Gap> = findOutOfReach(snapshot)
   if (unreached.size === 0) return snapshot.reports
@@ -103,7 +106,7 @@ function isSilence({ rule }: SentProblem): boolean {
   return rule === 'own-network' || hasTrait(rule, 'silent host')
 }
 
-/** The silent real servers of networks in which none answers ping, although the directors reach one. */
+/** Returns the real servers of the networks in which none answers ping, although the directors reach at least one. */
 function listUnreached(
   silences: ReadonlyMap<string, SentProblem>,
   reach: Reach,
@@ -115,7 +118,7 @@ function listUnreached(
   )
   const findNetwork = ({ addresses: [address = ''] }: RealServer) =>
     networkOf(address, usualPrefix[familyOf(address)])
-  // In a large cluster only suspects are asked. Without NAT, their silence says nothing about their network.
+  // In a large cluster, only suspect servers are probed. Without NAT, their silence says nothing about their network.
   const tried = new Set(snapshot.reports.map(({ host }) => host))
   const sampled = new Set(reach.realServers.filter(({ name }) => !tried.has(name)).map(findNetwork))
   const witnesses = reach.realServers.filter(
@@ -123,7 +126,7 @@ function listUnreached(
   )
   const reached: ReadonlySet<string> = listReached(reach, snapshot)
   return groupAlike(witnesses, findNetwork).flatMap(servers => {
-    // With DR and TUN, a packet filter that only drops ping stays a WARNING.
+    // With DR and TUN, a firewall that only drops ping stays a WARNING.
     const isHeard = ({ name, agent, isBehindNat }: RealServer): boolean =>
       !silences.has(name) || (agent.or(false) && !isBehindNat)
     if (servers.some(isHeard)) return []
@@ -135,12 +138,12 @@ function listUnreached(
   })
 }
 
-/** The failures of a health check, such as `silent,no-ping`, show no answer at all. */
+/** True if the failures of a health check, such as `silent,no-ping`, show no response at all. */
 export function isUnanswered(failure: KnownValues['failure']): boolean {
   return `${failure}`.split(',').every(each => ['silent', 'no-ping', 'no-host'].includes(each))
 }
 
-/** The names of the real servers that answer the directors, even if only with an error. */
+/** Returns the names of the real servers that respond to the directors, even if only with an error. */
 function listReached({ directors, services, index }: Reach, { reports }: Snapshot): Set<string> {
   const tables = directors.flatMap(({ isActive, table }) => (isActive ? table.or([]) : []))
   const used = services.flatMap(({ key, servers, answers }) => {
@@ -162,7 +165,10 @@ function listReached({ directors, services, index }: Reach, { reports }: Snapsho
   return new Set([...used, ...refusing].map(address => index.nameOf(address)))
 }
 
-/** A VIP without a service: the gateway of real servers, or one that follows a VIP which answers on another interface. */
+/**
+ * True for a VIP without a service that is the gateway of real servers, or that moves together with a VIP which responds on
+ * another interface.
+ */
 function isInner({ address, holders }: Vip, reach: Reach): boolean {
   const { services, directors, findVip } = reach
   const holder = directors.find(({ name }) => name === holders[0])
@@ -191,7 +197,7 @@ function isInner({ address, holders }: Vip, reach: Reach): boolean {
   )
 }
 
-/** The requests that got no connection to such a real server prove nothing. */
+/** Removes the direct test requests that got no connection to a real server that is out of reach. They prove nothing. */
 function dropDirectRequests(report: Report, isUnreached: (address: string) => boolean): Report {
   const problems = report.problems.flatMap((problem): SentProblem | [] => {
     const { rule, about: { realServers = [], ...about } = {}, values = {} } = problem

@@ -1,3 +1,5 @@
+/** Pairs the tunnels that the directors use with the tunnel devices of each real server. */
+
 import { familyOf, uniqueBy } from '@lvs/checks/core'
 import type { Device, Tunnelled } from '@lvs/checks/facts'
 import type { Finding } from '#rules/findings.ts'
@@ -6,7 +8,7 @@ import type { Snapshot } from '#wire/snapshot.ts'
 import type { Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 
-/** Tunnels has what the directors send to each real server, and what this server unpacks. */
+/** For each real server: the tunnels through which the directors send to it, and what it decapsulates. */
 export type Tunnels = ReadonlyMap<
   string,
   NonNullable<View['tunnelEnds']> & { readonly sent: readonly Tunnelled[] }
@@ -22,7 +24,10 @@ export function indexTunnels({ views }: Snapshot, { index }: Parts): Tunnels {
   )
 }
 
-/** The check of a real server has to assume the type of its tunnel, but the directors have sent it. */
+/**
+ * True if a finding of a real server depends on the type of a tunnel that the directors have described.
+ * The check of a real server can only assume that type.
+ */
 export function isOfKnownTunnel(finding: Problem, tunnels: Tunnels): boolean {
   const own = tunnels.get(finding.host)
   return (
@@ -41,7 +46,7 @@ export function dependsOnTunnelType(
   )
 }
 
-/** Usually all directors send the same. */
+/** Lists the tunnels to each real server without duplicates. Usually all directors send the same ones. */
 function listSent(views: readonly View[]): Tunnelled[] {
   const tunnels = uniqueBy(
     views.flatMap(({ tunnels = [] }) => tunnels),

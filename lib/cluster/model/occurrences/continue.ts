@@ -1,4 +1,4 @@
-/** Adds one run to the occurrences of the earlier ones. */
+/** Updates the saved occurrences (when each problem, outage or alarm was first and last seen) with the results of this run. */
 
 import { groupAlike, uniqueBy } from '@lvs/checks/core'
 import { shorten } from '@lvs/plugin/text'
@@ -56,11 +56,14 @@ export function continueOccurrences(snapshot: Snapshot, cluster: Present): Occur
     ...withoutRepeats([...known.filter(isKept), ...begun, ...continueAlarms(cluster, cluster.evaluated)]),
     ...continueSources(cluster, cluster.faults),
   ]
-  // The oldest ones stay, because a trouble that began again in each run would never notify.
+  // Keep the oldest ones, because a problem that began again in each run would never trigger a notification.
   return groupAlike(all, ({ kind }) => kind).flatMap(same => same.slice(0, clusterLimits.sightings))
 }
 
-/** Some kinds stay for days, but only their last end counts. */
+/**
+ * Keeps only the newest of equal outages, downtimes and alarms that have ended.
+ * These kinds stay for days, but only their last end counts.
+ */
 function withoutRepeats(all: readonly Occurrence[]): Occurrence[] {
   const isRepair = ({ kind, after }: Occurrence): boolean =>
     after !== undefined && (kind === 'outage' || kind === 'planned' || kind === 'alarm')
@@ -86,9 +89,10 @@ function listSeen(snapshot: Snapshot, { problems, planned, findDirector }: Prese
   ].map(each => ({ ...each, subject: shorten(each.subject, 300) }))
 }
 
-/** The alarms about real clients. The monitoring host keeps them, because they must outlast a failover and a silent log. */
-
-/** Returns the open and the ended alarms after this run. */
+/**
+ * Returns the open and the ended alarms about real clients after this run.
+ * The monitoring host keeps them, because they must outlast a failover and a silent log.
+ */
 function continueAlarms(facts: Facts, evaluated: readonly Problem[]): Occurrence[] {
   const { snapshot } = facts
   const { ended: now } = snapshot
@@ -97,7 +101,7 @@ function continueAlarms(facts: Facts, evaluated: readonly Problem[]): Occurrence
   const findings: TrafficFinding[] = evaluated.flatMap(
     each => (each.place === 'service' && !isBrief(each) && each.traffic) || [],
   )
-  // Our own requests show the end of an outage, so it needs no visitors for that.
+  // Test requests show the end of an outage, so no real clients are needed for that.
   const isOfOutage = ({ services, pool, harm }: TrafficFinding): boolean =>
     outages.some(each => isOutageOf(each, services, pool) && (!each.isOfPage || mayBeOwn(harm)))
   const open = findings
@@ -127,7 +131,10 @@ function continueAlarms(facts: Facts, evaluated: readonly Problem[]): Occurrence
   ]
 }
 
-/** Agents up to 0.12.0 send no past, and some sources only exist during a fault. */
+/**
+ * True if the source of a finding can later prove a recovery.
+ * Agents up to 0.12.0 send no history, and some sources only exist during a fault.
+ */
 function canProveRepair(finding: TrafficFinding): boolean {
   return finding.hasPast && (showsStatus(finding) || !mayBeOwn(finding.harm))
 }

@@ -1,4 +1,4 @@
-/** Notices that VIPs have moved since the last run, and notes what their clients get from the new director. */
+/** Records failovers: which VIPs have moved since the last run, and which services the new director serves. */
 
 import type { Setting } from '@lvs/checks/core'
 import { keyOf } from '@lvs/checks/simulation'
@@ -11,11 +11,11 @@ import type { Service } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 import { sumHosts, sumSection } from '../settings/sums.ts'
 
-/** A later answer may follow a repair by hand. */
+/** How long after a failover a response still counts. A later response may follow a manual repair. */
 const maxDelayMs: number = 3 * 60_000
-/** An older run does not show the settings with which the standby has taken over. */
+/** The maximum age of the run before a failover. An older run does not show the settings with which the standby took over. */
 const maxPauseMs: number = 15 * 60_000
-/** A log only shows whole seconds. */
+/** The precision of a time in a log, which only shows whole seconds. */
 const logBlurMs: number = 1_000
 
 export function continueFailovers(snapshot: Snapshot, cluster: Cluster): Failovers | undefined {
@@ -78,7 +78,10 @@ function findEvent(failover: Failover, cluster: Cluster): Failover['event'] {
   return only && !other ? keyOf(only) : undefined
 }
 
-/** A clean shutdown looks like a death, until the director is back with its log. */
+/**
+ * Changes the event of a failover from `death` to `stop` if the log shows a stop.
+ * A clean shutdown looks like a crash until the director is back with its log.
+ */
 function correctEvent(failover: Failover, cluster: Cluster): Failover {
   return failover.event === 'death' && hasLoggedStop(failover, cluster)
     ? { ...failover, event: 'stop' }
@@ -92,7 +95,11 @@ function hasLoggedStop({ from, vips, time }: Failover, { findVip, began, ended }
   return upsets.some(({ kind, seconds }) => kind === 'stop' && Math.abs(ended - seconds * 1000 - time) < blur)
 }
 
-/** @param isSettled the VIPs had moved before this run began. Otherwise the former director may have answered its requests. */
+/**
+ * Updates an open failover with the services that work or fail on the new director.
+ * `isSettled` is true if the VIPs had moved before this run began.
+ * Otherwise the former director may have answered the test requests.
+ */
 function observe(failover: Failover, cluster: Cluster, isSettled: boolean): Failover {
   const { to, time, isOpen } = failover
   if (!isOpen) return failover
@@ -121,10 +128,13 @@ function observe(failover: Failover, cluster: Cluster, isSettled: boolean): Fail
   }
 }
 
-/** The agent of a standby watches the files in these folders, although no program has loaded them. */
+/** The directories whose files the agent of a standby watches, although no program has loaded them. */
 const watched: RegExp = /^\/etc\/(?:keepalived|haproxy|nginx)\/|^\/usr\/share\/nginx\//
 
-/** If a director only loads another file as MASTER, nobody would see a change of that file. */
+/**
+ * Drops the checksums of a director that only loads an unwatched file as MASTER, because a change to that file would go
+ * unnoticed.
+ */
 function markDormant(sums: HostSums, { settings }: Cluster): HostSums {
   const isUnwatched = ({ file, block = [] }: Setting): boolean =>
     (file !== undefined && !watched.test(file)) || block.some(isUnwatched)
@@ -139,7 +149,10 @@ function markDormant(sums: HostSums, { settings }: Cluster): HostSums {
   return dormant ? { ...sums, sections: [{ name: dormant.name }] } : sums
 }
 
-/** A failure ends the evidence of each earlier failover to that director. A result replaces the earlier one of its kind. */
+/**
+ * Drops outdated evidence of failovers. A failure cancels the evidence of each earlier failover to that director, and a
+ * result replaces the earlier one of its kind.
+ */
 function dropOutdated(newestFirst: readonly Failover[]): Failover[] {
   const hasResult = ({ served, failed }: Failover): boolean => served.length + failed.length > 0
   const identify = ({ from, event, vips }: Failover): string => `${from} ${event} ${vips}`

@@ -1,4 +1,7 @@
-/** Counters and logs keep the failures of an outage after its repair. So the monitoring host remembers when it has last seen one. */
+/**
+ * Lists current and earlier outages.
+ * Counters and logs keep the failures of an outage after its repair, so the monitoring host saves when it last saw one.
+ */
 
 import { hasServer, type Pool } from '@lvs/checks/balancers'
 import { isCurrent } from '#wire/occurrence-times.ts'
@@ -7,14 +10,14 @@ import { readOlderOccurrences } from '#wire/older-occurrences.ts'
 import { listPools } from '#wire/older-trees.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 
-/** Returns what earlier runs have seen. */
+/** Returns the occurrences of one kind that earlier runs have saved. */
 export function listEarlierOccurrences(snapshot: Snapshot, kind: Occurrence['kind']): Occurrence[] {
   return (snapshot.sightings?.list ?? readOlderOccurrences(snapshot)).filter(
     each => each.kind === kind && isCurrent(each, snapshot.ended),
   )
 }
 
-/** @param pool undefined for a website or a program */
+/** True if an outage concerns one of these services and this pool. `pool` is undefined for a website or a program. */
 export function isOutageOf(outage: Seen, services: readonly string[], pool: Pool | undefined): boolean {
   return services.includes(outage.subject) && (pool === undefined || (outage.pool ?? pool.name) === pool.name)
 }

@@ -1,4 +1,7 @@
-/** Follows each source from run to run, so that a lost source differs from one that the cluster has never had. */
+/**
+ * Tracks each data source (such as a log or a statistics socket) from run to run, so that a lost source differs from one
+ * that the cluster has never had.
+ */
 
 import { maxRunIntervalSeconds, type TrafficSource } from '@lvs/checks/balancers'
 import { orderBy, unique } from '@lvs/checks/core'
@@ -12,19 +15,23 @@ import type { Fault } from '../fault.ts'
 import { isBrief, type Problem } from '../problem.ts'
 import { findOutliers } from '../traffic.ts'
 
-/** A source is lost once it has failed in so many runs. A reload or the rotation of a log only disturbs one. */
+/** The number of failed runs after which a source counts as lost. A reload or a log rotation only disturbs one run. */
 export const minMisses: number = 3
 
-/** A Failing source has worked in an earlier run, but not in this one. */
+/** A source that worked in an earlier run, but not in this one. */
 export interface Failing {
   readonly source: HostSource
-  /** Its `misses` include this run. */
+  /** The saved occurrence of the source. Its `misses` include this run. */
   readonly sighting: Occurrence
-  /** A downtime explains the failure, or another rule reports it. */
+  /** True if a downtime explains the failure, or another rule reports it. */
   readonly isExcused: boolean
 }
 
-/** A service only trusts its own occurrences, because a person may have more rights. A person also sees what a service has lost. */
+/**
+ * Returns the sources that worked earlier and fail in this run.
+ * A monitoring service only trusts its own occurrences, because a person may have more permissions.
+ * A person also sees what a service has lost.
+ */
 export function listFailing(facts: Facts): Failing[] {
   const { snapshot, evidence, findings, planned } = facts
   const { sightings, observer, ended } = snapshot
@@ -57,7 +64,10 @@ function isService(observer: string | undefined): boolean {
   return observer?.startsWith('service ') === true
 }
 
-/** A log that has left the configuration is only lost if requests have no readable log since then. */
+/**
+ * Returns the unreadable source that replaces an access log which has left the configuration.
+ * Such a log is only lost if requests have had no readable log since then.
+ */
 function findSuccessor(
   { host, subject: name, last, after }: Occurrence,
   { snapshot, evidence }: Facts,
@@ -70,7 +80,7 @@ function findSuccessor(
   return blind && { ...blind, name, isReadable: false }
 }
 
-/** A night without visitors must not end the alarm about a silent log. */
+/** Keeps a silent log lost while there are no requests. A night without visitors must not end the alarm about it. */
 function assumeStillLost({
   host = '',
   subject,
@@ -130,7 +140,7 @@ export function continueSources(facts: Facts, faults: readonly Fault[]): Occurre
 
 const maxAlarms: number = 20
 
-/** Whether the check needs this source to see this harm. Its own requests need none. */
+/** True if the check needs this source to see this problem. Test requests need no source. */
 function restsOn({ host, traffic }: Problem, source: HostSource): boolean {
   const shown: readonly TrafficSource[] | undefined = listShown(source)
   if (traffic === undefined) return host === source.host && !isOnlyForTraffic(source)
@@ -150,7 +160,7 @@ function listShown({ name }: HostSource): readonly TrafficSource[] | undefined {
   return name.startsWith('the connections ') ? ['connections', 'lifetimes', 'handshakes'] : undefined
 }
 
-/** The statistics also show the states of servers. */
+/** True if a source shows nothing but traffic. The statistics of a proxy also show the states of its servers. */
 export function isOnlyForTraffic(source: HostSource): boolean {
   return listShown(source)?.includes('counters') === false
 }

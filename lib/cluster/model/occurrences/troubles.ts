@@ -1,4 +1,7 @@
-/** When troubles began and ended. Mails need that to wait, and to tell an incident from its traces in the log. */
+/**
+ * Tracks when problems began and ended.
+ * Notifications need that for their grace period, and to distinguish an incident from its traces in the log.
+ */
 
 import { checksum, sumOf } from '@lvs/checks/core'
 import { hasTrait } from '#rules/rule-index.ts'
@@ -12,22 +15,31 @@ interface Past {
   readonly ended: number
 }
 
-/** A server that fails again and again uses up its grace period within so many of them. */
+/**
+ * The length of the window in which the outages of a server add up, in grace periods.
+ * A server that fails repeatedly uses up its grace period within it.
+ */
 export const gracePeriods: number = 3
 
-/** It only shows that something has happened, not that it lasts. */
+/** True if a problem only shows that something has happened, not that it lasts. */
 export function isTrace({ rule, values }: Problem): boolean {
   return rule === 'flapping' || (rule === 'log-errors' && values.lasts === undefined)
 }
 
-/** The real servers or back ends that are out of service. Whoever notices that first, the fault is theirs. */
+/**
+ * Returns the real servers or backends that a problem shows to be out of service.
+ * The fault belongs to them, whichever check notices it first.
+ */
 export function listLostServers({ rule, host, place, shows, servers, values }: Problem): string[] {
   const isDrained: boolean = rule === 'weight-differs' && Number(values.weightless) > 0
   if (servers !== undefined && (isDrained || shows === 'member' || shows === 'program')) return [...servers]
   return place === 'real server' && hasTrait(rule, 'absence') ? [host] : []
 }
 
-/** A paused replica is lost for a failover, so it has the grace period of a lost server. */
+/**
+ * Returns the replicas that a problem shows to be paused.
+ * They are lost for a failover, so they have the grace period of a lost server.
+ */
 export function listPausedReplicas({ host, servers, values }: Problem): string[] {
   if (!values.isPaused) return []
   return servers?.size ? [...servers] : [host]
@@ -42,14 +54,14 @@ export function listTroubles(problem: Problem): Seen[] {
   return place === 'director' || place === 'service' ? [{ kind: 'fault', subject: `${host} ${rule}` }] : []
 }
 
-/** Returns the family of a problem, and what tells it from the others. */
+/** Returns the key of a problem: its family, and a checksum that distinguishes it from the others. */
 export function identifyProblem(problem: Problem): string {
   const { rule, host, about } = problem
   const subjects: string = `${rule} ${host} ${Object.values(about).flat().filter(Boolean).sort().slice(0, 20)}`
   return `${doClientsNotice(problem) ? 'harm' : rule} ${checksum(subjects).toString(16)}`
 }
 
-/** Another status is another failure. */
+/** Returns the key of a failing page. It includes the HTTP status, because another status is another failure. */
 export function identifyPage(problem: Problem): string {
   return `${identifyProblem(problem)} ${problem.values.status}`
 }
@@ -58,7 +70,7 @@ export function findFamily({ subject }: Seen): string | undefined {
   return subject.split(' ', 1)[0]
 }
 
-/** False if nobody knows since when the server is lost. */
+/** True if a lost server is still within its grace period. False if it is unknown since when the server is lost. */
 export function isInGrace(server: string, { sightings, hasNoStore, grace, ended }: Past): boolean {
   if (hasNoStore) return false
   const oldest: number = ended - gracePeriods * grace * 1000
@@ -71,10 +83,10 @@ export function isInGrace(server: string, { sightings, hasNoStore, grace, ended 
   return own.some(({ after }) => after === undefined) && lostMs < grace * 1000
 }
 
-/** A look takes its time, and keepalived needs a moment after a repair. */
+/** The tolerance for comparing times. A snapshot takes some time, and keepalived needs a moment after a repair. */
 const slackMs: number = 30_000
 
-/** Whether an incident or a downtime explains an event in the log of a director. */
+/** True if an incident or a downtime explains an event in the log of a director. */
 export function isExplained(
   host: string,
   secondsAgo: number,
@@ -85,7 +97,7 @@ export function isExplained(
   const isBetween = (from: number, until: number): boolean =>
     time >= from - slackMs && time <= until + slackMs
   return sightings.some(({ kind, subject, first, before = first, last, after }) => {
-    // Nobody has got a mail about a trouble that only one run has seen.
+    // A problem that only one run has seen has triggered no notification.
     const isNotified: boolean = (kind === 'fault' || kind === 'absence') && first !== last
     if (!isNotified && kind !== 'downtime') return false
     if (subject === host) return isBetween(before, after ?? last)

@@ -1,3 +1,5 @@
+/** Combines the changes to settings: over time for one host, and across hosts. */
+
 import { groupAlike, unique } from '@lvs/checks/core'
 import { updateName } from '#wire/settings/names.ts'
 import type { Change, SectionDifference } from '#wire/settings/pack.ts'
@@ -6,16 +8,16 @@ export function identifySetting({ section, within, name }: SectionDifference): s
   return [updateName(section), ...within, name].join('\n')
 }
 
-/** What remains of the changes of one host. Two changes of a value are one, and one that was undone is gone. */
+/** Returns the net changes of one host. Two changes of a value become one, and a change that was undone disappears. */
 export function sumChanges(oldestFirst: readonly Change[]): Change[] {
   const remaining = new Set<Change>()
-  /** By the value that each has left, or by the one that it has removed. */
+  /** The remaining changes, by the value that each has set or removed. */
   const open = new Map<string, Change[]>()
   for (const change of oldestFirst) {
     const find = (value: string | undefined, absent: string | undefined): Change[] =>
       open.getOrInsert(`${identifySetting(change)}\n${value === undefined ? `-${absent}` : `+${value}`}`, [])
     const candidates: Change[] = find(change.before, change.after)
-    // Within one look, two settings with the same name may exchange their values.
+    // Within one snapshot, two settings with the same name may exchange their values.
     const earlier = Number(candidates.at(-1)?.until) < change.until ? candidates.pop() : undefined
     const sum: Change =
       earlier === undefined ? change : { ...change, before: earlier.before, from: earlier.from }
@@ -27,10 +29,10 @@ export function sumChanges(oldestFirst: readonly Change[]): Change[] {
   return [...remaining]
 }
 
-/** A difference that these hosts have in the same way. */
+/** A difference, with the hosts that have it in the same way. */
 export type OnHosts<Own extends SectionDifference> = Own & { readonly hosts: readonly string[] }
 
-/** Joins the same difference of several hosts. Its times then cover all of theirs. */
+/** Merges the same difference of several hosts. The times of the result cover those of all hosts. */
 export function joinHosts<Own extends SectionDifference & Partial<Change>>(
   all: readonly OnHosts<Own>[],
 ): OnHosts<Own>[] {

@@ -1,10 +1,13 @@
-/** Values that the kernel or a program derives itself. Nobody has set them, so they are neither changes nor differences. */
+/**
+ * Filters out the values that the kernel or a program derives itself.
+ * Nobody has set them, so they are neither changes nor differences.
+ */
 import { namesOf } from '#core/lists.ts'
 import type { SectionDifference } from '#wire/settings/pack.ts'
 
 /**
- * @param all the differences of two hosts, or those of one host between two snapshots
- * @param areTwoHosts otherwise, the memory can only differ after a boot
+ * Drops derived values from the differences of two hosts, or of one host between two snapshots.
+ * Unless `areTwoHosts` is true, the amount of memory can only differ after a boot.
  */
 export function withoutDerived<Own extends SectionDifference>(
   all: readonly Own[],
@@ -57,10 +60,13 @@ export function withoutDerived<Own extends SectionDifference>(
 const ofHardware: RegExp =
   /_mem$|\.tcp_max_(?:syn_backlog|tw_buckets|orphans)$|hash_entries$|sync_qlen_max$|conntrack_(?:buckets|expect_max)$|sctp_[rw]mem$|_cpulist$|cpu_bitmap$|rps_default_mask$|^max (?:processes|pending signals|locked memory)$/
 
-/** The kernel never chooses more. */
+/** The largest default of nf_conntrack_max that the kernel chooses. */
 const maxDefaultConntrack: number = 262_144
 
-/** Operators often tune the last two, and may forget one host. So these must look like defaults. */
+/**
+ * True if the kernel derives this value from the hardware.
+ * Operators often tune nf_conntrack_max, tcp_rmem and tcp_wmem, and may forget one host, so these must look like defaults.
+ */
 function followsHardware(
   { name, before = '', after = '' }: SectionDifference,
   names: ReadonlySet<string>,
@@ -79,7 +85,7 @@ function listSides({ within, name, before, after }: SectionDifference): string[]
   return [before, after].flatMap(each => (each === undefined ? [] : `${within} ${name} ${each}`))
 }
 
-/** Docker writes rules for its bridges and its published ports into the common chains. */
+/** True for a firewall rule that Docker writes into the common chains, for its bridges and its published ports. */
 export function isRuleOfDocker(difference: SectionDifference): boolean {
   return (
     / (?:FORWARD|POSTROUTING|PREROUTING) rule/.test(difference.name) &&
@@ -87,7 +93,10 @@ export function isRuleOfDocker(difference: SectionDifference): boolean {
   )
 }
 
-/** Only two hosts may differ in that. A new bridge is a change, because its network may cover that of the clients. */
+/**
+ * True if a setting belongs to a Docker bridge. Such settings are only ignored between two hosts: a new bridge is a change,
+ * because its network may cover that of the clients.
+ */
 function isBridgeOfDocker(difference: SectionDifference): boolean {
   return (
     ['link', 'address', 'route', 'sysctl'].includes(difference.kind) &&

@@ -1,7 +1,10 @@
-/** What a change of a setting can do, whatever the fault is. An unknown setting is always a possible suspect. */
+/**
+ * Classifies a changed setting by what it controls and how severe it is, independently of any fault.
+ * An unknown setting is always a possible suspect.
+ */
 import type { SectionDifference } from '#wire/settings/pack.ts'
 
-/** An Area is the part of the work of a host that a setting controls. */
+/** The part of the work of a host that a setting controls. */
 export type Area = 'packets' | 'election' | 'balancing' | 'requests' | 'process' | 'certificate'
 
 export function findArea({ kind, name, within: [outer = name] }: SectionDifference): Area {
@@ -25,7 +28,7 @@ export function findArea({ kind, name, within: [outer = name] }: SectionDifferen
   }
 }
 
-/** `drastic`: it blocks traffic, or sends it elsewhere. `mild`: it only tunes, or allows more. */
+/** How much a change can do. `drastic` blocks traffic or sends it elsewhere. `mild` only tunes, or allows more. */
 export type Severity = 'drastic' | 'unknown' | 'mild'
 
 const ofTargets: RegExp =
@@ -88,7 +91,7 @@ export function findSeverity(difference: SectionDifference): Severity {
   }
 }
 
-/** A packet filter hurts if it gains a rule that blocks, or loses one that lets packets pass. */
+/** Rates a changed firewall rule. Adding a rule that blocks, or removing one that lets packets pass, is drastic. */
 function judgeRule({ name, before, after }: SectionDifference): Severity {
   if (name.startsWith('position of ') || (before && after)) return 'unknown'
   const rule: string = after ?? before ?? ''
@@ -100,7 +103,7 @@ function judgeRule({ name, before, after }: SectionDifference): Severity {
 
 const units: Readonly<Record<string, number>> = { '': 1, ms: 1, k: 1e3, s: 1e3, m: 1e6, g: 1e9 }
 
-/** The rough size of `20m`, `5s` or the last of several numbers. NaN for any other value. */
+/** Returns the rough size of `20m`, `5s` or the last of several numbers, and NaN for any other value. */
 function readAmount(value: string = ''): number {
   const [, number, unit = ''] = /^(?:\d+ )*(\d+)([a-z]*)$/i.exec(value) ?? []
   return Number(number) * Number(units[unit.toLowerCase()])

@@ -1,4 +1,7 @@
-/** The settings of all hosts of a look. Nothing is unpacked before somebody asks. */
+/**
+ * Gives access to the settings of all hosts in a snapshot, and compares them between hosts or over time.
+ * A section is only unpacked when it is needed.
+ */
 
 import { groupAlike, isInSubnet, networkOf, orderBy, type Setting, type SettingKind } from '@lvs/checks/core'
 import { formatCount } from '@lvs/plugin/text'
@@ -18,32 +21,33 @@ import type { Parts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 import { isRuleOfDocker, withoutDerived } from './derived.ts'
 
+/** The result of comparing the settings of two hosts, or of one host at two times. */
 export interface Comparison {
   readonly differences: readonly SectionDifference[]
-  /** The names of the sections. */
+  /** The names of the sections that were compared. */
   readonly compared: readonly string[]
   readonly gaps: readonly { readonly host: string; readonly section: string; readonly reason: string }[]
 }
 
-/** One host at one time. */
+/** The settings of one host at one time. */
 export interface HostSections {
   readonly host: string
   readonly sections: readonly Section[]
 }
 
 export interface OwnSubnet {
-  /** That of the host itself. */
+  /** The address of the host itself. */
   readonly address: string
   readonly prefix: number
   readonly device: string
 }
 
 export interface Journal {
-  /** It has all changes after this time. */
+  /** The journal has all changes after this time. */
   readonly since: number
-  /** Oldest first. */
+  /** The changes without derived values, oldest first. */
   readonly changes: readonly Change[]
-  /** The same with the derived values. */
+  /** The changes including derived values. */
   readonly all: readonly Change[]
 }
 
@@ -62,7 +66,7 @@ export class ClusterSettings {
   readonly #unpacker = new Unpacker()
   readonly #sections = new Map<string, readonly Section[]>()
   readonly #journals = new Map<string, Journal | undefined>()
-  /** In a saved snapshot, thousands of hosts may share the same huge texts. */
+  /** The remaining budget for comparisons. In a saved snapshot, thousands of hosts may share the same huge texts. */
   #workLeft: number = 4 * clusterLimits.settingsOfLook
 
   constructor(
@@ -85,7 +89,7 @@ export class ClusterSettings {
     this.#certificates = certificates
   }
 
-  /** Those that have sent their settings in this look. */
+  /** Returns the hosts that have sent their settings in this snapshot. */
   listHosts(): string[] {
     return [...this.#sent.keys()]
   }
@@ -94,7 +98,10 @@ export class ClusterSettings {
     return this.#sent.has(host)
   }
 
-  /** Of a silent director, the last known ones: these have `seen`. Of any other silent host, none. */
+  /**
+   * Returns the sections of a host. For a silent director, these are the last known ones, which have `seen`.
+   * Any other silent host has none.
+   */
   of(host: string, kinds?: readonly SettingKind[]): HostSections {
     const sections = this.#sections.getOrInsertComputed(host, () => {
       const sent = this.#sent.get(host)
@@ -104,12 +111,12 @@ export class ClusterSettings {
     return { host, sections: kinds ? sections.filter(({ kind }) => kinds.includes(kind)) : sections }
   }
 
-  /** undefined if it is unknown. */
+  /** Unpacks the settings that a section has in use. Returns undefined if they are unknown. */
   read(section: Section | undefined): readonly Setting[] | undefined {
     return section?.used === undefined ? undefined : this.#unpacker.readSettings(section.used)
   }
 
-  /** The first section of this kind. It is empty if it is unknown. */
+  /** Returns the settings of the first section of this kind, or an empty list if they are unknown. */
   list(host: string, kind: SettingKind): readonly Setting[] {
     return this.read(this.of(host, [kind]).sections[0]) ?? []
   }
@@ -122,18 +129,21 @@ export class ClusterSettings {
     })
   }
 
-  /** The subnet in which this host reaches an address without a router. */
+  /** Returns the subnet in which this host reaches an address without a router. */
   findOwnSubnet(host: string, target: string): OwnSubnet | undefined {
     return this.listOwnSubnets(host).find(({ address, prefix }) => isInSubnet(target, address, prefix))
   }
 
-  /** Two hosts, or one host at two times. It omits what must differ, what follows the VIPs, and derived values. */
+  /** Compares two hosts, or one host at two times. Omits what must differ, what follows the VIPs, and derived values. */
   compare(before: HostSections, after: HostSections): Comparison {
     const found: Comparison = this.compareForJournal(before, after)
     return { ...found, differences: withoutDerived(found.differences, before.host !== after.host) }
   }
 
-  /** The same with derived values. Failovers and containers would displace the real changes from a journal. */
+  /**
+   * Like `compare`, but keeps derived values.
+   * Still omits the effects of failovers and containers, which would displace the real changes from a journal.
+   */
   compareForJournal(before: HostSections, after: HostSections): Comparison {
     const found: Comparison =
       before.host === after.host
@@ -142,7 +152,7 @@ export class ClusterSettings {
     return { ...found, differences: this.#withoutEffects(found.differences, after.host) }
   }
 
-  /** @param hosts without them, it omits nothing */
+  /** Compares all sections. With `hosts`, omits what must differ between them; without, omits nothing. */
   compareAll(before: HostSections, after: HostSections, hosts?: Identities): Comparison {
     const names =
       hosts && this.#workLeft > 0
@@ -164,7 +174,7 @@ export class ClusterSettings {
       const renames: boolean = names.size > 0 && withInterfaces.includes(kind)
       if (!renames && one?.used !== undefined && one.used === other?.used)
         return { differences: [], compared: [section], gaps: [] }
-      // A look does not ask each host for its certificates, and a standby may have no address of IPv6.
+      // A snapshot does not probe the certificates of every host, and a standby may have no IPv6 address.
       if ((kind === 'certificate' || kind === 'route') && !(one && other))
         return { differences: [], compared: [], gaps: [] }
       const [old, present] = [one, other].map(each => (this.#workLeft > 0 ? this.read(each) : undefined))
@@ -189,7 +199,7 @@ export class ClusterSettings {
     }
   }
 
-  /** What a host uses, with what is on its disk or in DNS. */
+  /** Compares the settings that a host uses with those on its disk or in DNS. */
   comparePending(host: string): Comparison {
     const sections = this.of(host).sections.filter(({ pending }) => pending !== undefined)
     return this.compare(
@@ -198,7 +208,7 @@ export class ClusterSettings {
     )
   }
 
-  /** undefined if the look does not have the past of this host. */
+  /** Returns the journal of a host, or undefined if the snapshot has no history of it. */
   readJournal(host: string): Journal | undefined {
     return this.#journals.getOrInsertComputed(host, () => {
       const past = this.#pasts.get(host)
@@ -222,7 +232,7 @@ export class ClusterSettings {
     )
   }
 
-  /** The last look without any of these problems. undefined if none is known. */
+  /** Returns the last snapshot without any of these problems, or undefined if none is known. */
   findGoodLook(problems: readonly Problem[]): GoodSnapshot | undefined {
     const known = this.#goodLooks
     const looks = problems.map(identifyProblem).flatMap(each => (known.has(each) ? [known.get(each)] : []))
@@ -245,7 +255,10 @@ export class ClusterSettings {
     return new Set([host, name, ...own.filter(each => !index.isVip(each))])
   }
 
-  /** A failover moves addresses, with their routes and listeners. A switch for forwarding sets that of each interface. */
+  /**
+   * Drops the differences that are side effects. A failover moves addresses, with their routes and listeners.
+   * A global forwarding sysctl sets that of each interface.
+   */
   #withoutEffects(all: readonly SectionDifference[], host: string): SectionDifference[] {
     if (all.length === 0) return []
     const { findDirector, instances, vips } = this.#parts
@@ -262,7 +275,7 @@ export class ClusterSettings {
     return all.filter(each => !followsVip(each) && !followsSwitch(each) && !isRuleOfDocker(each))
   }
 
-  /** Those that the requests of the monitoring host have seen. */
+  /** Returns a section with the certificates of a host that the test requests of the monitoring host have seen. */
   #describeCertificates(host: string): Section[] {
     const { index, findVip } = this.#parts
     const findHolder = (key: string): string | undefined => {
@@ -285,7 +298,7 @@ export class ClusterSettings {
   }
 }
 
-/** The own addresses without which a setting would not exist. */
+/** Returns the addresses of the host without which a setting would not exist. */
 function listNeeded({ kind, name, before = '', after = '' }: SectionDifference): string[] {
   const both: string = `${before} ${after}`
   if (kind === 'listener' || (kind === 'address' && !/ on lo\b/.test(both)))
@@ -318,14 +331,16 @@ function explainGap(section: Section | undefined): string {
   )
 }
 
-/** Two equivalent hosts may have other names for their interfaces, such as eth0 and ens192. */
-
+/** The interfaces of a host. Two equivalent hosts may name theirs differently, such as eth0 and ens192. */
 interface Interfaces {
   readonly links: readonly Setting[]
   readonly addresses: readonly Setting[]
 }
 
-/** Maps the names of the first host to those of the second: by their networks, and the rest by their order. It omits equal names. */
+/**
+ * Maps the interface names of the first host to those of the second: by their networks, and the rest by their order.
+ * Omits equal names.
+ */
 function pairInterfaces(first: Interfaces, second: Interfaces): Map<string, string> {
   const own = new Set(listNames(first))
   const others = new Set(listNames(second))
@@ -349,7 +364,7 @@ function listNames({ links }: Interfaces): string[] {
   return links.map(({ value }) => value).filter(name => name !== 'lo' && !name.startsWith('docker'))
 }
 
-/** The first interface in each network. A later one may only have a VIP. */
+/** Maps each network to its first interface. A later one may only have a VIP. */
 function mapNetworks({ addresses }: Interfaces): Map<string, string> {
   const names = new Map<string, string>()
   for (const { value } of addresses) {
@@ -360,7 +375,7 @@ function mapNetworks({ addresses }: Interfaces): Map<string, string> {
   return names
 }
 
-/** A checksum covers the old name, so a value with one of these names loses it. */
+/** Renames the interfaces in settings. A value with one of these names loses its checksum, which covers the old name. */
 function renameInterfaces(all: readonly Setting[], names: ReadonlyMap<string, string>): Setting[] {
   const rename = (field: string): string => {
     let isNamed: boolean = false

@@ -1,12 +1,16 @@
-/** A stopped program sends no section, so no comparison of sections shows its end. */
+/**
+ * Detects that a program has stopped or runs again.
+ * A stopped program sends no section, so comparing sections does not show that.
+ */
+
 import type { Change, SectionDifference } from '#wire/settings/pack.ts'
 import type { Section } from '#wire/settings/schema.ts'
 
 const prefix: string = 'process of '
 
 /**
- * The programs that have stopped since the last look, and those that have come back.
- * @param others the other differences of this look
+ * Returns the programs that have stopped since the last snapshot, and those that have come back.
+ * `others` are the other differences of this snapshot.
  */
 export function listStops(
   old: readonly Section[],

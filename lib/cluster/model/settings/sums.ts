@@ -1,4 +1,4 @@
-/** Checksums of the settings. A reboot, a restart, a health check or a new comment changes none of them. */
+/** Computes checksums of the settings of each host. A reboot, a restart, a health check or a new comment changes none of them. */
 
 import { type Setting, type SettingKind, unique } from '@lvs/checks/core'
 import { ofHealth } from '#balancers/ipvs/settings.ts'
@@ -8,10 +8,10 @@ import { Unpacker } from '#wire/settings/pack.ts'
 import type { Section } from '#wire/settings/schema.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 
-/** The first four follow the free memory at the boot. Only root can read the last ones. */
+/** The settings that the checksums leave out. The first four follow the free memory at boot. Only root can read the last ones. */
 const unsteady: RegExp = /^max (?:processes|pending signals|locked memory)$|\.sync_qlen_max$|\.bpf_jit_/
 
-/** Returns the sums of each host that has sent its settings. */
+/** Returns the checksums of each host that has sent its settings. */
 export function sumHosts({ views, sightings, layout }: Snapshot): HostSums[] {
   const known = new Map(sightings?.failovers?.last.hosts.map(each => [each.host, each]))
   const unpacker = new Unpacker()
@@ -39,7 +39,7 @@ export function sumHosts({ views, sightings, layout }: Snapshot): HostSums[] {
   })
 }
 
-/** A notify script may load the pending settings. */
+/** Returns the checksum of a section. It covers the pending settings too, because a notify script may load them. */
 export function sumSection(
   { name, kind, used, pending = used }: Section,
   unpacker: Unpacker,
@@ -59,7 +59,7 @@ function sumBlock(settings: readonly Setting[], kind: SettingKind): number {
   const lines: string[] = rows
     .sort((one, other) => Number(one.rank > other.rank) - Number(one.rank < other.rank))
     .map(({ text }) => text)
-  // Of the real servers in a table, only their ways of forwarding remain. A notify script may add its rule once more.
+  // Of the real servers in a table, only their forwarding methods remain. A notify script may add its rule once more.
   return sumUp(isFile ? lines : unique(lines))
 }
 

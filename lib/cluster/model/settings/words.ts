@@ -1,4 +1,4 @@
-/** A difference of settings in words. */
+/** Formats changed and differing settings as text and as JSON. */
 
 import { omission, type SettingKind } from '@lvs/checks/core'
 import { joinWords, shorten } from '@lvs/plugin/text'
@@ -7,10 +7,10 @@ import { formatTime } from '#core/time.ts'
 import type { Change, SectionDifference } from '#wire/settings/pack.ts'
 import type { OnHosts } from './changes.ts'
 
-/** Up to this distance of two snapshots, the time of the second one is exact enough. */
+/** If two snapshots are at most this far apart, the time of the second one is exact enough for a change. */
 const maxBlurMs: number = 150_000
 
-/** `changed at 03:12, on lvs1: MTU of eth0 from 1500 to 1400` */
+/** Describes a change: `changed at 03:12, on lvs1: MTU of eth0 from 1500 to 1400`. */
 export function describeChange({ loaded, ...change }: OnHosts<Change>, now: number): string {
   const { from, until, hosts } = change
   const isExact: boolean = loaded !== undefined || until - from <= maxBlurMs
@@ -24,13 +24,13 @@ export function describePending(difference: OnHosts<SectionDifference>, now: num
   return `changed, but not reloaded, on ${joinWords(difference.hosts, 3)}: ${describeEdit(difference, now)}`
 }
 
-/** Whole minutes, unless both times have the same. */
+/** Describes the period of a change in whole minutes, or with seconds if both times are in the same minute. */
 export function describeSpan({ from, until }: Pick<Change, 'from' | 'until'>, now: number): string {
   const end: number | undefined = Math.floor(from / 60_000) === Math.floor(until / 60_000) ? undefined : -3
   return `between ${formatTime(from, now).slice(0, end)} and ${formatTime(until, from).slice(0, end)}`
 }
 
-/** `lb_kind of 192.0.2.10:80 from DR to NAT (keepalived.conf:31, reloaded at 03:11:40)` */
+/** Describes an edit: `lb_kind of 192.0.2.10:80 from DR to NAT (keepalived.conf:31, reloaded at 03:11:40)`. */
 export function describeEdit(change: SectionDifference & Pick<Change, 'loaded'>, now: number): string {
   const { name, within, loaded } = change
   const [before, after] = [change.before, change.after].map(each => formatValue(each, now))
@@ -47,10 +47,7 @@ export function describeEdit(change: SectionDifference & Pick<Change, 'loaded'>,
   return `${nameSetting(change)} from ${before || 'nothing'} to ${after || 'nothing'}${source}`
 }
 
-/**
- * `MTU of eth0 is 1400 on lvs2, but 1500 on lvs1`
- * @param first the host with the value `before`
- */
+/** Describes how two hosts differ: `MTU of eth0 is 1400 on lvs2, but 1500 on lvs1`. `first` is the host with the value `before`. */
 export function describeDifference(
   difference: SectionDifference,
   first: string,
@@ -68,7 +65,7 @@ export function describeDifference(
   return `${nameSetting(difference)} is ${after || 'empty'} on ${second}, but ${before || 'empty'} on ${first}${source}`
 }
 
-/** For JSON. */
+/** Converts a difference for the JSON output. */
 export function publishDifference(difference: SectionDifference & Partial<Change>): object {
   const write = (value: string | undefined) =>
     value && (writeTime(readMarkedTime(value)) ?? withoutChecksum(value))
@@ -86,7 +83,7 @@ function formatValue(value: string | undefined, now?: number): string | undefine
   return time === undefined ? shorten(withoutChecksum(value), 150) : formatTime(time, now)
 }
 
-/** `iptables INPUT`, if one side lacks a rule of the packet filter. */
+/** Returns the chain, such as `iptables INPUT`, if one side lacks a firewall rule. */
 export function findChain({ kind, name, before, after }: SectionDifference): string | undefined {
   return kind === 'filter' && !(before && after) ? /^(.*) rule$/.exec(name)?.[1] : undefined
 }
@@ -97,7 +94,7 @@ function nameSetting(difference: SectionDifference, value: string = ''): string 
   if (findChain(difference))
     return `the rule "${value.replace(/ --reject-with icmp6?-port-unreachable/, '')}"`
   const own: string = value === '' || value === omission ? name : `${name} ${value}`
-  // The outermost blocks tell most: a virtual server and its real server, or a website and its location.
+  // The outermost blocks say most: a virtual server and its real server, or a website and its location.
   const blocks: string[] = within.slice(0, 2).toReversed()
   return withoutChecksum(blocks.length === 0 ? own : `${own} of ${blocks.join(' in ')}`)
 }

@@ -1,4 +1,4 @@
-/** Decides how strong the good news may be. Each step up needs more fresh evidence, so a lost source never makes it stronger. */
+/** Decides how much an OK result may claim. Each level needs more fresh evidence, so a lost source never raises it. */
 
 import { unique } from '@lvs/checks/core'
 import type { Cluster } from '../cluster.ts'
@@ -7,19 +7,19 @@ import type { Target } from '../fault.ts'
 import type { Service } from '../parts.ts'
 import { isLeftOver, listAsked } from '../services.ts'
 
-/** A Claim is the most that any output may say while no alarm is about clients. */
+/** The most that any output may say while no alert is about clients. */
 export interface Claim {
   /** How much the evidence proves, from least to most. */
   readonly strength: 'not tested' | 'connections' | 'own requests' | 'served'
-  /** Something speaks against the good news, or a part is not tested. */
+  /** True if something speaks against the OK result, or a part is not tested. */
   readonly isQualified: boolean
-  /** The websites for which neither our requests nor real clients have a fresh result. */
+  /** The websites for which neither test requests nor real clients have a fresh result. */
   readonly uncheckedWebsites: readonly string[]
   /** The websites, or else the pools, that are down on purpose. */
   readonly inDowntime: readonly string[]
 }
 
-/** @param untested the services and VIPs with a hop that lacks evidence */
+/** Returns the strongest claim that the evidence supports. `untested` are the services and VIPs with a hop that lacks evidence. */
 export function findClaim(cluster: Cluster, untested: readonly Target[] = []): Claim {
   const { evidence, brief } = cluster
   const services: Service[] = cluster.services.filter(each => !isLeftOver(each))
@@ -65,7 +65,10 @@ export function onlyRedirects({ websites, pools }: Service): boolean {
   return websites.length > 0 && pools.length === 0
 }
 
-/** A website that is skipped on purpose has a remark of its own. */
+/**
+ * True if a website has no result of a test request or of real clients.
+ * A website that is skipped on purpose does not count, because it has a remark of its own.
+ */
 function isUnchecked(entries: readonly Entry[]): boolean {
   const isMissing = ({ source, result, reason, covers }: Entry): boolean =>
     source === 'our request' && covers.path === 'VIP' && result === 'unknown' && reason !== 'not asked'

@@ -1,4 +1,4 @@
-/** Compares what a problem claims with the evidence of the same run. */
+/** Compares what a problem claims about clients with the evidence of the same run: test requests, pings and client traffic. */
 
 import { nextStart } from '@lvs/checks/advice'
 import { shareOf } from '@lvs/checks/balancers'
@@ -15,6 +15,7 @@ import { identifyPage, identifyProblem } from '../occurrences/troubles.ts'
 import type { Director, Parts, Service, Vip } from '../parts.ts'
 import { findBasis, isOfWebsite, type Problem } from '../problem.ts'
 
+/** How the evidence relates to the claim of a problem. */
 export type Support =
   | 'agrees' // one of its services fails
   | 'none' // no evidence covers its claim
@@ -25,9 +26,9 @@ export type Support =
 
 export interface Comparison {
   readonly support: Support
-  /** The services and VIPs for which its claim may hold. */
+  /** The services and VIPs for which the claim of the problem may hold. */
   readonly targets: readonly Target[]
-  /** The best entry against it. */
+  /** The best evidence against the problem. */
   readonly against?: Entry | undefined
 }
 
@@ -44,7 +45,10 @@ export function compareWithEvidence(problem: Problem, basis: Basis, facts: Facts
     : { support: 'none', targets: [] }
 }
 
-/** Most risks and mistakes say nothing about the present. A large cluster could not compare each with all its services. */
+/**
+ * True if a problem claims something about the present.
+ * Most risks and configuration mistakes do not, and a large cluster could not compare each with all its services.
+ */
 function hasClaim({ host, place, values }: Problem, basis: Basis, { findDirector }: Parts): boolean {
   if (basis === 'observed' || basis === 'inferred' || place === 'VIP') return true
   return values.role === 'standby' || !hasLoadedFile(findDirector(host))
@@ -56,7 +60,7 @@ function compareClaim(problem: Problem, basis: Basis, facts: Facts): Comparison 
   const { works = [], fails = [] } = Object.groupBy(all, each => entries.get(each)?.result ?? 'unknown')
   const against: Entry | undefined = entries.get(works[0] ?? '')
   if (isDisprovedOnStandby(problem, facts)) return { support: 'disproves', targets: all, against }
-  // The only witnesses of an assumption are our requests and pings.
+  // Only test requests and pings can confirm an assumption.
   if (
     problem.isAssumed &&
     fails.length === 0 &&
@@ -72,7 +76,7 @@ function compareClaim(problem: Problem, basis: Basis, facts: Facts): Comparison 
   if (support === 'none') return { support, targets: all }
   const others: Target[] = all.filter(each => entries.get(each)?.result !== 'works')
   if (support === 'agrees') return { support, targets: problem.clients === 'all fail' ? others : all }
-  // One answer covers a claim about its whole VIP, but not one about another service.
+  // One response covers a claim about its whole VIP, but not one about another service.
   const answered = new Set(problem.services?.size ? [] : works.map(vipOf))
   const open: Target[] = others.filter(each => !answered.has(vipOf(each)))
   return open.length > 0 ? { support: 'none', targets: open } : { support, against, targets: all }
@@ -112,7 +116,10 @@ export function hasLoadedFile(director: Director | undefined): boolean {
   return (director?.origin?.loaded ?? director?.description?.loaded) !== 'no'
 }
 
-/** A request has only passed a director for certain if no other one has the VIP. */
+/**
+ * True if test requests have certainly passed the place of the problem.
+ * For a director, that needs that no other one has the VIP.
+ */
 function isOnPath({ place, host, vips }: Problem, facts: Facts): boolean {
   const isHolder = ({ holders }: Vip): boolean => holders.includes(host)
   const own: Vip[] = vips?.size ? [...vips].map(facts.findVip) : facts.vips.filter(isHolder)
@@ -120,7 +127,10 @@ function isOnPath({ place, host, vips }: Problem, facts: Facts): boolean {
   return hasOneHolder && (place === 'VIP' || own.every(isHolder))
 }
 
-/** A problem that names no service concerns all services of its VIPs, and each VIP that has none. */
+/**
+ * Returns the targets that a problem concerns.
+ * If it names no service, these are all services of its VIPs, and each VIP that has none.
+ */
 function listClaimed({ services, vips }: Problem, parts: Parts): readonly Target[] {
   if (services?.size) return [...services]
   const isNamed = (vip: string = ''): boolean => !vips?.size || vips.has(vip)
@@ -143,7 +153,7 @@ function findDecisive(target: Target, problem: Problem, facts: Facts): Entry | u
     each => each.source === 'our request' && each.covers.path === 'VIP' && isDeepEnough(each),
   )
   return (
-    // If IPVS does not forward, an answer comes from another program.
+    // If IPVS does not forward, a response comes from another program.
     known.find(({ source, result }) => source === 'kernel' && result === 'fails') ??
     known.find(losesMostClients) ??
     own.find(({ result }) => result === 'works') ??
@@ -153,7 +163,7 @@ function findDecisive(target: Target, problem: Problem, facts: Facts): Entry | u
   )
 }
 
-/** Many clients without a connection outweigh one request of ours. */
+/** True if most real clients get no connection. That outweighs one test request. */
 function losesMostClients({ source, result, covers, counts }: Entry): boolean {
   return (
     source === 'real clients' &&
@@ -164,7 +174,10 @@ function losesMostClients({ source, result, covers, counts }: Entry): boolean {
   )
 }
 
-/** A ping shows that keepalived has set up a VIP. Only the services with NAT show that it works as their gateway. */
+/**
+ * Returns the entry that shows whether a VIP works. A ping shows that keepalived has set it up.
+ * Only the services with NAT show that it works as their gateway.
+ */
 function findForVip(vip: string, problem: Problem, facts: Facts): Entry | undefined {
   const [ping] = facts.evidence.ofVip(vip)
   if (ping?.result === 'fails' || problem.check === 'check_keepalived_config') return ping
@@ -175,8 +188,8 @@ function findForVip(vip: string, problem: Problem, facts: Facts): Entry | undefi
 }
 
 /**
- * The holder may work with the same setting. And without root, an agent does not see that its packet filter forwards a
- * port, but an answer or the other agent shows that.
+ * True if the evidence disproves a problem of a standby. The VIP owner may work with the same setting.
+ * Also, an agent without root does not see that its firewall forwards a port, but a response or the other agent shows that.
  */
 function isDisprovedOnStandby({ host, services, values }: Problem, facts: Facts): boolean {
   const { role, reason, filterRule } = values
@@ -200,9 +213,11 @@ function isDisprovedOnStandby({ host, services, values }: Problem, facts: Facts)
   return services.values().every(works)
 }
 
-/** The checks ask for the start page, but an API may never have had one. */
-
-/** Many real clients outweigh our failed request, but only if their log would show the same error. Returns their entry. */
+/**
+ * Returns the evidence that real clients are served although a test request fails.
+ * The checks request the start page, but an API may never have had one.
+ * Many real clients outweigh the test request, but only if their log would show the same error.
+ */
 function findServedClients(problem: Problem, facts: Facts): Entry | undefined {
   const {
     rule,
@@ -218,14 +233,14 @@ function findServedClients(problem: Problem, facts: Facts): Entry | undefined {
   const entries: Entry[] = records.flat()
   if (entries.some(({ result, reason }) => result === 'fails' || reason === 'some fail')) return undefined
   const served = records.map(own => own.find(({ result }) => result === 'works'))
-  // Our request may have met a server whose log nobody reads.
+  // The test request may have reached a server whose log is not read.
   const isComplete: boolean = entries.every(
     ({ result, reason }) => result === 'works' || reason === 'no visitors',
   )
   const earlier: Occurrence | undefined = findOccurrence('unused page', identifyPage(problem), facts)
   if (records.length === 0 || (earlier === undefined && hasWorkedBefore(problem, facts))) return undefined
   if (isComplete && !served.includes(undefined)) return served[0]
-  // The same failure does not become an outage because the visitors sleep.
+  // The same failure does not become an outage only because there are no visitors.
   return (
     earlier && {
       source: 'real clients',
@@ -246,14 +261,20 @@ function findOccurrence(
   )
 }
 
-/** A service stores no answers. But if an earlier run lacked this problem, its page has worked. */
+/**
+ * True if the page of a service has worked before.
+ * Its responses are not saved, but an earlier run without this problem shows that.
+ */
 function hasWorkedBefore(problem: Problem, facts: Facts): boolean {
   if (isOfWebsite(problem) || facts.snapshot.sightings?.run === undefined) return false
   const own: Occurrence | undefined = findOccurrence('problem', identifyProblem(problem), facts)
   return own === undefined || own.before !== undefined
 }
 
-/** Empty for a page that matters, because the site file lists it, or because it has worked. */
+/**
+ * Returns the evidence of each service or website of a problem.
+ * Empty for a page that matters, because the site file lists it or because it has worked.
+ */
 function listRecords(
   { about, services = new Set() }: Problem,
   { evidence, snapshot }: Facts,
@@ -269,14 +290,14 @@ function listRecords(
   return snapshot.websites?.visits.some(matters) ? [] : about.websites.map(evidence.ofWebsite)
 }
 
-/** Somebody may have left entries in the IPVS table long ago. Returns them, if the problem affects nothing else. */
+/** Returns the unused services of a problem, if it affects nothing else. Somebody may have left them in the IPVS table long ago. */
 function listUnused(problem: Problem, parts: Parts): Service[] {
   if (!parts.services.some(({ isUnused }) => isUnused)) return []
   const affected: Service[] = listAffected(problem, parts)
   return affected.every(({ isUnused }) => isUnused) ? affected : []
 }
 
-/** Empty if the problem may also affect something else than services, such as a director or a VIP of VRRP. */
+/** Returns the services that a problem affects. Empty if it may also affect something else, such as a director or a VIP of VRRP. */
 function listAffected({ services, servers, vips, place, breaks }: Problem, parts: Parts): Service[] {
   const { directors, index } = parts
   if (services?.size) return [...services]

@@ -1,4 +1,7 @@
-/** The third stage sets the state of each problem from its basis and the evidence. It knows no rule by its id. */
+/**
+ * Sets the state of each problem from its basis and the evidence. This is the third stage of the cluster model.
+ * It knows no rule by its id.
+ */
 
 import { describeRisk, nextStart, withoutForecast } from '@lvs/checks/advice'
 import { type Action, elsewhere, fix, inspect, shortenKey } from '@lvs/checks/core'
@@ -14,6 +17,7 @@ import { findBasis, type Problem } from '../problem.ts'
 import { type Comparison, compareWithEvidence, hasLoadedFile, type Support } from './compare.ts'
 
 // biome-ignore format: it is a table
+/** What to do with a problem, by its basis (row) and by what the evidence says (column). */
 const table: Readonly<Record<Basis | 'assumed', Readonly<Record<Support, Treatment>>>> = {
   observed: { agrees: 'keep', none: 'keep',    contradicts: 'doubt',   disproves: 'doubt',   notLoaded: 'keep',     noClients: 'retire' },
   inferred: { agrees: 'keep', none: 'keep',    contradicts: 'doubt',   disproves: 'dismiss', notLoaded: 'postpone', noClients: 'retire' },
@@ -23,8 +27,8 @@ const table: Readonly<Record<Basis | 'assumed', Readonly<Record<Support, Treatme
 }
 
 /**
- * Returns the problems with their final states and their harm to clients. A dismissed one has the state OK.
- * @param states from --state, which has the last word. As in a single check, it cannot turn OK into an alarm
+ * Returns the problems with their final states and their impact on clients. A dismissed problem has the state OK.
+ * `states` comes from --state and overrides all else. As in a single check, it cannot turn OK into an alert.
  */
 export function weigh(
   problems: readonly Problem[],
@@ -44,7 +48,7 @@ export function weigh(
   })
 }
 
-/** Returns the state of the service Clients, if they feel this problem. */
+/** Returns the state of the service Clients if this problem affects them. */
 function rateHarm(
   { rule, state, clients, place }: Problem,
   basis: Basis,
@@ -70,8 +74,7 @@ export function findChosenState(
   )
 }
 
-/** The cells of the table in weigh.ts. */
-
+/** What happens to a problem after the comparison with the evidence: a cell of `table`. */
 type Treatment = 'keep' | 'doubt' | 'dismiss' | 'postpone' | 'retire'
 
 type Treat = (problem: Problem, comparison: Comparison, parts: Parts) => Problem
@@ -84,7 +87,7 @@ const treatments: Readonly<Record<Treatment, Treat>> = {
   retire,
 }
 
-/** A doubted problem is at most a WARNING, shows both facts, and offers no command that changes a host. */
+/** Lowers a problem to WARNING, shows both its claim and the evidence against it, and removes the commands that change a host. */
 function doubt(problem: Problem, { against }: Comparison): Problem {
   const { rule, check, place, text } = problem
   const { look: looks = [], fix: fixes = [] } = Object.groupBy(problem.actions, ({ kind }) => kind)
@@ -114,7 +117,7 @@ function doubt(problem: Problem, { against }: Comparison): Problem {
   }
 }
 
-/** Only `status -v` shows a dismissed problem. */
+/** Sets a problem to OK. Only `status -v` still shows it. */
 function dismiss(problem: Problem, { against }: Comparison): Problem {
   return {
     ...problem,
@@ -138,7 +141,7 @@ function describeEntry(entry: Entry | undefined): string {
     : 'the last clients were served'
 }
 
-/** A postponed mistake keeps its state, but hurts nobody until keepalived uses the file. */
+/** Marks a mistake as affecting no client until keepalived loads the file. The problem keeps its state. */
 function postpone(problem: Problem, _: Comparison, { findDirector }: Parts): Problem {
   const { host, text } = problem
   return hasLoadedFile(findDirector(host))
@@ -146,7 +149,7 @@ function postpone(problem: Problem, _: Comparison, { findDirector }: Parts): Pro
     : { ...problem, clients: 'nothing yet', text: describeRisk(text), variant: nextStart }
 }
 
-/** The failure of an unused service hurts no client, so the first step is to remove it. */
+/** Lowers a problem of unused services to WARNING at most. It affects no client, so the first step is to remove these services. */
 function retire(problem: Problem, { targets }: Comparison): Problem {
   const { state, actions } = problem
   const names: string[] = targets.map(each => (typeof each === 'string' ? each : shortenKey(each.key)))

@@ -1,8 +1,10 @@
+/** Recognises what the commands of boot scripts (ip, ifconfig, route, modprobe) do to a host. */
+
 import { parseAddress } from '@lvs/checks/core'
 
 /** Something that a command or a setting does to a host. */
 export interface Change {
-  /** `lease`: an interface asks DHCP. `mention`: a word in a text that the agent cannot follow. */
+  /** `lease`: an interface uses DHCP. `mention`: a word in a text that the agent cannot interpret. */
   readonly kind:
     | 'address'
     | 'interface'
@@ -14,16 +16,16 @@ export interface Change {
     | 'program'
     | 'rules'
     | 'mention'
-  /** `*` for all addresses of an interface. */
+  /** The address, interface, setting or other subject. `*` stands for all addresses of an interface. */
   readonly name: string
   /** The interface that an address or `up` needs, the value of a setting, the words of a program, or the text of rules. */
   readonly value?: string | undefined
   readonly isUndone?: true
-  /** Even a boot that certainly reaches it may not leave it behind. */
+  /** True if the change may be missing after a boot, even if the boot certainly runs the command. */
   readonly isUnsure?: true
 }
 
-/** The forms that the tests have booted, and those that undo them. */
+/** The command forms that were tested with a real boot, and those that undo them. */
 const forms: readonly (readonly [RegExp, (...parts: string[]) => Change[]])[] = [
   [
     /^ip (?:-[46] )?a(?:dd?r?|ddress)? (?:a|add|replace) (?:dev (\S+) )?(\S+)((?: (?:dev \S+|label \S+|(?:brd|broadcast) [\d.+]+|scope (?:host|global)|nodad|noprefixroute|preferred_lft \d+))*)$/,
@@ -57,7 +59,7 @@ const forms: readonly (readonly [RegExp, (...parts: string[]) => Change[]])[] = 
   [/^modprobe (?:-[aq-] )*([\w -]+)$/, names => names.split(' ').map(loadModule)],
 ]
 
-/** Empty for a form that the agent does not know. */
+/** Returns what a command changes. Empty for a form that the agent does not know. */
 export function listChanges(command: string): Change[] {
   for (const [pattern, read] of command.length > 500 ? [] : forms) {
     const parts = pattern.exec(command)
@@ -66,7 +68,7 @@ export function listChanges(command: string): Change[] {
   return []
 }
 
-/** @param text with or without the length of its prefix */
+/** Returns the change that adds an address to a device, or none if it is invalid. `text` may have a prefix length. */
 export function addAddress(text: string, device: string): Change[] {
   const [, bare = '', length = '0'] = /^([^/]+)(?:\/(\d{1,3}))?$/.exec(text) ?? []
   const address = parseAddress(bare)
@@ -84,7 +86,7 @@ export function addGateway(text: string): Change[] {
   return address === undefined ? [] : [{ kind: 'gateway', name: address.text }]
 }
 
-/** The command fails if it runs before the interface has its address. */
+/** Adds a gateway as uncertain, because the command fails if it runs before the interface has its address. */
 function tryGateway(text: string): Change[] {
   return addGateway(text).map(each => ({ ...each, isUnsure: true }))
 }
@@ -93,10 +95,13 @@ export function loadModule(name: string): Change {
   return { kind: 'module', name: name.replaceAll('-', '_') }
 }
 
-/** The kernel makes these tunnels when a program names them. */
+/** The tunnel devices that the kernel creates when a program names them. */
 export const ownTunnels: readonly string[] = ['tunl0', 'ip6tnl0']
 
-/** It is of no use until something brings it up. */
+/**
+ * Returns the change that creates an interface.
+ * It is uncertain, because the interface is of no use until something brings it up.
+ */
 export function makeInterface(name: string): Change {
   return { kind: 'interface', name, isUnsure: true }
 }
@@ -106,7 +111,7 @@ export function raiseInterface(label: string): Change {
   return { kind: 'interface', name, value: name }
 }
 
-/** The names and addresses in any text. */
+/** Returns the names and addresses in any text. */
 export function listWords(text: string): string[] {
   return [...new Set(text.split(/[^\w.:@-]+/))].flatMap(word =>
     word === ''

@@ -1,9 +1,9 @@
-/** Replaces a part of a word whose value only the running script knows. */
+/** The placeholder for a part of a word whose value only the running script knows. */
 export const unknown = '\0'
 
 const part = /'([^']*)'|"|\\(.)|\$\{(\w+)\}|\$([a-z_]\w*|[\d@*#?$!])|\$\{[^}]{0,500}\}|\$\(.*\)|`[^`]*`|./gis
 
-/** The words that a program gets for one word of a script. */
+/** Expands one word of a shell script (quotes, escapes, variables) into the arguments that a program gets. */
 export function expandWord(raw: string, lookUp: (name: string) => string): string[] {
   const words: string[] = []
   let current: string | undefined

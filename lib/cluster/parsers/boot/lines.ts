@@ -1,13 +1,16 @@
-/** A line of a file with settings, without comments and surplus blanks. */
+/** A line of a configuration file, without comments and surplus blanks. */
 export interface Line {
   readonly text: string
-  /** `/etc/rc.local:12` */
+  /** The file and line, such as `/etc/rc.local:12`. */
   readonly place: string
 }
 
 const maxLineLength = 2_000
 
-/** A `#` only starts a comment at the beginning of a line, as for systemd, ifupdown and cron. */
+/**
+ * Splits a file into lines, and joins continued ones.
+ * A `#` only starts a comment at the beginning of a line, as for systemd, ifupdown and cron.
+ */
 export function listLines(text: string, path: string): Line[] {
   let begun = ''
   return text.split('\n').flatMap((raw, at) => {
@@ -19,9 +22,9 @@ export function listLines(text: string, path: string): Line[] {
   })
 }
 
-/** A line in a file of systemd. */
+/** A `key=value` line in a file of systemd. */
 export interface Entry {
-  /** With its section: `Service.ExecStart`. */
+  /** The key with its section, such as `Service.ExecStart`. */
   readonly key: string
   readonly value: string
   readonly place: string
@@ -36,7 +39,7 @@ export function listEntries(lines: readonly Line[]): Entry[] {
   })
 }
 
-/** An empty value removes the earlier ones. */
+/** Returns the entries of a key that are in effect. An empty value removes the earlier ones. */
 export function selectEntries(entries: readonly Entry[], key: string): Entry[] {
   const all: Entry[] = entries.filter(each => each.key === key)
   return all.slice(all.findLastIndex(({ value }) => value === '') + 1)

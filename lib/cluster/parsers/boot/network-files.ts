@@ -1,3 +1,5 @@
+/** Parses the persistent network configuration of ifupdown, NetworkManager and systemd-networkd. */
+
 import { parseAddress } from '@lvs/checks/core'
 import { addAddress, addGateway, type Change } from './commands.ts'
 import type { Line } from './lines.ts'
@@ -5,15 +7,18 @@ import type { Line } from './lines.ts'
 /** The settings of one interface for ifupdown. */
 export interface Stanza {
   readonly name: string
-  /** `static`, `dhcp`, `loopback`, `manual` */
+  /** The method, such as `static`, `dhcp`, `loopback` or `manual`. */
   readonly method: string
   readonly place: string
   readonly options: Line[]
-  /** The line that activates it. */
+  /** The keyword that activates the interface. */
   readonly start: 'auto' | 'allow-hotplug' | undefined
 }
 
-/** The stanzas in the lines of all files (interfaces(5)). undefined if ifup refuses one of the lines, and so all of them. */
+/**
+ * Parses the stanzas in the lines of all files (interfaces(5)).
+ * Returns undefined if ifup rejects one of the lines, and with it all of them.
+ */
 export function listStanzas(lines: readonly Line[]): Stanza[] | undefined {
   const stanzas: Omit<Stanza, 'start'>[] = []
   const starts = new Map<string, Stanza['start']>()
@@ -47,7 +52,7 @@ export interface Profile {
   readonly file: string
 }
 
-/** The profiles of NetworkManager that outlast a reboot. netplan writes its own into /run at each boot. */
+/** Parses the profiles of NetworkManager that outlast a reboot. netplan writes its own into /run at each boot. */
 export function parseConnections(text: string): Profile[] {
   return text.split('\n').flatMap(line => {
     const [, uuid, automatic, device = '', file = ''] =
@@ -57,7 +62,10 @@ export function parseConnections(text: string): Profile[] {
   })
 }
 
-/** What systemd-networkd has taken from its files, according to `networkctl --json=short list`. undefined for any other text. */
+/**
+ * Parses `networkctl --json=short list` into what systemd-networkd has taken from its files.
+ * Returns undefined for any other text.
+ */
 export function parseNetworkd(text: string): Change[] | undefined {
   interface NetworkdEntry {
     readonly ConfigSource?: string

@@ -1,4 +1,4 @@
-/** The rules that a boot loads into the packet filter, from the texts that people write. */
+/** Parses the firewall rules that a host loads at boot, from hand-written files and commands for iptables and nftables. */
 
 import {
   type FirewallAction as Action,
@@ -17,12 +17,15 @@ import {
 /** The chains of iptables by their tables, each with its policy and its rules. */
 type Tables = Map<string, Map<string, { policy: string; rules: string[] }>>
 
-/** Begins a file that adds to the rules before it. */
+/** The first line of a text that adds to the earlier rules instead of replacing them. */
 export const keepRules = '# --noflush\n'
 
 const builtIn = /^(?:PREROUTING|INPUT|FORWARD|OUTPUT|POSTROUTING)$/
 
-/** @param texts in their order: files for iptables-restore, and the arguments of calls of iptables */
+/**
+ * Builds the ruleset that results from applying `texts` in order.
+ * Each is a file for iptables-restore, or the arguments of a call of iptables.
+ */
 export function joinSavedIptables(texts: readonly string[], family: 4 | 6): Ruleset | undefined {
   const tables: Tables = new Map()
   for (const text of texts) {
@@ -46,7 +49,7 @@ export function joinSavedIptables(texts: readonly string[], family: 4 | 6): Rule
   return parseIptablesSave(`${saved.join('\n')}\n`, family)
 }
 
-/** false for a line that the agent does not know. */
+/** Applies one line to the tables. Returns false for a line that the agent does not know. */
 function applyLine(raw: string, usual: string, tables: Tables): boolean {
   const line: string = raw
     .replace(/(?:^| )(?:-t \w+|-w|--wait)(?= |$)/g, '')
@@ -75,7 +78,10 @@ const priorities: Readonly<Record<string, number>> = {
   srcnat: 100,
 }
 
-/** A file for `nft -f`, with the texts of its includes. undefined if it has a command that the agent does not know. */
+/**
+ * Parses a file for `nft -f`, with the texts of its includes.
+ * Returns undefined if it has a command that the agent does not know.
+ */
 export function parseSavedNft(text: string): Ruleset | undefined {
   const chains = new Map<string, Omit<Chain, 'base' | 'rules'> & { base?: Base; rules: Rule[] }>()
   const open = (table: string, name: string) =>
@@ -111,7 +117,7 @@ export function parseSavedNft(text: string): Ruleset | undefined {
   return blocks.length === 0 ? [...chains.values()] : undefined
 }
 
-/** Each brace of a block ends a statement. A set in a rule stays in it, without blanks. */
+/** Splits an nft file into statements. Each brace of a block ends one. A set stays in its rule, without blanks. */
 function listStatements(text: string): string[] {
   return text
     .replace(/comment "[^"\n]{0,200}"|#.*|\\\n/g, ' ')

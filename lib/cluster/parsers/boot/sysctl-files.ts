@@ -1,10 +1,10 @@
 /** A line of a file in sysctl.d. */
 export interface Assignment {
-  /** As a path below /proc/sys. It may be a pattern. */
+  /** The key as a path below /proc/sys. It may be a pattern. */
   readonly key: string
-  /** undefined for `-KEY`, which only keeps the patterns away from this key. */
+  /** The value. undefined for `-KEY`, which only excludes this key from the patterns. */
   readonly value: string | undefined
-  /** `/etc/sysctl.d/lvs.conf:3` */
+  /** The file and line, such as `/etc/sysctl.d/lvs.conf:3`. */
   readonly place: string
 }
 
@@ -20,7 +20,10 @@ export function parseSysctlFile(text: string, path: string): Assignment[] {
   })
 }
 
-/** `net.ipv4.conf.eth0/5.rp_filter` is `net/ipv4/conf/eth0.5/rp_filter`. The first separator decides. */
+/**
+ * Converts the name of a sysctl to its path: `net.ipv4.conf.eth0/5.rp_filter` becomes `net/ipv4/conf/eth0.5/rp_filter`.
+ * The first separator decides the notation.
+ */
 export function toPath(name: string): string {
   const path: string = /^[^./]*\./.test(name) ? swapSeparators(name) : name
   return path.split('/').filter(Boolean).join('/')
@@ -31,8 +34,8 @@ export function swapSeparators(name: string): string {
 }
 
 /**
- * The line that decides a key: the last one with its name, or else the last pattern that matches.
- * @param matches compares one part of a pattern with one part of the key
+ * Returns the line that decides a key: the last one with its name, or else the last pattern that matches.
+ * `matches` compares one part of a pattern with one part of the key.
  */
 export function findAssignment(
   key: string,
@@ -55,7 +58,7 @@ export function findAssignment(
   return [...patterns.values()].findLast(({ value }) => value !== undefined)
 }
 
-/** The numbers that the kernel takes from a value: it stops at the first word that it does not need. */
+/** Returns the first `count` numbers of a value, as the kernel takes them: it stops at the first word that it does not need. */
 export function readNumbers(value: string, count: number): string | undefined {
   const words: string[] = value.trim().split(/\s+/).slice(0, count)
   return words.every(word => /^-?\d{1,10}$/.test(word)) ? words.map(Number).join(' ') : undefined

@@ -3,24 +3,24 @@ import { type Entry, findValue, isYes, selectEntries } from './lines.ts'
 /** What a unit of systemd does when it starts. */
 export interface UnitFile {
   readonly entries: readonly Entry[]
-  /** The units that start with it, or that its socket starts on demand. */
+  /** The units that start with this one, or that its socket starts on demand. */
   readonly starts: readonly string[]
-  /** It does not start without these. */
+  /** The units without which this one does not start. */
   readonly requires: readonly string[]
-  /** The unit that a timer or a path starts some day. */
+  /** The unit that a timer or a path unit starts later. */
   readonly triggers: string | undefined
-  /** Of a socket unit. */
+  /** The ports of a socket unit. */
   readonly ports: readonly number[]
-  /** systemd refuses it, or may skip it to break a cycle in the order. */
+  /** True if systemd rejects the unit, or may skip it to break an ordering cycle. */
   readonly isInvalid: boolean
-  /** Its commands run as root, without a sandbox that affects the network. */
+  /** True if the commands run as root, without a sandbox that affects the network. */
   readonly isPlain: boolean
 }
 
 const plainSettings =
   /^Service\.(?:Type|RemainAfterExit|Exec(?:Start|Stop|Reload)\w*|Environment(?:File)?|Timeout\w+|Restart\w*|Standard\w+|Syslog\w+|Kill\w+|GuessMainPID|PIDFile|IgnoreSIGPIPE|SuccessExitStatus|Nice|Limit\w+|TasksMax|WorkingDirectory|ProtectSystem|ProtectHome|PrivateTmp)=|^Service\.(?:User|Group)=root$|^(?!Service\.|Unit\.StopWhenUnneeded)/
 
-/** @param written those of the unit file, followed by those of its drop-in files */
+/** Interprets a unit. `written` has the entries of the unit file, followed by those of its drop-in files. */
 export function makeUnitFile(written: readonly Entry[], name: string): UnitFile {
   const [, stem = '', type] = /^(.*)\.(\w+)$/.exec(name) ?? []
   const instance: string = stem.split('@')[1] ?? ''

@@ -1,12 +1,12 @@
-/** What the kernel and ss show about the resources of a program. */
+/** Parses what the kernel and ss show about the resources of a program: mounts, control groups, listen queues and connections. */
 
 import { groupAlike } from '@lvs/checks/core'
 import { findMount, type Mount, parseMounts } from '@lvs/checks/parsers'
 
-/** The question for the space of a network file system may hang. */
+/** Matches a writable local file system. Querying the free space of a network file system may hang. */
 const localDisk: RegExp = /^(?:\S+ ){5}rw\b.* - (?:ext[234]|xfs|btrfs|zfs|f2fs|overlay|tmpfs) /
 
-/** The local file systems in /proc/PID/mountinfo to which the process may write, each once. */
+/** Returns the local file systems in /proc/PID/mountinfo to which the process may write, each once. */
 export function parseWritableMounts(text: string): Mount[] {
   const lines: string[] = text.split('\n', 2_000).map(line => line.slice(0, 2_000))
   const all: Mount[] = parseMounts(lines.join('\n'))
@@ -20,7 +20,7 @@ export function parseWritableMounts(text: string): Mount[] {
     .flatMap(same => same.slice(0, 5).find(({ id, place }) => findMount(place, all)?.id === id) ?? [])
 }
 
-/** The folders in /sys/fs/cgroup that limit the service or the container of a process. */
+/** The directories in /sys/fs/cgroup that limit the service or the container of a process. */
 export interface ControlGroups {
   readonly pids?: string | undefined
   readonly memory?: string | undefined
@@ -42,11 +42,11 @@ export interface ListenQueue {
   readonly port: number
   readonly waiting: number
   readonly backlog: number
-  /** Since the socket was opened. */
+  /** The packets dropped since the socket was opened. */
   readonly dropped: number
 }
 
-/** The output of `ss -Hlntm`. */
+/** Parses the output of `ss -Hlntm`. */
 export function parseListenQueues(text: string): ListenQueue[] {
   const pattern = /^LISTEN +(\d+) +(\d+) +\S{1,80}:(\d+) +\S+\s{1,200}skmem:\([\w,]{1,200},d(\d+)\)/gm
   return [...text.matchAll(pattern)].map(([, waiting, backlog, port, dropped]) => ({
@@ -61,11 +61,11 @@ export function parseListenQueues(text: string): ListenQueue[] {
 export interface Destination {
   readonly peer: string
   readonly open: number
-  /** Those in the state TIME-WAIT. */
+  /** The connections in the state TIME-WAIT. */
   readonly closed: number
 }
 
-/** The output of `ss -Htan`. */
+/** Parses the output of `ss -Htan`. */
 export function parseDestinations(text: string): Destination[] {
   const rows = [...text.matchAll(/^([A-Z\d-]+) +\d+ +\d+ +(\S{1,80}):\d+ +([\da-f.:[\]]{1,60}:\d+)/gm)]
   return groupAlike(rows, ([, , local, peer]) => `${local} ${peer}`).map(same => {
@@ -81,7 +81,7 @@ export interface PeerSegments {
   readonly resent: number
 }
 
-/** The output of `ss -Htin`. The peer with the most resent segments comes first. */
+/** Parses the output of `ss -Htin`. The peer with the most retransmitted segments comes first. */
 export function parsePeerSegments(text: string): PeerSegments[] {
   const peers = new Map<string, { address: string; sent: number; resent: number }>()
   const pattern = /^[A-Z\d-]+ +\d+ +\d+ +\S+ +\[?(?:::ffff:)?([\da-f.:]{2,45})\]?:\d+ *\n[ \t](.*)/gm

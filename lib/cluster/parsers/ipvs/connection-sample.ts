@@ -1,3 +1,8 @@
+/**
+ * Summarizes the IPVS connection table of a director without client addresses, so that the tables of two directors can be
+ * compared.
+ */
+
 import {
   type Connection,
   formatPlace,
@@ -8,7 +13,7 @@ import {
 
 /** A TCP connection without the address of its client. */
 export interface Print {
-  /** `192.0.2.10:80` */
+  /** The virtual server, such as `192.0.2.10:80`. */
   readonly virtual: string
   /** The address of its real server. */
   readonly server: string
@@ -19,23 +24,26 @@ export interface Print {
 }
 
 export interface ConnectionSample {
-  /** Absent if they are too many. */
+  /** The connections. Absent if there are too many. */
   readonly prints?: readonly Print[]
   readonly idleShare: number
-  /** Connections that have ended here some seconds ago. */
+  /** The number of connections that ended on this director some seconds ago. */
   readonly ended: number
   readonly endedCopies: number
   readonly remembered: readonly (readonly [address: string, clients: number, seconds: number])[]
   readonly flows: readonly (readonly [address: string, entries: number])[]
 }
 
-/** A copy waits up to 3 s for its packet to fill. The rest allows for agents that start at different moments. */
+/**
+ * The seconds after which a connection must have reached the other director.
+ * A copy waits up to 3 s for its sync packet to fill. The rest allows for agents that start at different moments.
+ */
 const settling = 6
-/** An agent may read its list so much later than another one. */
+/** How many seconds later than another agent an agent may read its list. */
 const lateness = 15
 const maxPrints = 1_000
 
-/** What two directors need to compare their lists of connections, from the text of `/proc/net/ip_vs_conn_sync`. */
+/** Returns what is needed to compare the connections of two directors, from the text of `/proc/net/ip_vs_conn_sync`. */
 export function summarizeConnections(
   text: string,
   own: readonly Connection[] = parseConnections(text),
@@ -49,7 +57,7 @@ export function summarizeConnections(
   )
   const isIdle = (each: Connection) => silenceOf(each) >= settling
   const recent = closed.filter(each => silenceOf(each) < lateness)
-  // The copy of an entry that ends soon may be gone when the other agent looks.
+  // The copy of an entry that ends soon may be gone when the other agent reads its list.
   const hasEnded = (each: Connection) => closing.has(each.state) && each.left > lateness
   const print = (each: Connection, kind: Print['kind']): Print => ({
     virtual: formatPlace(each.virtual),
@@ -80,15 +88,16 @@ export function summarizeConnections(
   }
 }
 
-/** IPVS copies each change to one of these states. */
+/** The states of a closing connection. IPVS synchronizes each change to one of them. */
 const closing: ReadonlySet<string> = new Set(['FIN_WAIT', 'TIME_WAIT', 'CLOSE_WAIT', 'CLOSE'])
 
 /** The default timeouts of the states that last. */
 const usualTimeouts: Readonly<Record<string, number>> = { ESTABLISHED: 900, FIN_WAIT: 120, TIME_WAIT: 120 }
 
 /**
- * The least time since the last packet of a connection, which is also its least age. The list only shows the time that is left,
- * and only root may read the timeouts. But a timeout is a round number, and at least as long as any time that is left.
+ * Returns a function for the minimum time since the last packet of a connection, which is also its minimum age.
+ * The list only shows the time that is left, and only root may read the timeouts.
+ * But a timeout is a round number, and at least as long as any time that is left.
  */
 function measureSilence(all: readonly Connection[]): (connection: Connection) => number {
   const timeouts = new Map<string, number>()
@@ -100,7 +109,10 @@ function measureSilence(all: readonly Connection[]): (connection: Connection) =>
   return ({ state, left }) => (timeouts.get(state) ?? left) - left
 }
 
-/** 16 bits of FNV-1a. A third of all addresses has a port that leads to the same value, so it cannot confirm a guess. */
+/**
+ * Hashes a connection to 16 bits of FNV-1a.
+ * A third of all addresses have a port that leads to the same value, so the hash cannot confirm a guessed client.
+ */
 function makeFingerprint({ client, port, virtual }: Connection): string {
   const text = `${client} ${port} ${virtual}`
   let hash = 0x81_1c_9d_c5

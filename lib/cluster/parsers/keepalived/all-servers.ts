@@ -1,6 +1,6 @@
 import type { DescribedModel, DescribedVirtualServer, OtherServer } from '@lvs/checks/parsers'
 
-/** All virtual servers of a director, whoever provides them. */
+/** Returns all virtual servers of a director, whichever program provides them. */
 export function listAllServers({
   virtualServers,
   otherServers,

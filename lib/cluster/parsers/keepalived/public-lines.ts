@@ -1,30 +1,31 @@
-/** The lines that keepalived reads, each with the part that cannot be a secret. */
+/** Lists the lines that keepalived reads, each with the part that cannot be a secret and so may leave the host. */
 
 import { type Mark, parseAddress } from '@lvs/checks/core'
 import { findSecret, type Parsed, type Statement, textOf } from '@lvs/checks/parsers'
 
+/** A line of keepalived.conf, with its whole value and the public part of it. */
 export interface PublicLine {
   /** Empty for a line of a list, such as a VIP or a route. */
   readonly keyword: string
   /** The words after the keyword. They must not leave this host. */
   readonly whole: string
-  /** Their beginning, which may. */
+  /** The beginning of `whole` that may leave this host. */
   readonly shown: string
   readonly mark: Mark
   readonly block?: readonly PublicLine[] | undefined
 }
 
-/** An advert contains this many characters of auth_pass. */
+/** The number of characters of auth_pass that an advert contains. */
 export const passwordLength = 8
 
-/** Any word after these keywords, or in these blocks, may be a secret. So may a number. */
+/** The keywords and blocks in which any word, even a number, may be a secret. */
 const secret = /^(?:authentication|auth_hmac|SSL|payload|require_reply|regex|digest|process|password)$/
 
-/** These begin with a path. All that follows it may be a secret. */
+/** The keywords whose value begins with a path. Everything after the path may be a secret. */
 const withPath =
   /^(?:path|misc_path|file|(?:\w+_)?script|notify(?!_priority)\w*|quorum_(?:up|down)|\w+_(?:dir|directory|file|fifo))$/
 
-/** The values of these keywords are names, and so are the lines of these lists. Of all others, only numbers and addresses are shown. */
+/** The keywords and lists whose values are names. Of all others, only numbers and addresses are shown. */
 const withNames: ReadonlySet<string> = new Set(
   `vrrp_instance vrrp_sync_group vrrp_script vrrp_track_process vrrp_track_file track_file track_group bfd_instance
   virtual_server virtual_server_group real_server group track_script track_interface track_process track_bfd interfaces
@@ -36,7 +37,7 @@ const withNames: ReadonlySet<string> = new Set(
   ),
 )
 
-/** Both the VRRP process and the checker process read these blocks. */
+/** The blocks that both the VRRP process and the checker process read. */
 const shared = /^(?:(?:vrrp_)?track_file|bfd_instance)$/
 
 export function listPublicLines({ parent, vrrp, checker }: Parsed['trees']): PublicLine[] {
@@ -61,7 +62,7 @@ function readStatement({ keyword, words, raw, block }: Statement, isInSecret: bo
   return [{ keyword, whole, shown, mark: words[0].mark, block: lines }]
 }
 
-/** The beginning of a value that cannot be a secret. */
+/** Returns the beginning of a value that cannot be a secret. */
 function findPublic(keyword: string, text: string, raw: string): string {
   if (withPath.test(keyword) && !withNames.has(keyword)) {
     const path = /^\/[\w./+-]{0,200}/.exec(text)?.[0] ?? ''

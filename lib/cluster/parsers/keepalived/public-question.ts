@@ -1,6 +1,9 @@
 import { type PublicQuestion, type Question, usualUdpPayload } from '@lvs/checks/parsers'
 
-/** These requests have no field for a password: a DNS query without additional records, NTP without a key, and STUN without attributes. */
+/**
+ * Payloads that have no field for a password: a DNS query without additional records, NTP without a key, and STUN without
+ * attributes.
+ */
 const standardRequests: readonly RegExp[] = [
   /^.{4}0[01][0-3]00001(?:0000){3}(?:(?!00)..)*0000..000[13]$/,
   /^(?:1b|23|db|e3).{30}0{48}.{16}$/,
@@ -8,12 +11,15 @@ const standardRequests: readonly RegExp[] = [
 ]
 const usualWords: RegExp =
   /keepalived|heartbeat|health|check|status|stats|version|request|hello|world|alive|ready|probe|there|ping|pong|echo|test|info|get|are|you|ok/gi
-/** So few printable characters, among so few other bytes, are a command or a magic number, not a password. */
+/**
+ * The most unknown content that a public payload may have.
+ * So few printable characters, among so few other bytes, are a command or a magic number, not a password.
+ */
 const maxUnknown = { characters: 4, bytes: 12 } as const
 
 /**
- * The part of a DNS_CHECK or UDP_CHECK that may appear in a description, a generated file and a command line. A payload may
- * contain a password, as with SNMP and RADIUS. So only payloads of a known kind are public.
+ * Returns the part of a DNS_CHECK or UDP_CHECK that may appear in a description, a generated file and a command line.
+ * A payload may contain a password, as with SNMP and RADIUS, so only payloads of a known kind are public.
  */
 export function findPublicQuestion(question: Question | undefined): PublicQuestion | undefined {
   if (question?.kind === 'dns') return question

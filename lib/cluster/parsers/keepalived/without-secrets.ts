@@ -11,7 +11,10 @@ import { keepDeclared } from '../keep-declared.ts'
 import { passwordLength } from './public-lines.ts'
 import { findPublicQuestion } from './public-question.ts'
 
-/** It only has these keys if this host has read its file. In a description, their absence proves nothing. */
+/**
+ * A health check that may have `question` and `source`. They only exist if this host has read the file itself.
+ * In a description, their absence proves nothing.
+ */
 export type KnownChecker = DescribedChecker & Pick<Checker, 'question' | 'source'>
 
 const errorStatuses: readonly number[] = Array.from({ length: 200 }, (_, at) => 400 + at)
@@ -51,7 +54,11 @@ function hideInInstance({
   }
 }
 
-/** A path ends with `?` if a part was cut off, so that the monitoring host knows it. People also put headers into both values. */
+/**
+ * Removes possible secrets from a health check.
+ * A path ends with `?` if a part was cut off, so that the monitoring host knows it.
+ * People also put headers into the path and the virtual host.
+ */
 export function hideInChecker({
   subject,
   virtualHost,
@@ -80,7 +87,7 @@ function describeErrors(page: Page | undefined): Pick<DescribedChecker, 'accepte
   return acceptedErrors.length === 0 ? {} : { acceptedErrors }
 }
 
-/** It covers what keepalived compares at a reload, except for what a description shows anyway. */
+/** Returns a checksum of what keepalived compares in a health check at a reload, except for what a description shows anyway. */
 export function makeEdition(checker: KnownChecker): string {
   const { question, source } = checker
   if (question?.kind !== 'http')

@@ -1,8 +1,8 @@
 import { isObject, parseJson } from '@lvs/checks/parsers'
 
 /**
- * The words of a command line, from the body that the CheckCommand ifw-api sends: `{"--tcp":true,"-p":"80"}`. Returns
- * undefined if it has another form.
+ * Parses the body that the CheckCommand ifw-api sends, such as `{"--tcp":true,"-p":"80"}`, into the words of a command line.
+ * Returns undefined if it has another form.
  */
 export function parseIcingaArguments(body: string): string[] | undefined {
   const given = parseJson(body)
@@ -21,7 +21,7 @@ export function parseIcingaArguments(body: string): string[] | undefined {
   return words.some(word => word.includes('\0')) ? undefined : words
 }
 
-/** The answer for ifw-api. Icinga then stores the same text and performance data as from the output of a plugin. */
+/** Formats the response for ifw-api, so that Icinga stores the same text and performance data as from the output of a plugin. */
 export function formatIcingaAnswer(command: string, exitcode: number, stdout: string): string {
   const [, text = '', perfdata, rest = ''] =
     /^([^|\n]*)(?:\| ?([^\n]*=[^\n]*))?(.*)$/s.exec(stdout.trimEnd()) ?? []

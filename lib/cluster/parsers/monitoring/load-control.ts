@@ -1,4 +1,4 @@
-/** With these settings of its load control, Nagios starts no checks. */
+/** The settings of the load control with which Nagios starts no checks. */
 export const pausedLoad = 'jobs_min=0;jobs_limit=0;enabled=1'
 
 export interface LoadControl {
@@ -7,7 +7,7 @@ export interface LoadControl {
   readonly usual: string
 }
 
-/** Reads the answer of the query handler to `core loadctl`. */
+/** Parses the response of the query handler to `core loadctl`. */
 export function parseLoadControl(answer: string): LoadControl | undefined {
   const [most, least, limit, options] = ['jobs_max', 'jobs_min', 'jobs_limit', 'options'].map(
     name => new RegExp(`(?:^|;)${name}=(\\d{1,10});`).exec(answer)?.[1],

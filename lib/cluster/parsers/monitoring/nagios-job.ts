@@ -1,10 +1,12 @@
-/** The messages between Nagios or Naemon and a worker: `key=value` pairs, each ended by NUL. */
+/** Parses and formats the messages between Nagios or Naemon and a worker: `key=value` pairs, each ended by NUL. */
+
+/** The bytes that end a message. */
 export const messageEnd = '\x01\0\0\0'
 
 /** A command that Nagios wants to have run. */
 export interface Job {
   readonly id: number
-  /** A check, a notification or an event handler. Nagios expects it back in the answer. */
+  /** Whether the job is a check, a notification or an event handler. Nagios expects this value back in the response. */
   readonly type: string
   readonly command: string
   readonly seconds: number
@@ -14,7 +16,7 @@ export interface Job {
 
 /** How a job has ended. */
 export interface JobResult {
-  /** As wait(2) returns it; undefined after the time limit of the job. */
+  /** The status as wait(2) returns it. undefined if the job exceeded its time limit. */
   readonly waitStatus: number | undefined
   readonly stdout: string
   readonly stderr?: string
@@ -38,7 +40,7 @@ export function parseEnvironment(lines: string): Record<string, string> {
   return Object.fromEntries(lines.matchAll(/^(\w+)=(.*)$/gm).map(([, name, value]) => [name, value]))
 }
 
-/** @param start milliseconds since 1970, like `stop` */
+/** Formats the result of a job for Nagios. `start` and `stop` are milliseconds since 1970. */
 export function formatAnswer(
   job: Pick<Job, 'id' | 'type'>,
   result: JobResult,
@@ -53,7 +55,10 @@ export function formatAnswer(
   return `job_id=${job.id}\0type=${job.type}\0${times}\0${end}\0${texts}\0${messageEnd}`
 }
 
-/** Nagios reads the digits after the point as microseconds, however many they are. */
+/**
+ * Formats milliseconds as seconds with six decimals.
+ * Nagios reads the digits after the point as microseconds, however many there are.
+ */
 function inSeconds(ms: number): string {
   return `${Math.floor(ms / 1000)}.${String(1000 + (ms % 1000)).slice(1)}000`
 }

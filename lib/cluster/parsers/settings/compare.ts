@@ -1,4 +1,4 @@
-/** The one comparison: of a host with its past, with another host, and with its disk. */
+/** Compares two lists of settings. It serves to compare a host with its past, with another host, and with its files on disk. */
 import { type Setting, withChecksum } from '@lvs/checks/core'
 import { wordOfSetting } from '#core/setting-values.ts'
 
@@ -9,11 +9,11 @@ export interface SettingDifference {
   /** undefined on the side that lacks the setting. */
   readonly before: string | undefined
   readonly after: string | undefined
-  /** `/etc/keepalived/keepalived.conf:31`: on the second side, unless that lacks the setting. */
+  /** The file and line, such as `/etc/keepalived/keepalived.conf:31`: on the second side, unless that lacks the setting. */
   readonly place?: string | undefined
 }
 
-/** The names and addresses of two hosts. Each has its own where the other one has its own. */
+/** The names and addresses of two hosts. It is no difference if each host has its own in the same place. */
 export interface Identities {
   readonly before: ReadonlySet<string>
   readonly after: ReadonlySet<string>
@@ -21,12 +21,12 @@ export interface Identities {
 
 type Side = keyof Identities
 type Pair = Readonly<Record<Side, Setting>>
-/** Settings with the same key are a pair. undefined: this key cannot tell. */
+/** Returns the key by which settings are paired, or undefined if this key cannot pair the setting. */
 type KeyOf = (setting: Setting, side: Side) => string | undefined
 
 /**
- * A block that one side lacks is one difference.
- * @param hosts only for the settings of two hosts
+ * Returns the differences of two lists of settings. A block that one side lacks is one difference.
+ * Pass `hosts` only to compare two hosts.
  */
 export function compareSettings(
   before: readonly Setting[],
@@ -71,7 +71,7 @@ export function compareSettings(
   ]
 }
 
-/** Removes the pairs from both sets. */
+/** Pairs the settings with the same key, and removes them from both sets. */
 function takePairs(left: Record<Side, Set<Setting>>, keyOf: KeyOf, demand?: 'only one'): Pair[] {
   if (left.before.size === 0 || left.after.size === 0) return []
   const partners = Map.groupBy(left.before, each => keyOf(each, 'before'))
@@ -95,7 +95,10 @@ function formatSetting(setting: Setting): string {
   return `${formatSettingName(setting)}{${setting.block?.map(formatSetting).join() ?? ''}}`
 }
 
-/** A block that comes back with another content is not the same. */
+/**
+ * Returns the value of a setting, with a checksum of its block.
+ * So a block that comes back with other content counts as changed.
+ */
 function summarize(setting: Setting): string {
   const { name, value, label = '', block } = setting
   return block ? withChecksum(value || label.replace(`${name} `, ''), formatSetting(setting)) : value
@@ -115,12 +118,12 @@ function hideIdentity(text: string, side: Side, hosts: Identities): string {
 
 interface Move {
   readonly setting: Setting
-  /** Among the settings with its name that both sides have, from 1. */
+  /** The old position, from 1, among the settings of this name that both sides have. */
   readonly from: number
   readonly to: number
 }
 
-/** For each name, the setting that has moved furthest. */
+/** Returns, for each name, the setting that has moved furthest. */
 function findMoves(pairs: readonly Pair[], before: readonly Setting[], after: readonly Setting[]): Move[] {
   const partners = new Map(pairs.flatMap(each => (each.after.isOrdered ? [[each.before, each.after]] : [])))
   const paired = new Set(partners.values())

@@ -1,4 +1,7 @@
-/** A summary of the packet filter: its policies and rules, without bans, and without the chains that programs keep changing. */
+/**
+ * Turns a firewall ruleset into settings that can be compared: its policies and rules, without bans, and without the chains
+ * that programs keep changing.
+ */
 import { omission, type Setting, withChecksum } from '@lvs/checks/core'
 import {
   type Chain,
@@ -15,11 +18,14 @@ import { overlaps } from '../span.ts'
 const managed: RegExp =
   /\b(?:f2b|fail2ban|crowdsec|sshguard|keepalived|kube-|cali-|cilium|cni-|docker(?!-user))/i
 
-/** A longer chain only shows that it has changed. */
+/** The most rules of a chain that are listed. A longer chain only shows that it has changed. */
 const maxRules: number = 300
 const fewBans: number = 10
 
-/** @param networks those of this host. A ban of a neighbour counts, because that may be a director. */
+/**
+ * Returns the policies and rules of a firewall as settings.
+ * `networks` are those of this host: a ban of a neighbour counts, because that may be a director.
+ */
 export function listFilterSettings(ruleset: Ruleset, networks: readonly string[]): Setting[] {
   const near: Span[] = networks.map(spanOf)
   return ruleset.flatMap((chain): Setting[] => {
@@ -51,7 +57,7 @@ export function listFilterSettings(ruleset: Ruleset, networks: readonly string[]
   })
 }
 
-/** Only for a rule that translates all packets of its senders. */
+/** Returns `SNAT` and the senders for a rule that translates all packets of its senders, and undefined for any other rule. */
 function labelSnat({ conditions, actions }: Rule): string | undefined {
   const isGeneral: boolean = conditions.every(({ on, not }) =>
     not ? on !== 'source' : ['source', 'in', 'out', 'family'].includes(on),
@@ -61,7 +67,10 @@ function labelSnat({ conditions, actions }: Rule): string | undefined {
     : undefined
 }
 
-/** The senders whose address this rule translates: none stands for all. undefined for any other setting. */
+/**
+ * Returns the senders whose address an SNAT rule translates: an empty list stands for all.
+ * Returns undefined for any other setting.
+ */
 export function readTranslated({ label = '' }: Setting): string[] | undefined {
   const [kind, ...senders] = label.split(' ')
   return kind === 'SNAT' ? senders : undefined
@@ -76,7 +85,10 @@ function dropsSenders({ conditions, actions }: Rule): boolean {
   return actions.some(each => each.do === 'drop') && conditions.some(({ on, not }) => on === 'source' && !not)
 }
 
-/** undefined if it only drops the packets of some strangers. Outside a long list, a whole network is a setting. */
+/**
+ * Removes the bans of remote addresses from a rule, and returns undefined if nothing remains.
+ * Outside a long ban list, a whole network counts as a setting.
+ */
 function withoutBans(rule: Rule, near: readonly Span[], isList: boolean): Rule | undefined {
   if (!dropsSenders(rule)) return rule
   const values: string[] = listValues(rule.conditions, 'source').filter(value => {

@@ -1,4 +1,4 @@
-/** The lines of keepalived.conf as settings. */
+/** Converts the lines of keepalived.conf into settings that can be compared. */
 import { formatEndpoint, omission, parseAddress, type Setting, withChecksum } from '@lvs/checks/core'
 import { listFiles, type ReadConfig, type Sources } from '@lvs/checks/parsers'
 import { listPublicLines, type PublicLine } from '../keepalived/public-lines.ts'
@@ -42,7 +42,7 @@ function describeProtocol({ block = [] }: PublicLine): string {
   return protocol === 'tcp' ? '' : `/${protocol}`
 }
 
-/** A later keepalived may understand them. */
+/** Returns the lines with unknown keywords as checksums. A later version of keepalived may understand them. */
 function listUnknownLines({ diagnostics }: ReadConfig['parsed'], sources: Sources): Setting[] {
   const marks = diagnostics.flatMap(({ rule, mark }) => (rule === 'unknown-keyword' && mark) || [])
   if (marks.length === 0) return []

@@ -1,4 +1,4 @@
-/** The output of ip and tc as settings. It skips whatever comes and goes by itself. */
+/** Converts the output of ip and tc into settings that can be compared. Skips whatever comes and goes by itself. */
 
 import { formatEndpoint, type Setting } from '@lvs/checks/core'
 import {
@@ -13,10 +13,10 @@ import {
 } from '@lvs/checks/parsers'
 import { overlaps } from '../span.ts'
 
-/** Each container, virtual machine and dial-in has an interface with such a name. */
+/** Matches the names of the interfaces that come and go with a container, a virtual machine or a dial-in. */
 export const fleetingLink: RegExp = /^(?:(?:veth|cali|lxc|br-)[\da-f]{7,}|(?:vnet|tap|ppp)\d.*|kube-ipvs0)$/
 
-/** Of a VLAN, a bond or a tunnel. The other keys of ip include timers and states. */
+/** The keys of a VLAN, a bond or a tunnel that are settings. The other keys of ip include timers and states. */
 const details: readonly string[] = [
   'id',
   'mode',
@@ -29,8 +29,8 @@ const details: readonly string[] = [
 ]
 
 /**
- * @param links from `ip -j -d address show`
- * @param queues the output of `tc qdisc show`, if it is known
+ * Returns the settings of each interface.
+ * `links` comes from `ip -j -d address show`, and `queues` is the output of `tc qdisc show`, if it is known.
  */
 export function listLinkSettings(links: readonly Fields[], queues: string | undefined): Setting[] {
   const disciplines = Map.groupBy(
@@ -82,12 +82,12 @@ export function listAddressSettings(links: readonly Fields[]): Setting[] {
   )
 }
 
-/** keepalived moves its own with the VIPs, and routing daemons follow their peers. */
+/** Matches the routes and rules of daemons. keepalived moves its own with the VIPs, and routing daemons follow their peers. */
 const ofDaemon: RegExp = / proto (?:keepalived|18|112|bgp|bird|zebra|ospf|isis|rip|babel|redirect)\b/
 
 /**
- * The output of `ip route show table all`.
- * @param networks those of this host. A route that drops the packets for one address elsewhere is a ban.
+ * Parses the output of `ip route show table all`.
+ * `networks` are those of this host: a route that drops the packets for one address outside them is a ban, and is skipped.
  */
 export function parseRouteSettings(text: string, networks: readonly string[]): Setting[] {
   const near: Span[] = networks.map(spanOf)
@@ -105,12 +105,12 @@ export function parseRouteSettings(text: string, networks: readonly string[]): S
   })
 }
 
-/** The output of `ip rule`. */
+/** Parses the output of `ip rule`. */
 export function parseRuleSettings(text: string, name: string): Setting[] {
   return splitLines(text).flatMap(line => (ofDaemon.test(line) ? [] : { name, value: line, isItem: true }))
 }
 
-/** The output of `ip neigh show nud permanent`. */
+/** Parses the output of `ip neigh show nud permanent`. */
 export function parseNeighbourSettings(text: string): Setting[] {
   return splitLines(text).flatMap(line => {
     const [address, ...rest] = line.replace(' PERMANENT', '').split(' ')
@@ -126,9 +126,12 @@ function isOfFleetingLink(line: string): boolean {
   return fleetingLink.test(/ dev (\S+)/.exec(line)?.[1] ?? '')
 }
 
-/** From here on, the kernel chooses ports by chance. */
+/** The first port that the kernel assigns at random. */
 const firstRandomPort: number = 32_768
-/** Each socket that sends datagrams seems to listen, and resolvers choose any port above this one. */
+/**
+ * The highest UDP port that counts as a listener.
+ * Each socket that sends datagrams seems to listen, and resolvers choose any port above this one.
+ */
 const lastUdpPort: number = 1_023
 
 export function listListenerSettings(sockets: readonly Socket[]): Setting[] {

@@ -1,4 +1,4 @@
-/** Every single failure in a short list, for the page of `status`. */
+/** Summarizes every single failure in a short list, for the page of `status`. */
 
 import { groupAlike } from '@lvs/checks/core'
 import type { State } from '@lvs/plugin'
@@ -13,7 +13,7 @@ import { type Prediction, stateOf } from '../prediction.ts'
 
 const maxNames = 3
 
-/** Plays every single failure from the present state, as `lvs-checks what-if` does. */
+/** Simulates every single failure from the present state, as `lvs-checks what-if` does. */
 export function listForecasts(cluster: Cluster): Forecast[] {
   const all: Prediction[] = predictFailures(cluster)
   const present: Prediction | undefined = all.find(({ question }) => question.host === '')
@@ -32,7 +32,7 @@ export function listForecasts(cluster: Cluster): Forecast[] {
   return [...groupForecasts(own.map(withoutPresent), cluster), ...groupRepeated(repeated)]
 }
 
-/** The failures that are only unsafe because of a present fault. */
+/** Groups the failures that are only unsafe because of a present fault. */
 function groupRepeated(predictions: readonly Prediction[]): Forecast[] {
   return groupAlike(predictions, each => `${stateOf(each)} ${each.concerns[0]?.text}`).map(same => ({
     condition: describeConditions(same),
@@ -97,7 +97,7 @@ function describeServerResult(first: Prediction, same: readonly Prediction[], ki
   return isSafe ? `the other ${kind} take its clients` : `for ${first.question.host}: ${text}`
 }
 
-/** What some single failures would do. They have the same result. */
+/** The common result of some single failures. */
 export interface Forecast {
   /** `lvs1 dies`, `any one of 4 real servers dies` */
   readonly condition: string
@@ -106,8 +106,8 @@ export interface Forecast {
   readonly state: State
   /** `lvs2 takes over within 3.6 s` */
   readonly result: string
-  /** The cluster is built that way, as with a service that has one real server. */
+  /** True if the cluster is built that way, as with a service that has one real server. */
   readonly isByDesign?: true
-  /** Their worst result is the fault that clients have already. */
+  /** True if the worst result of these failures is the fault that clients already have. */
   readonly isAsNow: boolean
 }

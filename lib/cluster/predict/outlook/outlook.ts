@@ -1,4 +1,4 @@
-/** Plays every single failure, and turns the predictions into a short list of their reasons. */
+/** Simulates every single failure, and turns the predictions into a short list of failover risks. */
 
 import { isPaused } from '@lvs/checks/balancers'
 import { groupAlike, joinAbout, type NonEmpty, orderBy, unique } from '@lvs/checks/core'
@@ -16,7 +16,7 @@ import { findCause, unpredictable } from '../words.ts'
 
 const maxConditions = 10
 
-/** These reasons lie in the way in which one tracker is used. They are the same weakness on each director. */
+/** The reasons that lie in how one tracker is used. Each is the same failover risk on every director. */
 const ofTracker: readonly (ReasonId | undefined)[] = [
   'weight',
   'nopreempt',
@@ -32,7 +32,7 @@ interface Occurrence {
   readonly isPlanned: boolean
 }
 
-/** @param isPlanned tells whether a concern only exists because of maintenance */
+/** Summarizes predictions as failover risks. `isPlanned` returns true for a concern that only exists because of maintenance. */
 export function makeOutlook(
   predictions: readonly Prediction[],
   isPlanned: (concern: Concern) => boolean = () => false,
@@ -60,13 +60,16 @@ export function makeOutlook(
   }
 }
 
-/** What a concern is, without the hosts and numbers that change with the roles. */
+/** Returns the key of a concern, without the hosts and numbers that change with the roles. */
 export function keyOf({ rule, about, values = {} }: Concern): string {
   const trackers = ofTracker.includes(values.reason) ? (about.trackers ?? []) : []
   return [rule, values.reason ?? values.cause ?? [], trackers].flat().join(' ')
 }
 
-/** Occurrences with the same result are one weakness. A dead standby spoils several failures, each in another way. */
+/**
+ * Returns the key by which concerns merge into one failover risk.
+ * A dead standby makes several failures unsafe, each in another way.
+ */
 function identify({ concern, isPlanned }: Occurrence): string {
   const { state, isByDesign, values: { director, reason, outcome, quorum } = {} } = concern
   const kind = state === 'OK' || isByDesign ? 'advice' : state === 'UNKNOWN' ? 'doubt' : 'problem'
@@ -96,31 +99,31 @@ function join(occurrences: NonEmpty<Occurrence>): Weakness {
 
 /** What all single failures would do to a cluster. */
 export interface Outlook {
-  /** The number of failures that were played. */
+  /** The number of simulated failures. */
   readonly failures: number
-  /** The number of those that have a problem, and of those whose result is unknown. */
+  /** The number of failures that have a problem. `unknown` counts those whose result is unknown. */
   readonly unsafe: number
   readonly unknown: number
-  /** The most seconds for which no director has a VIP, in the failures after which one has it again. */
+  /** The longest time in seconds for which no director has a VIP, among the failures after which one has it again. */
   readonly longestGap?: number
-  /** The worst first. */
+  /** The failover risks, worst first. */
   readonly weaknesses: readonly Weakness[]
   readonly unseen: readonly Gap[]
 }
 
-/** One reason why some single failures are not safe. Its words are those of the first failure. */
+/** A failover risk: one reason why some single failures are not safe. Its text is that of the first failure. */
 export interface Weakness extends Concern {
   readonly rule: FailoverRule
-  /** The first of the failures that show it: `chk_haproxy fails on lvs1`. */
+  /** The first few failures that show the risk, such as `chk_haproxy fails on lvs1`. */
   readonly conditions: readonly string[]
   readonly failures: number
-  /** They stay the same if the roles or the numbers change. */
+  /** The keys of its concerns, which stay the same if the roles or the numbers change. */
   readonly keys: readonly string[]
-  /** It only exists while a host is in maintenance. */
+  /** True if the risk only exists while a host is in maintenance. */
   readonly isPlanned?: true
 }
 
-/** No failure is left to play, but that is not safe. */
+/** The result if all directors are down. No failure is left to simulate, but that is not safe. */
 const allDown: Weakness = {
   ...unpredictable,
   conditions: [],
@@ -133,8 +136,8 @@ const allDown: Weakness = {
 }
 
 /**
- * Plays every single failure from the present state. During maintenance, the configuration decides what is a problem: a
- * weakness neither begins nor ends with a downtime.
+ * Simulates every single failure from the present state.
+ * During maintenance, the configuration decides what is a problem: a failover risk neither begins nor ends with a downtime.
  */
 export function playFailures(cluster: Cluster): Outlook {
   if (cluster.situation.directors.every(({ keepalived }) => keepalived === 'host down'))

@@ -1,4 +1,7 @@
-/** How the director that takes over differs from the one that has the clients. No request passes a gateway, so only that shows its faults. */
+/**
+ * Compares the settings of the director that takes over with those of the VIP owner.
+ * No test request passes a gateway, so only this comparison shows its faults.
+ */
 
 import { setSysctls } from '@lvs/checks/advice'
 import { type Action, fix, groupAlike, type Setting } from '@lvs/checks/core'
@@ -34,7 +37,7 @@ function listHandovers(moves: readonly Move[], { findVip, settings }: Cluster): 
 
 const maxShown: number = 3
 
-/** Sentences for whoever plans a failover. standby.ts judges those on the path of the clients. */
+/** Describes the differences for whoever plans a failover. standby.ts judges those on the path of the clients. */
 export function describeDifferences(moves: readonly Move[], cluster: Cluster): string[] {
   const { settings, ended, naming } = cluster
   return listHandovers(moves, cluster).flatMap(({ holder, host }) => {
@@ -73,7 +76,11 @@ export function judgeGateway(moves: readonly Move[], cluster: Cluster): Concern[
 
 const forwarding: string = 'net.ipv4.ip_forward'
 
-/** A holder that forwards, and translates the addresses of the network of a VIP, is its gateway. Docker translates other networks. */
+/**
+ * Finds what the new director lacks to be a gateway: forwarding or an SNAT rule.
+ * A VIP owner that forwards, and translates the addresses of the network of a VIP, is its gateway.
+ * Docker translates other networks.
+ */
 function findLack(
   { holder, host, vips }: Handover,
   cluster: Cluster,

@@ -1,4 +1,4 @@
-/** The evidence for each hop at a director. Without any, a hop is unknown. */
+/** Checks each hop of the clients at a director against the evidence. A hop without evidence is unknown. */
 
 import { hasServer, type Pool } from '@lvs/checks/balancers'
 import { type Action, daemon, elsewhere, firewallKind, fix, runCommand } from '@lvs/checks/core'
@@ -22,6 +22,7 @@ import { findSimulated } from '../moves.ts'
 import { adviseUpgrade, checkDrift, describeUnknownHolder, fitToHost } from '../words.ts'
 import { type Hop, type HopReason, type Visit, yes } from './hop.ts'
 
+/** Returns a hop whose result is unknown, with its reason. */
 export function doubt(host: string, id: ReasonId, because: string, more: Partial<HopReason> = {}): Hop {
   const describe = (names: string): string => `it is unknown whether ${host} serves ${names}`
   return { is: 'unknown', reason: { id, host, because, actions: [], describe, ...more } }
@@ -31,7 +32,7 @@ function cannotTest(host: string, id: ReasonId, because: string, ...actions: rea
   return doubt(host, id, because, { actions, isUntestable: true })
 }
 
-/** Each running keepalived takes part in the election, so the file that it has loaded must be known. */
+/** Checks that the loaded configuration of each running keepalived is known, because each takes part in the election. */
 export function checkFiles(cluster: Cluster, after: Situation): Hop {
   const ofVip = { describe: describeUnknownHolder, isOfVip: true } as const
   for (const { name, model, silence, copy, description, keepalived } of cluster.directors) {
@@ -51,14 +52,14 @@ export function checkFiles(cluster: Cluster, after: Situation): Hop {
   return yes
 }
 
-/** The election judges the log, and checkService() the table. */
+/** The rules that other code handles: the election judges the log, and `checkService` the table. */
 const judgedElsewhere: ReadonlySet<string> = new Set(['log-unreadable', 'log-silent', 'table-unreadable'])
 const ofHost: ReadonlySet<string> = new Set(['check_lvs_director', 'check_lvs_realserver'])
 
-/** Each failure asks for them. */
+/** Caches the hops of each director, because each simulated failure needs them. */
 const knownHosts = new WeakMap<Director, Readonly<Record<'address' | 'filter', Hop>>>()
 
-/** A source that the agent has not read or understood may contain the reason why clients fail. */
+/** Checks that the agent has read and understood its sources. One that it has not may contain the reason why clients fail. */
 export function checkSources(hop: 'address' | 'filter', { cluster, director, isProven }: Visit): Hop {
   return isProven ? yes : knownHosts.getOrInsertComputed(director, () => readSources(director, cluster))[hop]
 }
@@ -85,13 +86,13 @@ function readSources({ name, filterGrant }: Director, cluster: Cluster): Record<
   return { address: findUnread(false) ?? yes, filter: findUnread(true) ?? filter ?? yes }
 }
 
-/** A program has answered at the own address of this director, perhaps with a warning. */
+/** True if a program has responded at the own address of this director, perhaps with a warning. */
 function hasAnswered(service: Service, host: string): boolean {
   const answers = service.direct.length > 0 ? service.answersOn(host).or(undefined) : undefined
   return answers !== undefined && service.direct.some(each => each.host === host && !each.problem?.doesHurt)
 }
 
-/** The packet filter of the host, apart from the rule that keepalived adds. */
+/** Checks the firewall of the director, apart from the rule that keepalived adds. */
 export function checkFilter(visit: Visit): Hop {
   const { service, director } = visit
   return service === undefined || hasAnswered(service, director.name) ? yes : checkSources('filter', visit)
@@ -104,12 +105,12 @@ const withoutSocket: Readonly<Record<string, string>> = {
   closed: 'it has no socket for this port',
 }
 
-/** A socket for the VIP, or an entry in the IPVS table. */
+/** Checks that the director has the service: a socket for the VIP, or an entry in the IPVS table. */
 export function checkService(visit: Visit, course: ServiceCourse | undefined): Hop {
   const { cluster, service, director, after, isProven } = visit
   const { name, sockets, whyNoServices } = director
   if (service === undefined) return yes
-  // At a restart, a notify script may empty the table and fill it again. An earlier answer does not prove that.
+  // At a restart, a notify script may empty the table and fill it again. An earlier response does not prove that.
   const isRefilled: boolean =
     service.origin === 'table' &&
     findSimulated(cluster.situation, name)?.keepalived === 'stopped' &&
@@ -154,7 +155,7 @@ export function checkService(visit: Visit, course: ServiceCourse | undefined): H
     : yes
 }
 
-/** A real server whose health checks pass, or a program that does not fail the request. */
+/** Checks that a server responds: a real server whose health checks pass, or a program that does not fail the request. */
 export function checkServer(visit: Visit, course: ServiceCourse | undefined): Hop {
   const { cluster, service, director, after, isProven } = visit
   const { name } = director
@@ -193,7 +194,10 @@ export function checkServer(visit: Visit, course: ServiceCourse | undefined): Ho
   return cannotTest(name, 'servers unseen', because, fix('Add a health check to each real_server'))
 }
 
-/** A request only shows one pool. For the others, the tree of the director must show a server. */
+/**
+ * Checks that each pool of the proxy has a working server.
+ * A request only shows one pool, so for the others the tree of the director must show one.
+ */
 function checkPools({ cluster, director: { name, programs }, from }: Visit, service: Service): Hop {
   if (from.includes(name) || cluster.isFilesOnly) return yes
   const pools: readonly Pool[] = service.branches.find(({ director }) => director === name)?.pools ?? []
@@ -217,7 +221,10 @@ function checkPools({ cluster, director: { name, programs }, from }: Visit, serv
   })
 }
 
-/** A gateway is in the network of the real servers, or is a VIP without a service. SNAT needs none, but no check sees that. */
+/**
+ * True if a service uses NAT, but no VIP can be the gateway of its real servers.
+ * A gateway is in their network, or is a VIP without a service. SNAT needs none, but no check sees that.
+ */
 function lacksGateway({ cluster, director, after, from }: Visit, { key, servers }: Service): boolean {
   if (from.includes(director.name) || servers.every(({ method }) => method !== 'NAT')) return false
   const hasSpareVip = (): boolean =>
@@ -225,14 +232,17 @@ function lacksGateway({ cluster, director, after, from }: Visit, { key, servers 
   return !gatewaysOf(after.model).has(key) && !hasSpareVip()
 }
 
-/** A VIP is in the network of the real servers, but their agents show that they do not use it. */
+/** True if a VIP is in the network of the real servers, but their agents show that they do not use it as their gateway. */
 function mayNeedSnat({ cluster, director, after, from }: Visit, service: Service): boolean {
   if (from.includes(director.name) || !gatewaysOf(after.model).has(service.key)) return false
   const names: string[] = cluster.index.serversOf(service)
   return cluster.realServers.some(each => names.includes(each.name) && !each.usesGatewayVip.or(true))
 }
 
-/** A stop, a start or a reload of keepalived leaves the entries of others as they are. */
+/**
+ * Returns the IPVS table after the event.
+ * A stop, a start or a reload of keepalived leaves the entries of other programs as they are.
+ */
 function findTable(director: Director, after: Visit['after'], { origin }: Service): Visit['after']['table'] {
   return origin === undefined ? after.table : director.table.or(undefined)?.values().toArray()
 }
@@ -241,7 +251,10 @@ function hasEntry(table: Visit['after']['table'], { key }: Service): boolean {
   return table?.some(row => row.key === key) === true
 }
 
-/** The prediction of a reload judges the table of a director that loads another file. */
+/**
+ * Returns what the clients of a service get from the IPVS table.
+ * If the director loads another file, the prediction of the reload judges that.
+ */
 function findOutcome(
   { cluster, director, after }: Visit,
   service: Service,

@@ -21,7 +21,7 @@ import { applyPastFailover, indexHandovers } from './past-failovers.ts'
 import { checkMethod, checkNetwork } from './standby.ts'
 import { judgeFixedGateways, judgeNotifyScripts, judgeStandbyFaults } from './standby-faults.ts'
 
-/** The cluster after some events, as the simulation has played them. */
+/** The cluster after some simulated events. */
 export interface StateAfterEvent {
   readonly events: readonly Event[]
   readonly after: Situation
@@ -31,26 +31,26 @@ export interface StateAfterEvent {
 }
 
 export interface ServicePath {
-  /** Without both, it stands for the VIPs and services that no director has described. */
+  /** With neither a service nor a VIP, the path stands for the VIPs and services that no director has described. */
   readonly service: Service | undefined
   readonly vip: string | undefined
   readonly hops: Readonly<Record<HopName, Hop>>
 }
 
 export interface ServicePaths {
-  /** One for each service, and for each VIP without any. */
+  /** One path for each service, and for each VIP without a service. */
   readonly ways: readonly ServicePath[]
-  /** What the simulation and the checks object to. A hop that one of these decides has no reason of its own. */
+  /** The concerns of the simulation and the checks. A hop that one of them decides has no reason of its own. */
   readonly objections: readonly Concern[]
 }
 
 const unknown: Hop = { is: 'unknown' }
 const no: Hop = { is: 'no' }
-/** Clients feel this already. It may be mild, so it must not hide a doubt about the event. */
+/** The hop of a problem that already affects clients. It may be mild, so it must not hide a doubt about the event. */
 const stillHurt: Hop = { is: 'no' }
-/** A request through the VIP has passed each hop. */
+/** The hops of a path that a request through the VIP has passed. */
 const open: ServicePath['hops'] = { holder: yes, address: yes, filter: yes, service: yes, server: yes }
-/** Nothing is known behind a holder that is unknown or absent. */
+/** The hops behind a VIP owner that is unknown or absent, about which nothing is known. */
 const blind: ServicePath['hops'] = {
   holder: unknown,
   address: unknown,
@@ -59,7 +59,7 @@ const blind: ServicePath['hops'] = {
   server: unknown,
 }
 
-/** @param afterEvent absent for the present */
+/** Returns the path of each service after an event, or at present if `afterEvent` is absent. */
 export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): ServicePaths {
   const objections = listObjections(cluster, afterEvent)
   const findObjection = indexObjections(objections)
@@ -94,7 +94,7 @@ export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): S
     const isPresent: boolean =
       seen.instances.size > 0 ? seen.holders.includes(director.name) : director.isActive
     const visit: Visit = { cluster, service, vip, director, after, from, isProven: isAnswered && isPresent }
-    // judgePresent() reports the harm that clients feel already.
+    // `judgePresent` reports the problems that already affect clients.
     const isStillHurt: boolean = isHurt && from.includes(director.name)
     // A check that has found the same setting has the better advice.
     const network: Hop = objected('service')?.is === 'no' ? yes : checkNetwork(visit)
@@ -126,7 +126,7 @@ export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): S
   return { ways: paths, objections: Object.values(objections).flat() }
 }
 
-/** The hop at which a way ends: the first no, or else the first unknown. undefined if each is a yes. */
+/** Returns the hop at which a path ends: the first no, or else the first unknown. Returns undefined if each is a yes. */
 export function findEnd({ hops }: ServicePath): HopName | undefined {
   const isFinal = (hop: Hop): boolean => hop.is === 'no' && hop !== stillHurt
   return hopNames.find(each => isFinal(hops[each])) ?? hopNames.find(each => hops[each].is !== 'yes')
@@ -161,7 +161,7 @@ function indexObjections(objections: Objections) {
     found.size === 0 ? undefined : (found.get(`${hop} ${service?.key}`) ?? found.get(`${hop} ${vip}`))
 }
 
-/** The director that gets the clients of a firewall mark, or of an address that no instance moves. */
+/** Returns the director that gets the clients of a firewall mark, or of an address that no instance moves. */
 function findUsualHolder({ directors }: Cluster, afterEvent: StateAfterEvent | undefined): string[] {
   const candidates =
     afterEvent === undefined
@@ -174,7 +174,7 @@ function findUsualHolder({ directors }: Cluster, afterEvent: StateAfterEvent | u
   return candidates.slice(0, 1).map(({ name }) => name)
 }
 
-/** For the addresses that no instance moves. A router or another program decides where their clients go. */
+/** Returns the hop for the addresses that no instance moves. A router or another program decides where their clients go. */
 function checkUnmanaged({ situation }: Cluster, { events, vips }: StateAfterEvent): Hop {
   const leaving = events.find(({ kind }) => kind === 'dies' || kind === 'stops')
   const usesVrrp: boolean = vips.length > 0
@@ -208,12 +208,15 @@ function checkUnmanaged({ situation }: Cluster, { events, vips }: StateAfterEven
   }
 }
 
-/** The user's word never outranks a no. */
+/** Turns an untestable hop into a yes if the site file lists its service under failover-tested. That never overrides a no. */
 function vouch(hop: Hop, { isVouched }: Cluster, service: Service | undefined, vip: string | undefined): Hop {
   return hop.reason?.isUntestable && isVouched(service ?? vip) ? yes : hop
 }
 
-/** Each failure asks for them. `all` stands for a fault that names neither a service nor a VIP. */
+/**
+ * Caches the affected services and VIPs, because each simulated failure needs them.
+ * `all` stands for a fault that names neither.
+ */
 const knownHurt = new WeakMap<Cluster['problems'], ReadonlySet<Service | string | undefined>>()
 
 function feelsHarm(cluster: Cluster, service: Service | undefined, vip: string | undefined): boolean {
@@ -226,14 +229,16 @@ function feelsHarm(cluster: Cluster, service: Service | undefined, vip: string |
   return hurt.has('all') || hurt.has(service) || hurt.has(vip)
 }
 
-/** With strict mode or no_accept, keepalived drops all packets to a VIP itself. No check can see that on a standby. */
-
+/**
+ * The setting (strict mode or no_accept) with which keepalived itself drops all packets to a VIP.
+ * No check can see that on a standby.
+ */
 type Drop = NonNullable<DescribedInstance['drops']>
 
-/** Each failure asks for them. */
+/** Caches the result of `dropsOf`, because each simulated failure needs it. */
 const known = new WeakMap<DescribedModel, ReadonlyMap<string, Drop>>()
 
-/** By VIP. */
+/** Returns the settings with which a director drops packets, by VIP. */
 function findDrops(situation: Situation, host: string): ReadonlyMap<string, Drop> {
   const { model } = findSimulated(situation, host) ?? {}
   return model === undefined ? new Map() : dropsOf(model)
@@ -248,7 +253,7 @@ function dropsOf(model: DescribedModel): ReadonlyMap<string, Drop> {
   })
 }
 
-/** The rule that keepalived adds to the packet filter. */
+/** Checks the drop rule that keepalived adds to the firewall. */
 function checkDrop({ cluster, service, vip = '', director, after, from, isProven }: Visit): Hop {
   const drop = dropsOf(after.model).get(vip)
   if (drop === undefined) return yes
@@ -275,7 +280,10 @@ function checkDrop({ cluster, service, vip = '', director, after, from, isProven
   return { is: 'unknown', reason: { ...reason, describe, isUntestable: true } }
 }
 
-/** keepalived only removes the rule at a reload from 2.2.5 on, and only if the new file still uses the packet filter. */
+/**
+ * Warns that the drop rule may outlast a reload.
+ * keepalived only removes it from 2.2.5 on, and only if the new file still uses the firewall.
+ */
 function judgeStaleDrops(moves: readonly Move[], after: Situation, { situation }: Cluster): Concern[] {
   return after.directors.flatMap(({ name: host }): Concern | [] => {
     const [dropped, stillDropped] = [findDrops(situation, host), findDrops(after, host)]

@@ -5,48 +5,51 @@ import type { Concern } from '#model/problem.ts'
 import type { ReasonId } from '#rules/concerns.ts'
 import type { RuleId } from '#rules/findings.ts'
 
-/** In the order of a packet: one director has the VIP, it keeps it, its filter lets clients in, it has the service, and a server answers. */
+/**
+ * The hops in the order of a packet: one director has the VIP, it keeps the address, its firewall lets clients in, it has
+ * the service, and a server responds.
+ */
 export const hopNames = ['holder', 'address', 'filter', 'service', 'server'] as const
 
 export type HopName = (typeof hopNames)[number]
 
 export interface Hop {
   readonly is: 'yes' | 'no' | 'unknown'
-  /** Absent for a yes, and if another concern reports this hop already. */
+  /** Why clients may not pass. Absent for a yes, and if another concern already reports this hop. */
   readonly reason?: HopReason
 }
 
-/** The words for all ways that end at the same hop. */
+/** The text and the advice for all paths that end at the same hop. */
 export interface HopReason extends Pick<Concern, 'actions' | 'location' | 'isByDesign'> {
   readonly rule?: RuleId
-  /** The same in each run. */
+  /** An id that is the same in each run. */
   readonly id: ReasonId
-  /** The director that it is about. */
+  /** The director that the reason is about. */
   readonly host?: string
   readonly because: string
-  /** It concerns each service of a VIP. */
+  /** True if the reason concerns every service of a VIP. */
   readonly isOfVip?: true
-  /** No check can see it, so the user may vouch for it in the site file. */
+  /** True if no check can see the hop, so the user may declare it as tested in the site file. */
   readonly isUntestable?: true
-  /** How the user tests it, unless by a failover. */
+  /** How the user can test the hop, if not by a failover. */
   readonly test?: string
   readonly describe: (names: string) => string
 }
 
 export const yes: Hop = { is: 'yes' }
 
-/** Clients at the director that has their VIP. */
+/** The clients of one service at the director that has their VIP: the input for the check of each hop. */
 export interface Visit {
   readonly cluster: Cluster
-  /** undefined for a VIP without a known service. */
+  /** The service. undefined for a VIP without a known service. */
   readonly service: Service | undefined
-  /** undefined for a firewall mark that the site file does not name. */
+  /** The VIP. undefined for a firewall mark that the site file does not name. */
   readonly vip: string | undefined
-  /** As it was observed, and as it is after the event. */
+  /** The director as it was observed. `after` is the same one after the event. */
   readonly director: Director
   readonly after: Simulated
   /** The directors that had these clients before the event. */
   readonly from: readonly string[]
-  /** This director has the VIP now, and a request through the VIP was answered. */
+  /** True if this director has the VIP at present, and a request through the VIP was answered. */
   readonly isProven: boolean
 }

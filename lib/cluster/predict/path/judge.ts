@@ -8,7 +8,7 @@ import { serviceFails, unpredictable } from '../words.ts'
 import { findEnd, followClients, type StateAfterEvent } from './follow.ts'
 import type { HopReason } from './hop.ts'
 
-/** The concerns of a prediction. Ways that end for the same reason share one. */
+/** Returns the concerns of a prediction about the paths of the clients. Paths that end for the same reason share one. */
 export function judgeServicePaths(cluster: Cluster, afterEvent: StateAfterEvent): Concern[] {
   const { ways, objections } = followClients(cluster, afterEvent)
   const ends = ways.flatMap(path => {

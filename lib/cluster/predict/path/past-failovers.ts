@@ -1,4 +1,4 @@
-/** A failover that has really happened answers the hops that only a failover can show. */
+/** Uses failovers that have really happened as evidence for the hops that only a failover can test. */
 
 import { groupAlike } from '@lvs/checks/core'
 import { type Event, keyOf } from '@lvs/checks/simulation'
@@ -12,11 +12,17 @@ import type { ReasonId } from '#rules/concerns.ts'
 import type { Move } from '../moves.ts'
 import { type Hop, type Visit, yes } from './hop.ts'
 
-/** These doubts are about servers that may have died since, or about servers and clients that our request does not cover. */
+/**
+ * The doubts that a past failover does not settle.
+ * They are about servers that may have died since, or about servers and clients that a test request does not cover.
+ */
 const uncovered: readonly ReasonId[] = ['pools unseen', 'servers unseen', 'network differs']
 const ofProgram: readonly ReasonId[] = ['untested', 'own address']
 
-/** The VIPs that one event moves, by their addresses. No failover of the past stands for several events, or for a new file. */
+/**
+ * Maps each VIP that one event moves to its handover.
+ * Empty for several events or a new file, because no past failover stands for those.
+ */
 export function indexHandovers(
   events: readonly Event[] = [],
   moves: readonly Move[] = [],
@@ -41,7 +47,10 @@ function nameEvent(event: Event): string | undefined {
   return event.kind === 'dies' ? 'death' : event.kind === 'stops' ? 'stop' : undefined
 }
 
-/** Returns a yes, or the same hop with the reason why a failover does not count. The past never outranks a no. */
+/**
+ * Turns an unknown hop into a yes if a past failover has proven it.
+ * Otherwise returns the hop, with the reason why a failover does not count. A past failover never overrides a no.
+ */
 export function applyPastFailover(
   hop: Hop,
   { cluster, service, vip = '' }: Visit,
@@ -51,7 +60,7 @@ export function applyPastFailover(
   if (is !== 'unknown' || !reason?.isUntestable || uncovered.includes(reason.id) || !handover) return hop
   // The settings of any other program than a balancer are unreadable.
   if (ofProgram.includes(reason.id) && service?.branches.length === 0) return hop
-  // With NAT, the answers of a service have passed its gateway.
+  // With NAT, the responses of a service have passed its gateway.
   const services: Service[] = service
     ? [service]
     : [...cluster.gateways].flatMap(([each, vips]) => (vips.includes(vip) ? each : []))
@@ -67,6 +76,7 @@ export function applyPastFailover(
   return { is, reason: { test, ...reason, because } }
 }
 
+/** A past failover that supports a prediction. */
 export interface Proven {
   /** `lvs2 served all 3 services on 14 March, and its settings have not changed since` */
   readonly text: string

@@ -1,4 +1,4 @@
-/** The faults of a standby that its clients would feel after a failover. */
+/** Reports the faults of a standby that would affect its clients after a failover. */
 
 import { fix, groupAlike } from '@lvs/checks/core'
 import type { Part } from '@lvs/checks/rules'
@@ -15,10 +15,10 @@ import { findSimulated, hasMoved, listNames, type Move } from '../moves.ts'
 import { addHost, joinServices, makeGap, serviceFails, unpredictable } from '../words.ts'
 import type { Proven } from './past-failovers.ts'
 
-/** The packets of clients need these parts of a director. */
+/** The parts of a director that the packets of clients need. */
 const onThePath: ReadonlySet<Part> = new Set(['arrival', 'forwarding', 'NAT', 'way', 'holder'])
 
-/** The VIPs that arrive at each director. */
+/** Returns the VIPs that move to each director. */
 export function groupArrivals(moves: readonly Move[]): Map<string, ReadonlySet<string>> {
   const arrived = moves.filter(each => hasMoved(each) && each.after.length === 1 && !each.doubt)
   const groups = groupAlike(arrived, ({ after }) => after[0])
@@ -92,7 +92,7 @@ function mayUseServer(director: Director | undefined, server: string): boolean {
   )
 }
 
-/** Which clients fail because of a problem of the next holder. */
+/** Returns which clients would fail because of a problem of the next VIP owner. */
 function findFailing(
   problem: Problem,
   concerned: readonly Service[],
@@ -112,13 +112,13 @@ function findFailing(
   if (problem.breaks?.includes('way') && realServers.length > 0 && realServers.every(isRemoved)) return 'none'
   const { state, clients } = findRule(check, rule) ?? {}
   if (state === 'CRITICAL') return 'all'
-  // If the holder has the same problem, a failover makes nothing worse.
+  // If the VIP owner has the same problem, a failover makes nothing worse.
   if (weighed.some(each => each.rule === rule && each.host !== host)) return 'none'
   if (rule === 'real-server-stray' || rule === 'port-differs') return 'unknown'
   return clients === 'some fail' && check === 'check_lvs_director' ? 'some' : 'none'
 }
 
-/** A real server whose gateway does not follow a failover sends its answers to the wrong director. */
+/** Reports real servers whose gateway does not follow a failover. They send their responses to the wrong director. */
 export function judgeFixedGateways(moves: readonly Move[], cluster: Cluster): Concern[] {
   const fixed: Problem[] = cluster.problems.filter(
     ({ rule, clients }) => rule === 'gateway' && clients === 'nothing yet',
@@ -145,7 +145,10 @@ export function judgeFixedGateways(moves: readonly Move[], cluster: Cluster): Co
   )
 }
 
-/** The evidence for each hop does not show what a notify script must do, and an earlier test was made with a working one. */
+/**
+ * Returns a doubt if a notify script of the new MASTER is broken.
+ * The evidence for the hops does not show what the script must do, and an earlier test was made with a working one.
+ */
 export function judgeNotifyScripts(moves: readonly Move[], after: Situation, cluster: Cluster): Concern[] {
   const found = moves
     .filter(each => hasMoved(each) && !each.doubt)
@@ -173,7 +176,10 @@ export function judgeNotifyScripts(moves: readonly Move[], after: Situation, clu
   })
 }
 
-/** A notify script only runs at a failover. The evidence for each hop does not depend on it. */
+/**
+ * Returns a gap for each untested notify script of a new MASTER.
+ * It only runs at a failover, and the evidence for the hops does not depend on it.
+ */
 export function* listScripts(
   moves: readonly Move[],
   cluster: Cluster,

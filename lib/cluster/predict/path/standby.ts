@@ -1,4 +1,7 @@
-/** A request only proves the network of the holder. That proof also holds for a standby with the same settings. */
+/**
+ * Judges the network settings in which a standby differs from the VIP owner.
+ * A test request only proves the network of the owner, and that proof holds for a standby with the same settings.
+ */
 
 import { familyOf, fix, inspect, type SettingKind } from '@lvs/checks/core'
 import { findScript, spanOf } from '@lvs/checks/parsers'
@@ -19,7 +22,7 @@ import { type Hop, type Visit, yes } from './hop.ts'
 
 const ofNetwork: readonly SettingKind[] = ['link', 'address', 'route', 'sysctl', 'filter']
 
-/** Each service of each failure asks for them. */
+/** Caches the differences, because each service of each simulated failure needs them. */
 const known = new WeakMap<ClusterSettings, Map<string, readonly SectionDifference[]>>()
 
 export function compareNetworks(
@@ -57,7 +60,7 @@ export function checkNetwork(visit: Visit): Hop {
   const because: string = describeDifference(difference, holder, host, cluster.ended)
   const isScripted: boolean = difference.kind !== 'link' && findScript(director.model.instances) !== undefined
   const diff: string = writeCommandLine('diff', cluster.naming)
-  // The holder may be the wrong one, although it answers our request.
+  // The setting of the VIP owner may be the wrong one, although it answers the test request.
   const compare = inspect('Find the wrong setting', diff)
   const reason = { id: 'network differs', host, because, actions: [compare] } as const
   if (effect.is === 'stops' && !isScripted) {
@@ -76,11 +79,14 @@ export function checkNetwork(visit: Visit): Hop {
   return { is: 'unknown', reason: { ...reason, ...ofScript, describe, isUntestable: true } }
 }
 
-/** A health check goes to the own address of a real server, so it passes with each forwarding method. */
+/**
+ * Returns a doubt if the standby uses another forwarding method than the VIP owner.
+ * A health check goes to the own address of a real server, so it passes with any method.
+ */
 export function checkMethod({ cluster, service, director, after, from, isProven }: Visit): Hop {
   const { name: host } = director
   const holder = findSimulated(cluster.situation, from[0] ?? '')
-  // The prediction of a reload asks the real servers about a new method.
+  // The prediction of a reload queries the real servers about a new method.
   const hasNewFile: boolean =
     after.model !== director.model || holder?.model !== cluster.findDirector(from[0])?.model
   if (service === undefined || holder === undefined || from.includes(host) || isProven || hasNewFile)
@@ -131,28 +137,26 @@ function describePath({ cluster: { settings }, director }: Visit, service: Servi
   }
 }
 
-/** Whether a setting in which the standby differs from the holder is on the path of the clients of a service. */
-
-/** A Path is what the packets of one service need from a director. */
+/** What the packets of one service need from a director. */
 interface Path {
   readonly vip: string
   readonly servers: readonly string[]
-  /** Those of the service and of its servers. None stands for all. */
+  /** The ports of the service and of its servers. An empty list stands for all. */
   readonly ports: readonly number[]
   /** The interfaces of the VIP and of the servers, on the standby. */
   readonly devices: readonly string[]
-  /** `program`: the director answers itself. `direct`: the answers bypass it, as with DR and TUN. */
+  /** `program`: the director responds itself. `direct`: the responses bypass it, as with DR and TUN. */
   readonly kind: 'program' | 'NAT' | 'direct'
-  /** The director needs a route to the clients: for answers, for rp_filter, or to report the MTU of a tunnel. */
+  /** True if the director needs a route to the clients: for responses, for rp_filter, or to report the MTU of a tunnel. */
   readonly needsRoute: boolean
   readonly hasDefaultRoute: boolean
-  /** A firewall mark selects its clients. */
+  /** True if a firewall mark selects the clients. */
   readonly isMarked: boolean
-  /** The director is also a real server. */
+  /** True if the director is also a real server. */
   readonly isServer: boolean
 }
 
-/** `stops`: the kernel cannot serve these clients. `may stop`: only a failover shows that. */
+/** What a differing setting does to clients. `stops`: the kernel cannot serve them. `may stop`: only a failover shows that. */
 type Effect =
   | { readonly is: 'stops'; readonly whom: 'large requests to' | 'remote clients of' | 'the clients of' }
   | { readonly is: 'may stop' }
@@ -160,7 +164,10 @@ type Effect =
 const mayStop: Effect = { is: 'may stop' }
 const stopsAll: Effect = { is: 'stops', whom: 'the clients of' }
 
-/** @param difference `before` is the value of the holder, and `after` that of the standby */
+/**
+ * Returns the effect of a differing setting, or undefined if it is not on the path of the clients.
+ * `before` is the value of the VIP owner, and `after` that of the standby.
+ */
 function findEffect(difference: SectionDifference, path: Path): Effect | undefined {
   switch (difference.kind) {
     case 'link':
@@ -188,7 +195,7 @@ function judgeLink({ name, within, before, after }: SectionDifference, path: Pat
 
 const deadEnd: RegExp = /\b(?:blackhole|unreachable|prohibit)\b|^dev lo\b/
 
-/** These options of a route keep its next hop. */
+/** Removes the options of a route that do not change its next hop. */
 function withoutTuning(route: string | undefined): string | undefined {
   return route?.replace(/ (?:(?:metric|src|init[cr]wnd) \S+|onlink)/g, '')
 }
@@ -238,7 +245,10 @@ function judgeSysctl(difference: SectionDifference, path: Path): Effect | undefi
   return findSeverity(difference) === 'drastic' && !name.endsWith('nonlocal_bind') ? mayStop : undefined
 }
 
-/** The agent follows one packet through the filter. A rule may still stop other clients, other sizes, or the answers. */
+/**
+ * True if a differing firewall rule may apply to the service. The agent traces only one packet through the firewall, so a
+ * rule may still stop other clients, other sizes, or the responses.
+ */
 function mayMatch({ name, before, after }: SectionDifference, { vip, ports, kind, isMarked }: Path): boolean {
   if (name.startsWith(familyOf(vip) === 4 ? 'ip6tables' : 'iptables')) return false
   if (/ forward /i.test(name) && kind !== 'NAT') return false

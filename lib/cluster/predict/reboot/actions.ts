@@ -1,3 +1,5 @@
+/** Builds the advice and the commands that make a setting, an address or a service survive a reboot. */
+
 import { posix } from 'node:path'
 import { type File, fixFlaw, toFileName, writeFiles, writeModules, writeSettings } from '@lvs/checks/advice'
 import {
@@ -16,7 +18,7 @@ import type { BootFact } from '#wire/boot.ts'
 
 const saveRules: Action = fix('Save the rules of the firewall, and enable the service that loads them')
 
-/** How to make some facts permanent. They have the same obstacle, or else the same kind. */
+/** Returns the steps that make some facts permanent. The facts have the same obstacle, or else the same kind. */
 export function makePermanent(facts: NonEmpty<BootFact>, hasSystemd: boolean): Action[] {
   const [{ obstacle }] = facts
   return obstacle === undefined ? [addToBoot(facts, hasSystemd)] : removeObstacle(obstacle, facts, hasSystemd)
@@ -125,7 +127,10 @@ function loadModule(name: string): Action {
   return fix(`Load ${name} at boot`, writeModules([name]))
 }
 
-/** `systemctl enable` refuses an init script without a header, which the usual VIP script lacks, and also a unit with its name. */
+/**
+ * Returns the command that writes and enables a systemd unit. `systemctl enable` rejects an init script without a header,
+ * which the usual VIP script lacks, and also a unit with the name of that script.
+ */
 function writeUnit(name: string, ...commands: readonly string[]): string {
   const unit = `${toFileName(name)}.service`
   const file: File = [

@@ -1,3 +1,5 @@
+/** Predicts which keepalived configuration and which IPVS table a director has after a reboot. */
+
 import { elsewhere, fix, inspect, rulesFiles } from '@lvs/checks/core'
 import { formatPhrase, joinWords, quoteWord } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
@@ -12,11 +14,11 @@ import { aboutServices, nameServices } from '../words.ts'
 interface Judged {
   readonly concerns: Concern[]
   readonly changes: Change[]
-  /** keepalived does not start with this file. */
+  /** True if keepalived does not start with this file. */
   readonly isFatal?: true
 }
 
-/** keepalived starts with the file on the disk, not with the one that it has loaded. */
+/** Judges the file that keepalived loads after a boot. That is the one on disk, not the one that it has loaded. */
 export function judgeConfiguration(cluster: Cluster, host: string, strict: BootAnswer['strict']): Judged {
   const description = cluster.findDirector(host)?.description
   if (description === undefined || description.withoutKeepalived) return { concerns: [], changes: [] }
@@ -71,7 +73,10 @@ function findRulesFile({ model }: Description): string | undefined {
   return model.otherServers?.find(({ origin }) => origin === 'rules file')?.mark.file
 }
 
-/** The boot loads a rules file. For any other entry, nobody knows whether its program starts. */
+/**
+ * Judges the IPVS entries that do not come from keepalived. The boot loads a rules file.
+ * For any other entry, it is unknown whether its program starts.
+ */
 function judgeOthers(
   { services, problems }: Cluster,
   host: string,
@@ -127,8 +132,8 @@ function judgeRulesMistake(
 }
 
 /**
- * After a boot, the IPVS table lacks what somebody has set by hand.
- * @param getsVips whether the director is MASTER again after its start
+ * Reports what the IPVS table lacks after a boot, such as entries that were set by hand.
+ * `getsVips` returns true if the director is MASTER again after its start.
  */
 export function judgeTable(cluster: Cluster, host: string, getsVips: () => boolean): Judged {
   const description = cluster.findDirector(host)?.description

@@ -1,3 +1,5 @@
+/** Predicts whether a host comes back from a reboot as it is, from what its agent reports about the next boot. */
+
 import { describeFlaw } from '@lvs/checks/advice'
 import { type Action, fix, groupAlike, type NonEmpty, orElse } from '@lvs/checks/core'
 import type { DescribedModel } from '@lvs/checks/parsers'
@@ -13,7 +15,7 @@ import { findServerOn } from '../services/places.ts'
 import { makePermanent } from './actions.ts'
 import { judgeConfiguration, judgeTable } from './configuration.ts'
 
-/** Whether a host comes back as it is. The text of each concern follows "if you reboot HOST,". */
+/** What a host is like after a reboot. The text of each concern follows "if you reboot HOST,". */
 export interface Return {
   readonly concerns: Concern[]
   readonly changes: Change[]
@@ -22,7 +24,7 @@ export interface Return {
   readonly startsKeepalived: boolean
 }
 
-/** @param host its name in the layout */
+/** Judges whether a host comes back as it is. `host` is its name in the layout. */
 export function judgeReturn(cluster: Cluster, host: string, heard: Outcome<HeardBoot>): Return {
   const answer = heard.ok ? heard.value : undefined
   const facts: BootFact[] = (answer?.facts ?? []).filter(each => isRelevant(each, cluster, host))
@@ -48,7 +50,7 @@ export function judgeReturn(cluster: Cluster, host: string, heard: Outcome<Heard
   }
 }
 
-/** A real server does not know which of its addresses the directors use. */
+/** False for an address of a real server that the directors do not use. Its agent cannot know that. */
 function isRelevant({ kind, name }: BootFact, { findDirector, realServers }: Cluster, host: string): boolean {
   if (kind !== 'address' || findDirector(host) !== undefined) return true
   return realServers.some(each => each.name === host && each.addresses.includes(name))
@@ -78,10 +80,13 @@ interface Rebooted {
   readonly model: DescribedModel | undefined
 }
 
-/** Without an obstacle, all facts of one of these kinds have the same remedy. */
+/** The kinds whose facts all have the same remedy, unless there is an obstacle. */
 const joined: readonly BootFact['kind'][] = ['setting', 'vip', 'mark', 'filter']
 
-/** One concern for each cause: a script that cannot run loses the VIP and its settings together. */
+/**
+ * Reports what a boot does not restore, with one concern for each cause: a script that cannot run loses the VIP and its
+ * settings together.
+ */
 function judgeLosses(answer: BootAnswer, rebooted: Rebooted, startsKeepalived: boolean): Concern[] {
   const open = answer.facts.filter(({ effect }) => effect !== 'restored')
   if (open.length === 0) return []
@@ -126,7 +131,7 @@ function judgeGroup(
   }
 }
 
-/** A bond or a bridge is often up before it passes adverts. */
+/** Advises a startup delay if VRRP uses a bond or a bridge, which is often up before it passes adverts. */
 function* adviseOnLinks(facts: readonly BootFact[], { cluster, host, model }: Rebooted): Generator<Concern> {
   if (model === undefined || cluster.directors.length < 2 || model.global.delays !== undefined) return
   const link = facts.find(
@@ -147,10 +152,10 @@ function* adviseOnLinks(facts: readonly BootFact[], { cluster, host, model }: Re
     }
 }
 
-/** How clients notice a loss. undefined if health checks or the other directors keep them away from it. */
+/** Describes how a loss affects clients. Returns undefined if health checks or the other directors keep them away from it. */
 type HarmFinder = (fact: BootFact) => string | undefined
 
-/** @param all the facts of the host */
+/** Builds the `HarmFinder` of a host. `all` are its facts. */
 function makeHarmFinder(all: readonly BootFact[], rebooted: Rebooted, startsKeepalived: boolean): HarmFinder {
   const { cluster, host, model } = rebooted
   const ofKind = Object.groupBy(all, ({ kind }) => kind)
@@ -183,13 +188,13 @@ function makeHarmFinder(all: readonly BootFact[], rebooted: Rebooted, startsKeep
   }
 }
 
-/** Whether a director is MASTER again after its start. */
+/** True if a director is MASTER again after its start. */
 function getsVips({ cluster, host }: Rebooted): boolean {
   const events = (['dies', 'starts'] as const).map(kind => ({ kind, director: host }))
   return playAll(cluster, events).vips.some(({ after }) => after.includes(host))
 }
 
-/** An agent before 0.11.0 does not report whether the file has dynamic_interfaces. */
+/** True if the file has, or may have, dynamic_interfaces. An agent before 0.11.0 does not report that. */
 function mayWaitForInterfaces(model: Rebooted['model']): boolean {
   return model?.global.dynamicInterfaces !== false
 }
@@ -202,7 +207,10 @@ function tracksPrograms(model: Rebooted['model']): boolean {
   )
 }
 
-/** Without dynamic_interfaces, keepalived ends if an interface of its file does not exist. Its unit does not start it again. */
+/**
+ * True for an interface that keepalived needs to start.
+ * Without dynamic_interfaces, it exits if an interface of its file does not exist, and its unit does not start it again.
+ */
 function isNeededForStart({ kind, name }: BootFact, model: Rebooted['model']): boolean {
   if (kind !== 'interface' || model === undefined || model.global.dynamicInterfaces) return false
   return (
@@ -215,7 +223,7 @@ function isNeededForStart({ kind, name }: BootFact, model: Rebooted['model']): b
   )
 }
 
-/** `the VIP 192.0.2.10 on lo` */
+/** Names a fact, such as `the VIP 192.0.2.10 on lo`. */
 function nameFact({ kind, name, value, device }: Need): string {
   const on: string = device === undefined ? '' : ` on ${device}`
   const names: Readonly<Record<Need['kind'], string>> = {
@@ -233,7 +241,7 @@ function nameFact({ kind, name, value, device }: Need): string {
   return names[kind]
 }
 
-/** `keepalived does not start`, `the VIP 192.0.2.10 on lo may be gone` */
+/** Describes a loss, such as `keepalived does not start` or `the VIP 192.0.2.10 on lo may be gone`. */
 function describeLoss(facts: readonly BootFact[]): string {
   const isCertain: boolean = facts.every(({ effect }) => effect === 'lost')
   const isOne: boolean = facts.length === 1
@@ -243,7 +251,7 @@ function describeLoss(facts: readonly BootFact[]): string {
   return `${subject} ${isCertain ? (isOne ? 'is' : 'are') : 'may be'} gone`
 }
 
-/** Why a boot does not restore something. undefined if the agent has found no trace of it. */
+/** Explains why a boot does not restore something. Returns undefined if the agent has found no trace of it. */
 export function explainFate({ obstacle, place }: BootFact): string | undefined {
   if (obstacle === undefined) return undefined
   const { reason, name, detail } = obstacle

@@ -1,4 +1,7 @@
-/** keepalived has loaded the file. Is it in the kernel too? */
+/**
+ * Handles a reload that would change nothing, because keepalived has already loaded the file.
+ * Checks that the IPVS table in the kernel matches it too.
+ */
 
 import { inspect, unique } from '@lvs/checks/core'
 import type { TableRow } from '@lvs/checks/simulation'
@@ -16,6 +19,7 @@ import { aboutServices, checkDrift, makeGap, nameServices } from '../words.ts'
 import { listDoubts, listGaps } from './gaps.ts'
 import { isStopped, type Pending } from './pending.ts'
 
+/** True if keepalived has already loaded the new file. */
 export function hasArrived({ plan, mistakes, loaded, source, host }: Pending, cluster: Cluster): boolean {
   const hasNewMistake =
     loaded.mistakes !== undefined && mistakes.some(({ rule }) => rule !== 'include-not-seen')

@@ -1,4 +1,4 @@
-/** The edits of a plan, in the words of keepalived.conf. */
+/** Describes the edits of a reload in the terms of keepalived.conf. */
 import { orderBy } from '@lvs/checks/core'
 import { hidden } from '@lvs/checks/parsers'
 import { joinWords, shorten } from '@lvs/plugin/text'
@@ -8,7 +8,7 @@ import type { Edit } from '#simulation/reload/plan.ts'
 import type { Change } from '../prediction.ts'
 import type { Pending } from './pending.ts'
 
-/** The worst first. */
+/** Lists the changes that a reload makes, worst first. */
 export function listChanges({ plan, mistakes, testFailure }: Pending): Change[] {
   const causes =
     plan.result === 'strict' || plan.result === 'test fails'
@@ -40,7 +40,7 @@ export function describeEdit({ effect, within, before, after }: Edit): Change {
   }
 }
 
-/** `weight 1 becomes 0` */
+/** Describes changed lines, such as `weight 1 becomes 0`. */
 function describeLines(keyword: string, before: readonly Entry[], after: readonly Entry[]): string {
   const list = (lines: readonly Entry[]) => joinWords(lines.map(formatEntry), 3)
   if (before.length === 0) return `${list(after)} is new`

@@ -1,4 +1,4 @@
-/** What a prediction of a reload has not seen, or cannot see. */
+/** Lists what the prediction of a reload has not checked, or cannot check. */
 
 import { fix, orElse } from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
@@ -14,7 +14,7 @@ import { hasKeyword, type Pending } from './pending.ts'
 const script =
   /^(?:vrrp_script|script|misc_path|MISC_CHECK|notify(?:_(?:master|backup|fault|stop|up|down)\w*)?|quorum_(?:up|down))$/
 
-/** These could change the verdict. */
+/** Returns the unknowns that could change the verdict. */
 export function* listDoubts({ host, plan, source: { description }, file }: Pending): Generator<Concern> {
   const about = { host }
   if (plan.compared === 'only the model') {
@@ -69,7 +69,7 @@ export function* listGaps({ host, plan, loaded, next, waiting, source }: Pending
     )
 }
 
-/** The agent checks the files on its disk, so it knows their scripts before the reload. */
+/** Reports new scripts that cannot run. The agent checks the files on its disk, so it knows their scripts before the reload. */
 export function judgeScripts({ host, plan, waiting }: Pending, { problems }: Cluster): Concern[] {
   if (waiting === undefined || !hasNew(plan.edits, script)) return []
   return problems

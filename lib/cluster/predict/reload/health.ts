@@ -1,4 +1,4 @@
-/** The health checks that a director has never run, and what their results mean. */
+/** Lists the health checks of a new file that the director has never run, and summarizes the results of trying them. */
 
 import { fix, orderBy } from '@lvs/checks/core'
 import type { DescribedRealServer, Page } from '@lvs/checks/parsers'
@@ -13,14 +13,14 @@ import type { Readiness } from './readiness.ts'
 interface CheckFailure {
   /** `HTTP_GET: /health answers 404` */
   readonly text: string
-  /** Otherwise from this host, which may have another way to the real server. */
+  /** True if the check ran on the director. Otherwise it ran on this host, which may have another path to the real server. */
   readonly isFromDirector: boolean
 }
 
 export interface Health {
   /** The real servers of the new model whose checks fail. */
   readonly failures: ReadonlyMap<DescribedRealServer, CheckFailure>
-  /** The addresses of those that pass all their new checks, from the director. */
+  /** The addresses of the real servers that pass all their new checks, run on the director. */
   readonly passed: readonly string[]
   readonly gaps: readonly Gap[]
 }
@@ -35,6 +35,7 @@ export type TrialResult =
   | ({ readonly kind: 'failed' } & CheckFailure)
   | { readonly kind: 'unknown'; readonly text: string }
 
+/** A new health check of one real server, to be tried before the reload. */
 export interface Trial {
   readonly real: DescribedRealServer
   readonly checker: KnownChecker
@@ -81,7 +82,10 @@ export function summarizeTrials(
   }
 }
 
-/** The plan has checks without their questions. A description only shows a question that has nothing but its page and a usual status. */
+/**
+ * Returns a function that restores the request of a health check, which the plan lacks.
+ * From a description, that only works if the check has nothing but its page and a usual status.
+ */
 function completeCheckers({ next: { model, whole } }: Pending): (checker: KnownChecker) => KnownChecker {
   const list = ({ virtualServers }: typeof model) =>
     virtualServers.flatMap(each => each.realServers.flatMap(({ checkers }) => checkers))
@@ -110,7 +114,10 @@ function splitPages(checker: KnownChecker): KnownChecker[] {
   }))
 }
 
-/** The agent of a director repeats the checks of real servers that its files have, but its table lacks. */
+/**
+ * Returns the failure that the agent of the director has found itself.
+ * It repeats the checks of the real servers that its files have, but its table lacks.
+ */
 export function findOwnResult(
   address: string,
   { host, waiting }: Pending,

@@ -1,4 +1,4 @@
-/** What the new file does to keepalived itself. */
+/** Judges what a new file does to keepalived itself: whether it exits, rejects the file, or loads it with mistakes. */
 
 import { elsewhere, fix, orElse, unique } from '@lvs/checks/core'
 import type { ConfigRule } from '@lvs/checks/parsers'
@@ -11,7 +11,7 @@ import type { Mistake } from '#wire/description/description.ts'
 import { describeEdit } from './changes.ts'
 import { type Pending, placeOf } from './pending.ts'
 
-/** @param held the VIPs that the director has */
+/** Reports a mistake at which keepalived exits. `held` are the VIPs that the director has. */
 export function reportFatal(mistake: Mistake, host: string, held: readonly string[] = []): Concern {
   const rest = held.length === 0 ? '' : `, and may leave ${joinWords(held, 3)} behind: a split brain`
   const text = `keepalived ends there${rest}`
@@ -22,7 +22,7 @@ function explain({ rule, text, actions, place }: Mistake, host: string) {
   return { because: text, actions, location: place, about: { host }, values: { rule } }
 }
 
-/** Why keepalived does not run with the new file afterwards. */
+/** Explains why keepalived does not run with the new file after the reload. */
 export function judgeRejection(
   { host, plan, mistakes, testFailure }: Pending,
   held: readonly string[],
@@ -67,12 +67,12 @@ export function judgeMistakes({ host, loaded, mistakes }: Pending): Concern[] {
   })
 }
 
-/** It costs the director whole blocks, or all clients of a service. */
+/** True if a mistake costs the director whole blocks, or all clients of a service. */
 function isRuinous({ clients, leavesBlock, breaks }: ConfigRule): boolean {
   return clients === 'all fail' || leavesBlock === true || breaks?.includes('table') === true
 }
 
-/** Of a file that keepalived loads. */
+/** Judges the edits of a file that keepalived does load. */
 export function judgeEdits(pending: Pending): Concern[] {
   return [...judgeMovedVips(pending), ...judgeDefects(pending), ...judgeIgnored(pending)]
 }
@@ -119,7 +119,10 @@ function judgeDefects({ host, plan, loaded }: Pending): Concern[] {
   }))
 }
 
-/** `state` only names the first role, and nobody expects more of it. */
+/**
+ * Reports the edits that keepalived ignores until a restart.
+ * `state` is left out: it only names the first role, and nobody expects more of it.
+ */
 function* judgeIgnored({ host, plan }: Pending): Generator<Concern> {
   const edits = plan.edits.filter(
     each => each.effect === 'ignored until a restart' && keywordOf(each) !== 'state',

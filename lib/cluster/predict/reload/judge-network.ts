@@ -1,4 +1,4 @@
-/** What a new file needs from the network of its own director. */
+/** Judges whether the network of a director provides what its new file needs. */
 
 import { elsewhere, familyOf, fix, groupAlike, isOfLoopback, unique } from '@lvs/checks/core'
 import { contains, findScript, spanOf } from '@lvs/checks/parsers'
@@ -12,7 +12,7 @@ import type { Setting } from './judge-services.ts'
 import type { NewServer } from './new-servers.ts'
 import type { Readiness } from './readiness.ts'
 
-/** IPVS only gets the packets for an address of its host, and the new file may lack the VIP of a new virtual server. */
+/** Reports a new virtual server whose VIP the director lacks. IPVS only gets the packets for an address of its host. */
 export function judgeNewAddresses(
   { host, plan, next, isActive }: Setting,
   { settings, vips }: Cluster,
@@ -40,7 +40,10 @@ export function judgeNewAddresses(
   ]
 }
 
-/** A health check passes, and the server may be ready, although the director cannot forward with this method. */
+/**
+ * Reports new servers to which the director cannot forward with their method.
+ * Their health checks pass all the same, and they may be ready.
+ */
 export function judgeNewMethods(
   all: readonly Readiness[],
   { host, isActive }: Pick<Setting, 'host' | 'isActive'>,
@@ -98,7 +101,10 @@ function findObstacle(
 
 const igmpReports: string = 'net.ipv4.igmp_link_local_mcast_reports'
 
-/** A switch sends the frames for a virtual MAC to the port that has used it last. The next advert of the holder corrects that. */
+/**
+ * Warns if a reload makes a standby send IGMP with the virtual MAC.
+ * A switch sends the frames for that MAC to the port that has used it last, until the next advert of the VIP owner.
+ */
 export function judgeVirtualMacs(host: string, courses: readonly VipCourse[], cluster: Cluster): Concern[] {
   const { igmpSenders = [] } = cluster.findDirector(host) ?? {}
   const vips: string[] = listDivertedVips(igmpSenders, host, courses, cluster)
@@ -127,7 +133,7 @@ export function listUntriedVirtualMacs(host: string, courses: readonly VipCourse
   return [makeGap(subject, 'its agent is older than 0.13.0, or has not read the whole firewall')]
 }
 
-/** Those of these instances that another director holds. */
+/** Returns the VIPs of these instances that another director holds. */
 function listDivertedVips(
   instances: readonly string[],
   host: string,
@@ -142,7 +148,7 @@ function listDivertedVips(
   )
 }
 
-/** The agent only follows the packets of the loaded services through the filter. */
+/** Returns a gap if the firewall may drop the packets of new services. The agent only traces those of the loaded services. */
 export function listUntriedPorts(
   { host, plan }: Pick<Setting, 'host' | 'plan'>,
   { settings }: Cluster,

@@ -1,4 +1,4 @@
-/** What the state of its new servers means for the clients of a director. */
+/** Judges whether the real servers that a new file adds are ready for the clients of a director. */
 
 import { type Action, elsewhere, fix, groupAlike, inspect, joinCommands, unique } from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
@@ -18,7 +18,7 @@ import { listServerCalls, writeServerCall } from './server-calls.ts'
 interface Loader {
   readonly host: string
   isActive(service: NewServer['service']): boolean
-  /** Absent if no health check was run. */
+  /** The results of the new health checks. Absent if none was run. */
   readonly health: Health | undefined
 }
 
@@ -69,7 +69,7 @@ function judgeProblems(all: readonly Readiness[], loader: Loader): Concern[] {
   })
 }
 
-/** The words for what must happen before clients go there. Empty if they do at once. */
+/** Returns the words for what must happen before clients go to a new server. Empty if they go there at once. */
 function findDelay({ service, member }: NewServer, { host, isActive, health }: Loader): string {
   const { real, isSorry } = member
   if (!isActive(service)) return `after a failover to ${host}, `
@@ -88,7 +88,10 @@ function describeProblem({ phrase, text }: SentProblem, name: string): string {
   return namesHost ? words : `on ${name}, ${words}`
 }
 
-/** The hint of `drained` is for planned work on a server that has had clients. */
+/**
+ * Returns the fixes of a problem.
+ * The hint of `drained` is reworded, because it is meant for planned work on a server that has had clients.
+ */
 function listFixes({ rule, actions = [] }: SentProblem): readonly Action[] {
   if (rule !== 'drained') return actions
   const text: string = 'Run this, then start the service'
@@ -119,7 +122,7 @@ function reportDoubt(group: Group, { host }: Loader): Concern {
   }
 }
 
-/** Files alone assume that all hosts are healthy. */
+/** Turns a doubt into a gap. A prediction from files alone assumes that all hosts are healthy. */
 function describeGap(group: Group): Gap {
   return makeGap(describeUnseen(group), 'a health check does not show that', adviseCheck(group))
 }

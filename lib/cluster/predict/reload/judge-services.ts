@@ -1,4 +1,4 @@
-/** What a reload does to the clients of the virtual servers. */
+/** Judges what a reload does to the clients of the virtual servers. */
 
 import { fix, groupAlike, type Mark, sumOf } from '@lvs/checks/core'
 import { count, joinWords, plural } from '@lvs/plugin/text'
@@ -24,24 +24,24 @@ import { aboutServices, checkDrift, formatSeconds, nameServices } from '../words
 import type { Reload } from './health.ts'
 import { placeOf } from './pending.ts'
 
-/** The director, at the moment of its reload. */
+/** A director at the moment of its reload. */
 export interface Setting extends Reload {
-  /** Its table was read. */
+  /** True if the IPVS table of the director was read. */
   readonly isLive: boolean
-  /** It has the clients of this service. */
+  /** True if the director has the clients of this service. */
   isActive(service: Pick<ServicePlan, 'key' | 'vip'>): boolean
 }
 
-/** Services and real servers with the same finding share a concern. */
+/** A concern that services and real servers with the same finding share. */
 interface SharedConcern extends Pick<Concern, 'rule' | 'state'> {
-  /** Tells findings with the same rule apart. */
+  /** Distinguishes findings with the same rule. */
   readonly kind?: unknown
   readonly members?: readonly Member[]
   readonly mark?: Mark
   describe(group: Group): Pick<Concern, 'text' | 'because' | 'actions'>
 }
 
-/** All that shares a concern, and its names. */
+/** The services and real servers that share a concern, and their names. */
 interface Group {
   readonly plans: readonly ServicePlan[]
   readonly services: string
@@ -75,7 +75,7 @@ export function judgeServices(setting: Setting): Concern[] {
   })
 }
 
-/** The services whose real servers change, on the director that has their clients. */
+/** Returns the services whose real servers change, on the director that has their clients. */
 export function listCourses(setting: Setting): ServiceCourse[] {
   return setting.plan.services.flatMap((service): ServiceCourse | [] => {
     const { key, vip, before, after } = service
@@ -92,7 +92,7 @@ export function listCourses(setting: Setting): ServiceCourse[] {
   })
 }
 
-/** After the health checks that are known to fail on the director have run. */
+/** Returns a pool as it is once the health checks that are known to fail on the director have run. */
 export function settle(
   pool: SimulatedPool,
   { health }: Pick<Setting, 'health'>,
@@ -117,7 +117,10 @@ function describeUse(members: readonly Member[]): string {
     : count(number, open === undefined ? 'recent connection' : 'open connection')
 }
 
-/** The checks ask each service, and so does this prediction. Their connections stay in the list for two minutes. */
+/**
+ * True if a pool has more connections than the test requests explain.
+ * The checks and this prediction probe each service, and their connections stay in the table for two minutes.
+ */
 export function hasClients(pool: SimulatedPool): boolean {
   // With UDP, one entry may be a busy client.
   const ofChecks: number = pool.key.startsWith('TCP') ? 2 * ownConnections * pool.members.length : 0
@@ -165,7 +168,10 @@ function* judgeOutcome(service: ServicePlan, setting: Setting): SharedConcerns {
   yield { rule: harm?.rule ?? 'quorum-would-be-lost', state, kind, mark: after.block.mark, describe }
 }
 
-/** @param cause a scheduler that refuses clients, or a quorum that the remaining weights miss */
+/**
+ * Returns the reason for an outage and the advice.
+ * `cause` is a scheduler that refuses clients, or a quorum that the remaining weights miss.
+ */
 function explainHarm(
   cause: string | ServiceCourse['quorum'],
   isCertain: boolean,
@@ -179,10 +185,10 @@ function explainHarm(
   ]
 }
 
-/** A failover takes about so many seconds. */
+/** The approximate seconds that a failover takes. */
 const usualGap = 5
 
-/** With alpha, a new real server waits for its first check. But the old ones go at once. */
+/** Reports the outage if all real servers are new and have alpha. They wait for their first check, but the old ones go at once. */
 function* judgeAdmission(service: ServicePlan, { isActive }: Setting): SharedConcerns {
   const { before, after, servers } = service
   const members = servers.filter(isServing)
@@ -222,7 +228,10 @@ function describeWait(members: readonly Member[]): string {
 
 const addAlpha = fix('Add alpha to the virtual server, so that a real server must pass its checks first')
 
-/** A check that was only too strict may have been repaired. */
+/**
+ * Warns if a changed health check brings back a server that is down.
+ * Servers that pass the new check are left out: it may only have been too strict.
+ */
 function* judgeReturn(service: ServicePlan, { isActive, health }: Setting): SharedConcerns {
   const isDoubtful = ({ returns, real }: ServerPlan) =>
     returns !== undefined && !health.passed.includes(real.address) && !health.failures.has(real)
@@ -260,7 +269,10 @@ function* judgeHealth(service: ServicePlan, { isActive, health, host }: Setting)
   }
 }
 
-/** A reload compares two files, so it neither knows nor repairs what differs in the kernel. */
+/**
+ * Reports changes that were made with ipvsadm.
+ * A reload compares two files, so it neither knows nor repairs what differs in the kernel.
+ */
 function* judgeHandwork({ after, servers, strangers }: ServicePlan, { host }: Setting): SharedConcerns {
   const undone = servers.filter(({ byHand }) => byHand === 'undone')
   const kept = [...servers.filter(({ byHand }) => byHand === 'kept'), ...strangers]

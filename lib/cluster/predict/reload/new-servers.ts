@@ -1,4 +1,7 @@
-/** The servers to which a new file sends other clients than the loaded one. A health check does not show that they can serve them. */
+/**
+ * Lists the servers to which a new file sends other clients than the loaded one.
+ * A health check does not show that they can serve them.
+ */
 
 import type { ServicePort } from '@lvs/checks/core'
 import {
@@ -26,24 +29,24 @@ import { hasKeyword, listHeld, type Pending } from './pending.ts'
 /** A real server or a sorry server, as the file has it. */
 type Entry = Pick<DescribedRealServer, 'address' | 'port' | 'method'>
 
-/** One server in one service. */
+/** A server that gets new clients in one service. */
 export interface NewServer extends Entry {
   readonly service: Pick<ServicePlan, 'key' | 'vip'>
   readonly member: Member
-  /** That of its service. For a firewall mark: all that it may stand for. */
+  /** The VIP of the service. For a firewall mark: all VIPs that it may stand for. */
   readonly vips: readonly string[]
   readonly ports: readonly ServicePort[]
-  /** With NAT: the addresses of the directors to which its answers may return. */
+  /** With NAT: the addresses of the directors to which the responses of the server may return. */
   readonly gateways: readonly string[]
-  /** With TUN, if the file was read on this host. */
+  /** The tunnel, with TUN. Only known if the file was read on this host. */
   readonly tunnel: Tunnel | undefined
-  /** The server gets clients of this VIP already, with the same method. With NAT, any VIP counts. */
+  /** True if the server already gets clients of this VIP, with the same method. With NAT, any VIP counts. */
   readonly servesAlready: boolean
-  /** The server is the director that loads the file, so it only gets these clients while it has the VIP. */
+  /** True if the server is the director that loads the file, so that it only gets these clients while it has the VIP. */
   readonly isLocal: boolean
 }
 
-/** A server to which a director sends clients now. */
+/** A server to which a director sends clients at present. */
 interface UsedServer {
   readonly address: string
   readonly method: string
@@ -51,7 +54,7 @@ interface UsedServer {
   readonly vip: string | undefined
 }
 
-/** @param named the services of the site file */
+/** Lists the servers that get new clients after a reload. `named` are the services of the site file. */
 export function listNewServers(
   pending: Pending,
   cluster: Cluster,
@@ -118,7 +121,7 @@ function findEntry({ real, isSorry }: Member, { block }: SimulatedPool): Entry |
   return isSorry ? block.sorryServer : real
 }
 
-/** A description lacks the type of a tunnel, so only the edited line shows its change. */
+/** True if an edit changes the tunnel of a server. A description lacks the type of a tunnel, so only the edited line shows that. */
 function changesTunnel({ address, method }: Entry, { block }: SimulatedPool, { plan }: Pending): boolean {
   if (method !== 'TUN') return false
   return plan.edits.some(
@@ -148,7 +151,7 @@ function familyOfMark(key: string): 4 | 6 {
   return key.endsWith(' IPv6') ? 6 : 4
 }
 
-/** Only the packet filter names the VIPs of a firewall mark. They are usually those that no other virtual server uses. */
+/** Guesses the VIPs of a firewall mark, which only the firewall names. They are usually those that no other virtual server uses. */
 function guessVips(key: string, model: DescribedModel): string[] {
   const all: string[] = model.instances
     .flatMap(({ vips }) => vips)
@@ -158,7 +161,10 @@ function guessVips(key: string, model: DescribedModel): string[] {
   return unique(free.length > 0 ? free : all)
 }
 
-/** Without a VIP in their network, real servers use an own address of the active director. */
+/**
+ * Returns the gateways that a real server behind NAT may use.
+ * Without a VIP in its network, that is an own address of the active director.
+ */
 function listGateways(key: string, server: string, model: DescribedModel, cluster: Cluster): string[] {
   const family: 4 | 6 = familyOf(server)
   const own: string[] = cluster.directors.filter(({ isActive }) => isActive).flatMap(listAddresses)
@@ -170,7 +176,7 @@ function listAddresses({ addresses, description }: Pending['source']): string[] 
   return [...addresses, ...(description?.addresses ?? [])]
 }
 
-/** The table of a standby proves nothing, because it has no clients. */
+/** Lists the servers that get clients from an active director. The table of a standby proves nothing, because it has no clients. */
 export function listUsedServers(cluster: Cluster): UsedServer[] {
   const markVips = new Map(cluster.services.map(({ key, vip }) => [key, vip]))
   return cluster.situation.directors.flatMap(director => {
@@ -184,7 +190,7 @@ export function listUsedServers(cluster: Cluster): UsedServer[] {
   })
 }
 
-/** The table also has the servers that somebody has added with ipvsadm. */
+/** Lists the servers with a weight above 0. Prefers the IPVS table, which also has those that were added with ipvsadm. */
 function listServing(director: Director): Omit<UsedServer, 'vip'>[] {
   if (director.table !== undefined)
     return director.table.flatMap(({ key, servers }) =>
@@ -198,7 +204,7 @@ function listServing(director: Director): Omit<UsedServer, 'vip'>[] {
   )
 }
 
-/** undefined for a firewall mark. */
+/** Parses the address and port in the key of a service. Returns undefined for a firewall mark. */
 function parseKey(key: string): Endpoint | undefined {
   return key.startsWith('FWM') ? undefined : parseEndpoint(key.slice(key.indexOf(' ') + 1))
 }

@@ -1,4 +1,4 @@
-/** Finds out what a director has loaded, and what it is to load. */
+/** Finds out which configuration a director has loaded, and which one it would load at a reload. */
 
 import { type Action, fix, type Mark } from '@lvs/checks/core'
 import type { Model } from '@lvs/checks/parsers'
@@ -16,14 +16,15 @@ import { cannotPredict, findCause } from '../words.ts'
 
 export interface Request {
   readonly host: string
-  /** On this host. Absent: the files on the director. */
+  /** The new file, on this host. If absent, the files on the director are the new ones. */
   readonly file?: string
 }
 
+/** One side of a reload: the loaded or the new configuration. */
 export interface Side extends Configuration {
-  /** Absent if they are unknown. */
+  /** The mistakes in the configuration. Absent if they are unknown. */
   readonly mistakes?: readonly Mistake[] | undefined
-  /** With its secrets, if it was read on this host. */
+  /** The model with its secrets, if it was read on this host. */
   readonly whole?: Model
 }
 
@@ -41,18 +42,18 @@ export interface Pending extends Request {
   readonly waiting?: Description
 }
 
-/** A reload of which one side is unknown. */
+/** A reload that cannot be predicted, because one side is unknown. */
 export interface Obscure extends Request {
   readonly concern: Concern
-  /** Of the new file, if that side is known. */
+  /** The mistakes of the new file, if that side is known. */
   readonly mistakes?: readonly Mistake[]
 }
 
 /** The files of this host, as the director would read them. */
 export interface Files {
-  /** That of the request. */
+  /** The file of the request. */
   readonly given: Side | undefined
-  /** Only for a director without a description. */
+  /** The copy of the loaded file. Only for a director without a description. */
   readonly copy: Side | undefined
 }
 
@@ -124,18 +125,24 @@ function toSide({ model, outline, mistakes }: Description, host: string): Side {
   }
 }
 
-/** A part of the new file is unknown. A pattern without a match is harmless if the loaded file has it too. */
+/**
+ * True if a mistake means that a part of the new file is unknown.
+ * An include pattern without a match is harmless if the loaded file has it too.
+ */
 function isHole({ rule }: Mistake, loaded: Side): boolean {
   if (rule !== 'include-not-seen') return findConfigRule(rule)?.state === 'UNKNOWN'
   return !loaded.mistakes?.some(each => each.rule === rule || each.rule === 'include-no-match')
 }
 
-/** The interface of use_vmac only exists while keepalived runs, so only a start notices that mistake. */
+/**
+ * True if keepalived does not start with this mistake.
+ * The interface of use_vmac only exists while keepalived runs, so only a start notices that one.
+ */
 export function preventsStart({ isFatal, rule }: Mistake): boolean {
   return isFatal || rule === 'interface-made-later'
 }
 
-/** The first reason why `keepalived -t` fails. A rule explains its silence if that test does not report it. */
+/** Returns the first reason why `keepalived -t` fails. A rule that this test does not report has `silence`. */
 export function findTestFailure(mistakes: readonly Mistake[], isInsecure: boolean): Mistake | undefined {
   const reported = mistakes.find(({ rule }) => {
     const known = findConfigRule(rule)
@@ -148,7 +155,7 @@ export function findTestFailure(mistakes: readonly Mistake[], isInsecure: boolea
 
 const script = /^(?:script|misc_path|notify(?:_(?:master|backup|fault|stop|up|down)\w*)?|quorum_(?:up|down))$/
 
-/** keepalived runs such scripts, but its test fails. */
+/** True if a file has scripts, but no enable_script_security. keepalived runs them, but its test fails. */
 function isInsecure(entries: Outline): boolean {
   return hasKeyword(entries, script) && !hasKeyword(entries, /^enable_script_security$/)
 }
@@ -157,12 +164,12 @@ export function hasKeyword(entries: Outline, pattern: RegExp): boolean {
   return entries.some(([keyword, , , block = []]) => pattern.test(keyword) || hasKeyword(block, pattern))
 }
 
-/** A line of the new file. A file of this host needs no name. */
+/** Formats the place of a line in the new file. A file on this host needs no host name. */
 export function placeOf({ file, line }: Mark, { host, next }: Pending): string {
   return `${next.whole === undefined ? `${host}:` : ''}${file}:${line}`
 }
 
-/** Such a director starts with the new file. */
+/** True if keepalived is stopped on a director, so that it starts with the new file. */
 export function isStopped({ situation }: Cluster, host: string): boolean {
   return findSimulated(situation, host)?.keepalived === 'stopped'
 }

@@ -1,4 +1,4 @@
-/** What does loading these files do? */
+/** Predicts what happens when directors load new files, and in which order they should do that. */
 
 import { type Action, daemon, elsewhere, fix, groupAlike, inspect } from '@lvs/checks/core'
 import type { Event, Situation } from '@lvs/checks/simulation'
@@ -29,12 +29,12 @@ import { playReload } from './step.ts'
 
 export interface Requested {
   readonly obscure: readonly Obscure[]
-  /** keepalived has loaded these files already. */
+  /** The requests whose files keepalived has already loaded. */
   readonly arrived: readonly Pending[]
   readonly reloads: readonly Reload[]
 }
 
-/** One prediction for each request: first the files that have arrived, then the others in their best order. */
+/** Returns one prediction for each request: first those whose files are already loaded, then the others in their best order. */
 export function predictReloads(cluster: Cluster, { obscure, arrived, reloads }: Requested): Prediction[] {
   const hosts: string[] = [...obscure, ...arrived, ...reloads].map(({ host }) => host)
   const others = cluster.directors.flatMap(({ name }) => (hosts.includes(name) ? [] : name))
@@ -50,13 +50,16 @@ function listOwnFiles({ host, file, next: { whole, model } }: Reload): string[] 
   return files.map(each => `${host}:${each}`)
 }
 
-/** A fatal mistake is fatal whatever is loaded. */
+/**
+ * Returns the prediction for a reload with an unknown side.
+ * A fatal mistake is still reported, because it is fatal whatever is loaded.
+ */
 function reportObscure({ host, concern, mistakes = [] }: Obscure): Prediction {
   const fatal = mistakes.flatMap(each => (each.isFatal ? reportFatal(each, host) : []))
   return makePrediction({ kind: 'reload', host }, { outcome: concern.text, concerns: [...fatal, concern] })
 }
 
-/** @param others the directors that keep their files */
+/** Predicts the reloads in their best order. `others` are the directors that keep their files. */
 function predictSequence(
   reloads: readonly Reload[],
   cluster: Cluster,
@@ -114,14 +117,15 @@ function describeOrder([best, ...rest]: readonly Sequence[], hasDetour: boolean)
 }
 
 /**
- * Does a failover still work with the new files? Lists the single failures that end worse after the reloads than they would now.
- * @param isPartial other directors keep their files for now. Each change begins so, and a slight difference is then only advice
+ * Lists the single failures that end worse after the reloads than before.
+ * `isPartial` is true if other directors keep their files for the moment.
+ * Every change begins that way, so a slight difference is then only advice.
  */
 function judgeLaterFailures(cluster: Cluster, after: Situation, isPartial: boolean): Concern[] {
   const now = new Map(predictFailures(cluster).map(each => [JSON.stringify(each.question), each]))
   const worse = predictFailures({ ...cluster, situation: after }).flatMap(prediction => {
     const before = now.get(JSON.stringify(prediction.question))
-    // Nobody knows whether it is worse.
+    // It is unknown whether it gets worse.
     const isOpen = ({ state, values }: Concern) => state === 'UNKNOWN' && values?.hop === undefined
     if (before !== undefined && stateOf(before) === 'UNKNOWN' && before.concerns.some(isOpen)) return []
     const isNew = ({ rule, state, isByDesign }: Concern) =>
@@ -146,19 +150,18 @@ function judgeLaterFailures(cluster: Cluster, after: Situation, isPartial: boole
   }))
 }
 
-/** In which order several directors should load their files. */
-
+/** An order in which several directors load their files, with its predictions. */
 interface Sequence {
   readonly reloads: readonly Reload[]
   readonly played: readonly Played[]
-  /** Of all its steps. */
+  /** The concerns of all steps. */
   readonly concerns: readonly Concern[]
 }
 
-/** With more directors, only two orders are tried. */
+/** The most directors for which every order is tried. With more, only two orders are. */
 const maxPermuted = 3
 
-/** The best order comes first. Of equal ones, that which begins with the standbys. */
+/** Simulates the orders, and sorts them best first. Of equal ones, the order that begins with the standbys comes first. */
 function rankOrders(reloads: readonly Reload[], cluster: Cluster): Sequence[] {
   const sorted = reloads.toSorted((one, other) => compareHeld(one, other, cluster))
   const orders = sorted.length > maxPermuted ? [sorted, sorted.toReversed()] : permute(sorted)
@@ -190,7 +193,10 @@ function compare(one: Sequence, other: Sequence): number {
   return severity(stateOf(other)) - severity(stateOf(one)) || countMoves(one) - countMoves(other)
 }
 
-/** If the directors reject each other in between, only one of them may run meanwhile. */
+/**
+ * Finds a safe procedure if the directors would reject each other's adverts between the reloads: only one of them runs in
+ * the meantime.
+ */
 function findDetour(
   { reloads, played }: Sequence,
   cluster: Cluster,

@@ -1,4 +1,7 @@
-/** What the results of check_lvs_realserver show about a new server. By NRPE, they may be about other services too. */
+/**
+ * Decides from the results of check_lvs_realserver whether a new server is ready.
+ * By NRPE, these results may be about other services too.
+ */
 
 import type { ServicePort } from '@lvs/checks/core'
 import { familyOf, isInSubnet, keyOfService, listPorts, namePorts } from '@lvs/checks/core'
@@ -13,44 +16,44 @@ import type { SentProblem } from '#wire/answer.ts'
 import type { TunnelEnds } from '#wire/tunnels.ts'
 import type { NewServer } from './new-servers.ts'
 
-/** Of one call of check_lvs_realserver. */
+/** The result of one call of check_lvs_realserver. */
 export interface CheckResult {
   readonly observed?: Observed | undefined
   readonly problems: readonly SentProblem[]
 }
 
-/** All that is known about the host of a new server. */
+/** Everything that is known about the host of a new server. */
 export interface Evidence {
   readonly name: string
   readonly results: readonly CheckResult[]
   readonly tunnelEnds?: TunnelEnds | undefined
-  /** The agent has checked all VIPs and all open ports that the host has. */
+  /** True if the agent has checked all VIPs and all open ports of the host. */
   readonly isComplete?: boolean
-  /** With `isComplete`: the networks whose packets it accepts. Absent if a rule may redirect clients. */
+  /** With `isComplete`: the networks whose packets the host accepts. Absent if a rule may redirect clients. */
   readonly accepted?: readonly { readonly address: string; readonly prefix: number }[] | undefined
-  /** Why its agent has not answered the question. */
+  /** Why the agent has not responded. */
   readonly silence?: string | undefined
-  /** The host is a director, and has these VIPs as MASTER. */
+  /** The VIPs that the host has as MASTER, if it is a director. */
   readonly held: readonly string[]
-  /** The user has checked it. */
+  /** True if the user has confirmed that the host is ready. */
   readonly isConfirmed: boolean
 }
 
 export interface Readiness {
   readonly server: NewServer
-  /** The name of its host. */
+  /** The name of the host of the server. */
   readonly name: string
-  /** The host is a director, and has the VIP anyway. So a check does not show what it has after a failover. */
+  /** True if the host is a director that has the VIP anyway. A check then does not show what it has after a failover. */
   readonly isMaster: boolean
-  /** Who has shown its VIP or its way back. */
+  /** Who has confirmed the VIP or the return path of the server. */
   readonly proof?: 'agent' | 'user'
-  /** WARNING or CRITICAL. */
+  /** The problems in the state WARNING or CRITICAL. */
   readonly problems: readonly SentProblem[]
-  /** Why its VIP or its way back is unknown. */
+  /** Why the VIP or the return path of the server is unknown. */
   readonly doubt?: string | undefined
 }
 
-/** @param working the results of the servers behind NAT whose clients get answers */
+/** Decides whether a new server is ready. `working` are the results of the servers behind NAT whose clients get responses. */
 export function findReadiness(
   server: NewServer,
   evidence: Evidence,
@@ -106,7 +109,7 @@ function isAbout(server: NewServer, problem: SentProblem, result: CheckResult): 
   return listChecked(server, result).every(each => each.ports.every(port => own.includes(port)))
 }
 
-/** The options of the check do not name the type of the tunnel, nor the address that it leads to. */
+/** Judges the tunnel again with its real type and address, which the options of the check do not name. */
 function correctTunnel(problems: SentProblem[], server: NewServer, { tunnelEnds }: Evidence): SentProblem[] {
   const { method, tunnel, vips, address: rip, isLocal } = server
   if (method !== 'TUN' || isLocal || tunnelEnds === undefined) return problems
@@ -118,7 +121,10 @@ function correctTunnel(problems: SentProblem[], server: NewServer, { tunnelEnds 
   ]
 }
 
-/** The server may only need some of the VIPs that a firewall mark could stand for. */
+/**
+ * Turns a problem that concerns only some of the guessed VIPs of a firewall mark into UNKNOWN.
+ * The server may not need all of them.
+ */
 function doubtGuessedVip(problem: SentProblem, { vips, service, method }: NewServer): SentProblem {
   const lacking: readonly string[] = problem.about?.vips ?? vips
   if (method === 'NAT' || vips.every(vip => lacking.includes(vip))) return problem
@@ -157,7 +163,7 @@ function listClosedPorts({ ports, isLocal }: NewServer, { results, isComplete }:
   return ports.filter(port => listPorts([port]).some(each => !checked.has(each)))
 }
 
-/** An agent that chooses its own calls does not check what its host lacks. */
+/** Reports the VIPs and ports that the host lacks. An agent that chooses its own calls does not check those. */
 function judgeAbsence(server: NewServer, evidence: Evidence): SentProblem[] {
   const { accepted } = evidence
   if (accepted === undefined || server.isLocal) return []
@@ -168,7 +174,10 @@ function judgeAbsence(server: NewServer, evidence: Evidence): SentProblem[] {
   return judgeUnprepared(vips, closed).flatMap(each => summarize(each).problems)
 }
 
-/** A server cannot see SNAT on the directors. But its answers return if those of a server with the same gateway do. */
+/**
+ * Judges the return path of a server behind NAT.
+ * A server cannot see SNAT on the directors, but its responses return if those of a server with the same gateway do.
+ */
 function judgeReturnPath(
   { address, gateways }: NewServer,
   results: readonly CheckResult[],

@@ -1,4 +1,4 @@
-/** One director loads its new file. */
+/** Predicts what happens when one director loads its new file. */
 
 import { fix } from '@lvs/checks/core'
 import type { DescribedModel } from '@lvs/checks/parsers'
@@ -30,7 +30,7 @@ import { judgeNewServers } from './judge-new-servers.ts'
 import { hasClients, judgeServices, listCourses, type Setting, settle } from './judge-services.ts'
 import { isStopped, listHeld } from './pending.ts'
 
-/** @param earlier the directors that have been reloaded before it */
+/** Simulates the reload of one director. `earlier` are the directors that were reloaded before it. */
 export function playReload(reload: Reload, cluster: Cluster, earlier: readonly string[]): Played {
   const { host, plan, health } = reload
   const isStart = isStopped(cluster, host)
@@ -62,7 +62,7 @@ export function playReload(reload: Reload, cluster: Cluster, earlier: readonly s
   }
 }
 
-/** At a start, the loaded file does not count. */
+/** Returns the result of starting keepalived with the new file. The loaded file does not count then. */
 function findStartResult({ mistakes, plan: { result } }: Reload): ReloadPlan['result'] {
   if (mistakes.some(({ isFatal }) => isFatal)) return 'fatal'
   return result === 'strict' || result === 'test fails' ? 'strict' : 'loaded'
@@ -130,7 +130,10 @@ export function addNewServers(
   }
 }
 
-/** If no instance has the VIP of a service, any MASTER may have its clients, and so may a director without instances. */
+/**
+ * Returns a test for whether a director has the clients of a service.
+ * If no instance has its VIP, any MASTER may have them, and so may a director without instances.
+ */
 function findActive(courses: readonly VipCourse[], host: string, cluster: Cluster): Setting['isActive'] {
   const leaders = findLeaders(cluster)
   const isHeld = ({ before, after }: VipCourse) =>
@@ -142,7 +145,10 @@ function findActive(courses: readonly VipCourse[], host: string, cluster: Cluste
   return ({ key, vip }) => held.get(leaders.get(key) ?? vip ?? '') ?? mayHold
 }
 
-/** An outage may be the reason for the edit. The model does not know each cause of an outage, so it cannot tell whether it lasts. */
+/**
+ * Turns a present outage into a doubt.
+ * It may be the reason for the edit, and the model does not know every cause, so it cannot predict whether the outage lasts.
+ */
 function judgeRepair(concern: Concern, { plan, isActive }: Setting, { services }: Cluster): Concern {
   const { services: keys = [] } = concern.about
   const failing = services.filter(({ key }) => keys.includes(key))
@@ -154,7 +160,7 @@ function judgeRepair(concern: Concern, { plan, isActive }: Setting, { services }
   }
 }
 
-/** A VIP may lack a holder on purpose: it is new, or the new file removes it. */
+/** Rewords the concern about a VIP that has no owner on purpose: it is new, or the new file removes it. */
 function judgeIntended(
   concern: Concern,
   { loaded, next, plan }: Reload,
@@ -180,7 +186,7 @@ function judgeIntended(
   const isUsed = plan.services.some(
     ({ vip = '', before }) => vips.includes(vip) && before !== undefined && hasClients(before),
   )
-  // Only IPVS remembers clients, so nothing shows that those of a program have gone.
+  // Only IPVS keeps a record of clients, so nothing shows that those of a program have gone.
   const programs: string = joinServices(listPrograms(cluster, new Set(vips)))
   const use: string = isUsed ? 'clients still use it' : programs && `a program still serves ${programs}`
   return {

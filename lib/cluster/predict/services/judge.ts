@@ -12,7 +12,7 @@ import { judgeLosses } from './losses.ts'
 import { aboutCourses, findLongestNotice, type Group, judgeGroups, judgeOutcomes } from './outcomes.ts'
 import { findPool, nameServers } from './places.ts'
 
-/** What gets worse for the clients of virtual servers that move to another director. */
+/** Judges what gets worse for the clients of virtual servers that move to another director. */
 export function judgeServices(
   cluster: Cluster,
   courses: readonly ServiceCourse[],
@@ -51,7 +51,7 @@ const remedies: Readonly<Partial<Record<OutcomeReason, readonly [because: string
   ],
 }
 
-/** The health checks of the new director have not run yet. */
+/** Warns that the health checks of the new director have not run yet. */
 function judgeUnchecked(group: Group, cluster: Cluster): Concern {
   const [{ director, key, cause = 'start' }] = group
   const block = findPool(cluster, director, key)?.block
@@ -89,7 +89,7 @@ function judgeDrained(group: Group, cluster: Cluster): Concern {
   }
 }
 
-/** A sorry server does not count as a lost real server. */
+/** Returns the real servers that a service loses. A sorry server does not count. */
 export function listLacking({ before, after, was }: ServiceCourse): string[] {
   if (was === 'sorry server' || before.length === 0) return []
   const remaining = new Set(after)

@@ -1,4 +1,4 @@
-/** What the loss of some servers does to each pool that has clients. */
+/** Computes what the loss of some servers does to each pool that has clients. */
 
 import {
   type Balancer,
@@ -21,18 +21,24 @@ import { addUpKnown } from '../prediction.ts'
 import { listPlaces } from './places.ts'
 import { findWebsites, isPartOf, listMemberships, type Membership, type Subject } from './subjects.ts'
 
-/** The virtual servers of a subject whose director has the clients. If several directors may have them, the first is the busiest. */
+/**
+ * Returns the virtual servers of a subject on the director that has the clients.
+ * If several directors may have them, it takes the busiest.
+ */
 export function listActivePlaces(cluster: Cluster, subject: Subject): Placed[] {
   return groupActivePlaces(cluster, subject).map(([busiest]) => busiest)
 }
 
-/** Without VRRP, several directors have clients of the same virtual server. */
+/** Groups the active places of a subject by virtual server. Without VRRP, several directors have clients of the same one. */
 function groupActivePlaces(cluster: Cluster, subject: Subject): NonEmpty<Placed>[] {
   const active: Placed[] = listPlaces(cluster, subject).filter(({ isActive }) => isActive)
   return groupAlike(active, ({ pool }) => pool.key)
 }
 
-/** The simulation knows the schedulers, quorums and connections of IPVS. For any other balancer, the tree is enough. */
+/**
+ * Returns what the loss of a subject does to each of its services.
+ * For IPVS, the simulation knows the schedulers, quorums and connections. For any other balancer, the tree is enough.
+ */
 export function loseSubject(cluster: Cluster, subject: Subject): ServiceCourse[] {
   const isGone = isPartOf(subject)
   // Only a proxy or a pool with a leader needs them.
@@ -65,7 +71,10 @@ export function loseSubject(cluster: Cluster, subject: Subject): ServiceCourse[]
   return [...simulated, ...others].map(each => doubtEtcd(each, cluster))
 }
 
-/** A control plane of Kubernetes usually has a member of etcd, which needs a majority. With only two, etcd is usually elsewhere. */
+/**
+ * Makes the outcome unknown if a Kubernetes control plane may lose the majority of etcd.
+ * Each node usually has a member of etcd. With only two nodes, etcd is usually elsewhere.
+ */
 function doubtEtcd(course: ServiceCourse, cluster: Cluster): ServiceCourse {
   const { key, outcome, after } = course
   if (outcome !== 'served' || !cluster.index.findServices(key)[0]?.isKubernetes) return course
@@ -118,13 +127,13 @@ function playPool(
 
 type Delay = Pick<ServiceCourse, 'noticed' | 'isTriedAgain'>
 
-/** How long a proxy still sends clients to a dead server. */
+/** Returns how long a proxy still sends clients to a dead server. */
 function findDelay({ noticeSeconds }: Pool, { addHealthCheck }: Balancer): Delay {
   if (addHealthCheck === undefined) return { isTriedAgain: true }
   return noticeSeconds === undefined ? {} : { noticed: { least: 0, most: noticeSeconds } }
 }
 
-/** A follower may become the leader, but only its database decides that. */
+/** Makes the outcome unknown if a pool loses its leader. A follower may become the leader, but only the database decides that. */
 function awaitLeader(
   course: ServiceCourse,
   { needs, servers }: Pool,
@@ -138,7 +147,7 @@ function awaitLeader(
     : course
 }
 
-/** The tree and the pool of a course. undefined if its director has not shown them. */
+/** Returns the balancer and the pool of a course, or undefined if its director has not shown them. */
 export function findTreePool(
   { index }: Cluster,
   { key, director, pool: name = '' }: ServiceCourse,

@@ -1,4 +1,4 @@
-/** Open connections that break in a failover. */
+/** Judges the open connections that break in a failover. */
 
 import { type About, type Action, elsewhere, fix, inspect, sumOf } from '@lvs/checks/core'
 import { count, plural } from '@lvs/plugin/text'
@@ -13,7 +13,10 @@ import { aboutServices, cannotPredict, describeBroken, joinServices, setOnDirect
 import { judgeGroups } from './outcomes.ts'
 import { listPrograms } from './places.ts'
 
-/** In a failure, they are only a concern if a configured sync does not work. Planned work can wait. */
+/**
+ * Reports the IPVS connections that break. In a failure, they are only a concern if a configured sync does not work.
+ * Planned work can wait, so there they always are.
+ */
 export function judgeLosses(
   cluster: Cluster,
   courses: readonly ServiceCourse[],
@@ -103,7 +106,7 @@ function describeLoss(
   }
 }
 
-/** Before planned work, "safe" means that the connections were counted. */
+/** Returns a doubt if the open connections are unknown. Before planned work, "safe" means that they were counted. */
 function judgeUncounted({ isFilesOnly, situation }: Cluster, courses: readonly ServiceCourse[]): Concern[] {
   const uncounted = courses.filter(({ from, broken, gateway }) => from && broken === undefined && !gateway)
   const [first] = uncounted
@@ -120,7 +123,10 @@ export function reportUncounted(because: string, about: About, ...actions: reado
   return cannotPredict(because, actions, { rule: 'connections-unknown', text, about })
 }
 
-/** A busy cluster always has some, so waiting would not help. */
+/**
+ * Mentions the connections that are too new to have a copy.
+ * That is only advice: a busy cluster always has some, so waiting would not help.
+ */
 function adviseYoung(courses: readonly ServiceCourse[]): Concern[] {
   const own = courses.filter(({ young, loss }) => young !== undefined && loss !== 'sync fails')
   const young = sumOf(own, each => each.young ?? 0)
@@ -140,7 +146,7 @@ type Cut = Pick<Prediction, 'broken' | 'notes' | 'concerns'>
 /** The VIPs that leave each director. */
 type Leaving = readonly (readonly [host: string, vips: ReadonlySet<string>])[]
 
-/** The connections that the simulation of keepalived does not cover. */
+/** Judges the connections that the simulation of keepalived does not cover. */
 export function judgeCutConnections(moves: readonly Move[], cluster: Cluster, isPlanned: boolean): Cut {
   const left = moves.flatMap(({ before, after, vips }) =>
     before.flatMap(host => (after.includes(host) ? [] : vips.map(vip => ({ host, vip })))),
@@ -158,13 +164,16 @@ export function judgeCutConnections(moves: readonly Move[], cluster: Cluster, is
   }
 }
 
-/** Connections to a program on a director, such as HAProxy, end when their VIP leaves. Nothing copies them. */
+/**
+ * Judges the connections to a program on a director, such as HAProxy.
+ * They end when their VIP leaves, because nothing copies them.
+ */
 function judgePrograms(leaving: Leaving, cluster: Cluster, isPlanned: boolean): Cut {
   const cut = leaving.flatMap(([host, vips]) => {
     const { sockets = [] } = cluster.findDirector(host) ?? {}
     return listPrograms(cluster, vips).map(service => {
       const seen = sockets.find(({ key }) => key === service.key)
-      // It has only got the VIP earlier in this prediction.
+      // The director has only got the VIP earlier in this prediction.
       return { ...service, host, connections: seen?.isHeld === false ? 0 : seen?.connections }
     })
   })
@@ -179,7 +188,10 @@ function judgePrograms(leaving: Leaving, cluster: Cluster, isPlanned: boolean): 
   return { broken, concerns: [concern], notes: [] }
 }
 
-/** If keepalived does not fill the table, its file does not show a sync daemon either. */
+/**
+ * Judges the connections of virtual servers that keepalived does not provide.
+ * Its file does not show whether they have a sync daemon.
+ */
 function judgeOtherTables(leaving: Leaving, { services, situation }: Cluster, isPlanned: boolean): Cut {
   const others: Service[] = services.filter(({ origin, isUnused }) => origin !== undefined && !isUnused)
   const used = leaving.flatMap(([host, vips]) => {

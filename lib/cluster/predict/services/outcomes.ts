@@ -1,4 +1,4 @@
-/** Virtual servers that do not serve all new clients after an event. */
+/** Reports the virtual servers that do not serve all new clients after an event, with the reason and the advice. */
 
 import { ipvs } from '@lvs/checks/balancers'
 import {
@@ -35,10 +35,11 @@ import { findTreePool } from './lose.ts'
 import { findPool, nameServers } from './places.ts'
 import { isPartOf } from './subjects.ts'
 
+/** The service courses that share one concern. */
 export type Group = NonEmpty<ServiceCourse>
 type Words = Pick<Concern, 'rule' | 'text' | 'because' | 'actions' | 'isByDesign' | 'location'>
 
-/** What the clients get, whether a failure or a reload is the reason. */
+/** The rule and the sentence for each bad outcome, whether a failure or a reload causes it. */
 export const harms = {
   'no server': { rule: 'no-server-would-remain', tell: (of: string) => `clients of ${of} get no answer` },
   'sorry server': {
@@ -52,7 +53,7 @@ export const harms = {
   unknown: { rule: 'clients-would-be-refused', tell: (of: string) => `clients of ${of} may be refused` },
 } as const
 
-/** What makes a scheduler with a hash skip real servers of weight 0. */
+/** Returns the advice that makes a hashing scheduler skip real servers with weight 0. */
 export function adviseOnHash(scheduler: string, place: string): string {
   const { fallback } = findScheduler(scheduler)
   return fallback === undefined
@@ -60,7 +61,10 @@ export function adviseOnHash(scheduler: string, place: string): string {
     : `Add ${fallback} to ${place}`
 }
 
-/** @param isCertain otherwise it is unknown whether the hash leads to the real server with weight 0 */
+/**
+ * Explains why a hashing scheduler refuses clients.
+ * Unless `isCertain` is true, it is unknown whether the hash leads to the real server with weight 0.
+ */
 export function explainHash(scheduler: string, where: string, isCertain: boolean): string {
   if (isCertain) return `${scheduler}${where} keeps choosing a real server with weight 0`
   return findScheduler(scheduler).skipsUnused
@@ -69,8 +73,9 @@ export function explainHash(scheduler: string, where: string, isCertain: boolean
 }
 
 /**
- * One concern for each director and cause. An outcome that clients already get has nothing to do with the event.
- * @param server the real server that stops answering; undefined for a failover
+ * Returns one concern for each director and cause.
+ * An outcome that clients already get is skipped, because it has nothing to do with the event.
+ * `server` is the real server that stops responding, or undefined for a failover.
  */
 export function judgeOutcomes(
   cluster: Cluster,
@@ -137,7 +142,7 @@ export function judgeGroups(
   })
 }
 
-/** @param servers their addresses, or their names behind a proxy */
+/** Returns the subjects of a concern about a group. `servers` are addresses, or names behind a proxy. */
 export function aboutCourses(group: Group, servers: readonly string[], subject?: string): About {
   const [{ director, pool }] = group
   if (pool === undefined) return aboutServices(group, director, servers)
@@ -295,7 +300,7 @@ function describe(group: Group, cluster: Cluster, server: string | undefined): W
   return { ...words, because: `${server} is the last real server that gets their clients`, actions }
 }
 
-/** For a pool with a name. */
+/** Explains that a named pool loses its only or its last working server. */
 function explainLast(
   course: ServiceCourse,
   subject: string,
@@ -318,12 +323,10 @@ export function describeQuorum(quorum: ServiceCourse['quorum']): string {
   return `the remaining weights add up to ${quorum?.weight}, but the quorum needs ${quorum?.needed}`
 }
 
-/** Infinity if a time is unknown. */
+/** Returns the longest time in seconds until a dead server is noticed, or Infinity if a time is unknown. */
 export function findLongestNotice(courses: readonly ServiceCourse[]): number {
   return findMax(courses, ({ noticed }) => noticed?.most ?? Infinity)
 }
-
-/** Virtual servers that would rely on a broken health check, or on a broken server. */
 
 /** Finds the problem that keeps a dead real server in the table, although it has a health check. */
 function findBlindness(

@@ -1,3 +1,5 @@
+/** Looks up where servers are used in a simulated cluster: their virtual servers, their hosts and their names. */
+
 import { unique } from '@lvs/checks/core'
 import type { Situation } from '@lvs/checks/simulation'
 import type { Cluster } from '#model/cluster.ts'
@@ -10,11 +12,11 @@ import type { NamedHost } from '#wire/layout.ts'
 import { findLeaders, findSimulated } from '../moves.ts'
 import { listMemberships, type Subject } from './subjects.ts'
 
-/** Each failure asks for these. */
+/** Caches the virtual servers of each address, because each simulated failure needs them. */
 const knownPlaces = new WeakMap<Situation, ReadonlyMap<string, readonly Placed[]>>()
 const knownNames = new WeakMap<Cluster['realServers'], ReadonlyMap<string, string>>()
 
-/** The virtual servers of a real server, on all directors. */
+/** Returns the virtual servers of a real server, on all directors. */
 export function listPlaces(cluster: Cluster, { addresses }: Pick<NamedHost, 'addresses'>): Placed[] {
   const all = knownPlaces.getOrInsertComputed(cluster.situation, each =>
     placeServers(each, findLeaders(cluster)),
@@ -22,7 +24,7 @@ export function listPlaces(cluster: Cluster, { addresses }: Pick<NamedHost, 'add
   return unique(addresses.flatMap(address => all.get(address) ?? []))
 }
 
-/** The real server that a director is too. It has a host of its own if the site file does not know that. */
+/** Returns the real server that runs on a director. It is a separate host if the site file does not know that both are the same. */
 export function findServerOn(
   name: string,
   { findDirector, realServers, directors }: Cluster,
@@ -39,7 +41,7 @@ export function findServerOn(
   )
 }
 
-/** The servers on a director, if a director whose keepalived runs may send clients there. */
+/** Returns the servers on a director, if a director whose keepalived runs may send clients there. */
 export function findUsedServer(director: string, cluster: Cluster): Subject | undefined {
   const host: RealServer | undefined = findServerOn(director, cluster) ?? cluster.findDirector(director)
   const subject: Subject | undefined = host && { ...host, host: director }
@@ -54,7 +56,7 @@ export function findPool({ situation }: Cluster, director: string, key: string):
   return found && poolsOf({ model: found.model }).get(translateKey(key, found, situation))
 }
 
-/** The names of the hosts with these addresses, each once. */
+/** Returns the names of the hosts with these addresses, each once. */
 export function nameServers({ directors, realServers }: Cluster, addresses: readonly string[]): string[] {
   const names = knownNames.getOrInsertComputed(
     realServers,
@@ -66,7 +68,7 @@ export function nameServers({ directors, realServers }: Cluster, addresses: read
   return unique(addresses.map(address => names.get(address) ?? address))
 }
 
-/** The services that a program on the directors offers at these VIPs. */
+/** Returns the services that a program on the directors offers at these VIPs. */
 export function listPrograms({ services }: Cluster, vips: ReadonlySet<string>): Service[] {
   return services.filter(({ scheduler, vip = '' }) => scheduler === undefined && vips.has(vip))
 }

@@ -1,4 +1,7 @@
-/** Each scheduler is a module of the kernel. If it does not load, a reload keeps the old scheduler, but a start loses the virtual server. */
+/**
+ * Warns about schedulers whose kernel module may not load.
+ * A reload then keeps the old scheduler, but a start loses the virtual server.
+ */
 
 import { elsewhere, fix } from '@lvs/checks/core'
 import type { DescribedModel } from '@lvs/checks/parsers'
@@ -10,7 +13,7 @@ import { poolsOf, type SimulatedPool } from '#simulation/ipvs/pool.ts'
 import { findSimulated } from '../moves.ts'
 import { aboutServices, makeGap, nameServices, unpredictable } from '../words.ts'
 
-/** By their schedulers: the virtual servers of a file whose scheduler no row of the table uses. */
+/** Returns the virtual servers of a file whose scheduler no row of the IPVS table uses, grouped by scheduler. */
 function findUnproven(
   { situation }: Cluster,
   host: string,
@@ -33,7 +36,7 @@ function loadModule(host: string, scheduler: string) {
   return elsewhere(fix(`On ${host}, run`, `modprobe ${quoteWord(`ip_vs_${scheduler}`)}`))
 }
 
-/** Before keepalived starts again. */
+/** Returns a doubt for each unproven scheduler, for a start of keepalived. */
 export function judgeSchedulers(cluster: Cluster, host: string): Concern[] {
   return [...findUnproven(cluster, host, cluster.findDirector(host)?.next)].map(([scheduler, pools]) => ({
     ...unpredictable,
@@ -48,7 +51,7 @@ export function judgeSchedulers(cluster: Cluster, host: string): Concern[] {
   }))
 }
 
-/** Before a reload, which hurts no client. */
+/** Returns a gap for each unproven scheduler, for a reload. That affects no client, so it is no concern. */
 export function listUntriedSchedulers(cluster: Cluster, host: string, next: DescribedModel): Gap[] {
   return [...findUnproven(cluster, host, next).keys()].map(scheduler =>
     makeGap(

@@ -1,4 +1,7 @@
-/** A server dies, or is stopped: a real server of IPVS, a back end of a proxy, or a host with several of them. */
+/**
+ * Predicts what happens if a server dies or is stopped: a real server of IPVS, a backend of a proxy, or a host with several
+ * of them.
+ */
 
 import { elsewhere, fix, groupAlike, inspect, unique } from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
@@ -27,7 +30,7 @@ import { findProgress, type Progress } from './stop/progress.ts'
 import { listSteps } from './stop/steps.ts'
 import type { Subject } from './subjects.ts'
 
-/** What the clients of the active directors get if a server stops answering. */
+/** Predicts what the clients of the active directors get if a server stops responding. */
 export function predictServerFailure(cluster: Cluster, host: Subject): Prediction {
   const first: Placed[] = listActivePlaces(cluster, host)
   const services: ServiceCourse[] = loseSubject(cluster, host)
@@ -52,7 +55,10 @@ export function predictServerFailure(cluster: Cluster, host: Subject): Predictio
   })
 }
 
-/** Whether the service of a server may be stopped now. It is only OK if that hurts nobody, so a script can wait for it. */
+/**
+ * Predicts whether the service of a server may be stopped.
+ * The result is only OK if no client is affected, so a script can wait for it.
+ */
 export function predictServerStop(cluster: Cluster, host: Subject): Prediction {
   const { name, addresses } = host
   const { isFilesOnly } = cluster
@@ -81,7 +87,7 @@ export function predictServerStop(cluster: Cluster, host: Subject): Prediction {
       ...judgeOrder(progress),
       ...judgeLeading(progress),
       ...concerns.filter(each => !isJudgedAgain(each, progress)),
-      // Its advice to drain first would cause an outage.
+      // The advice of `judgeWeights` to drain first would cause an outage.
       ...(progress.leading.some(({ isCertain }) => isCertain) ? [] : judgeWeights(progress, services)),
       ...(isFilesOnly ? [] : judgeClients(progress)),
       ...judgeOthers(progress, cluster),
@@ -99,7 +105,7 @@ export function predictServerStop(cluster: Cluster, host: Subject): Prediction {
   })
 }
 
-/** These concerns of a failure have their own wording for planned work, or a drain avoids them. */
+/** True for a concern of a failure that has its own wording for planned work, or that a drain avoids. */
 function isJudgedAgain(concern: Concern, { serving, leading }: Progress): boolean {
   const { rule, values, about } = concern
   if (rule === 'failure-would-go-unnoticed') return about.backEnds !== undefined
@@ -140,7 +146,7 @@ function describeLoss(courses: readonly ServiceCourse[], subject: Subject, clust
   return simulated.length === 0 ? text : `${describeRemoval(simulated, subject)}; ${text}`
 }
 
-/** What clients notice while the balancer still uses the dead server. */
+/** Describes what clients notice while the balancer still uses the dead server. */
 function describeMeantime(courses: readonly ServiceCourse[]): string {
   const changed = courses.filter(losesServer)
   if (!changed.some(({ outcome }) => outcome === 'served')) return ''
@@ -149,7 +155,7 @@ function describeMeantime(courses: readonly ServiceCourse[]): string {
   return `. ${Number.isFinite(findLongestNotice(changed)) ? 'Until then' : 'At first'}, some requests wait or fail`
 }
 
-/** `health checks remove web2 within 5 s, and 3 real servers remain` */
+/** Describes the removal, such as `health checks remove web2 within 5 s, and 3 real servers remain`. */
 function describeRemoval(services: readonly ServiceCourse[], { name, addresses }: Subject): string {
   const own = services.filter(({ before }) => before.some(each => addresses.includes(each)))
   if (own.length === 0) return `${name} gets no new clients anyway`
@@ -166,7 +172,7 @@ function describeRemoval(services: readonly ServiceCourse[], { name, addresses }
     : rest
 }
 
-/** The configuration has stood for a table that nobody has seen. */
+/** Returns a doubt for each director that has not sent its IPVS table, so that the simulation had to use its configuration. */
 function judgeTables({ isFilesOnly }: Cluster, places: readonly Placed[]): Concern[] {
   const unread = places.filter(({ director }) => !isFilesOnly && director.table === undefined)
   return groupAlike(unread, ({ director }) => director).map(own => {
@@ -205,7 +211,10 @@ function describeProgress({ host, uses, open, flows, sticky }: Progress, isSeen:
   return `${host.name} gets no new clients, ${isIdle ? 'and has no open connections' : 'but still has some from before'}`
 }
 
-/** UDP has no handshake that fails. A client that keeps its port also keeps its entry, and so its dead real server. */
+/**
+ * Reports UDP clients that stay on a dead real server.
+ * UDP has no handshake that fails, so a client that keeps its port also keeps its entry.
+ */
 function judgeFlows(courses: readonly ServiceCourse[], server: string): Concern[] {
   const keyOf = ({ flows, key }: ServiceCourse) => flows && `${flows} ${isForNames(key)}`
   return judgeGroups(courses, keyOf, group => {

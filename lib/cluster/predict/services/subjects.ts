@@ -1,4 +1,4 @@
-/** What can die or be stopped below the directors, and the pools that have it. */
+/** Lists the servers and hosts behind the directors that can die or be stopped, and the pools that contain them. */
 
 import {
   listPoolNames,
@@ -22,7 +22,7 @@ import { findLeaders } from '../moves.ts'
 export interface Subject
   extends Pick<RealServer, 'name' | 'addresses'>,
     Partial<Pick<RealServer, 'listens' | 'binding' | 'hasVipsElsewhere'>> {
-  /** The director that it is, if that has another name. */
+  /** The name of the director that is the same host, if that name differs. */
   readonly host?: string
 }
 
@@ -39,12 +39,12 @@ export interface Membership {
 
 type Entry = Pick<Membership, 'tree' | 'pool'> & { readonly server: Server }
 
-/** Each failure asks for these. */
+/** Caches the result of `indexEntries`, because each simulated failure needs it. */
 const knownEntries = new WeakMap<Cluster['trees'], ReadonlyMap<string | undefined, readonly Entry[]>>()
 const knownWebsites = new WeakMap<Tree['websites'], ReadonlyMap<string, readonly Website[]>>()
 const knownHolders = new WeakMap<Situation, ReturnType<typeof indexHolders>>()
 
-/** By the names of the servers, and by those of their hosts. */
+/** Indexes the servers of all pools by their names, and by those of their hosts. */
 function indexEntries({ trees }: Cluster): ReadonlyMap<string | undefined, readonly Entry[]> {
   return knownEntries.getOrInsertComputed(trees, () => {
     const entries = new Map<string | undefined, Entry[]>()
@@ -57,7 +57,7 @@ function indexEntries({ trees }: Cluster): ReadonlyMap<string | undefined, reado
   })
 }
 
-/** Each real server, each other server, and each other host that carries several of them. Directors are not among them. */
+/** Lists each real server, each other server, and each other host that carries several of them. Directors are not included. */
 export function listSubjects(cluster: Cluster): Subject[] {
   const { directors, realServers } = cluster
   const known = new Set<string | undefined>([...directors, ...realServers].map(({ name }) => name))
@@ -69,7 +69,7 @@ export function listSubjects(cluster: Cluster): Subject[] {
   return [...realServers, ...[...others].map(name => ({ name, addresses: [] }))]
 }
 
-/** The server or host behind a proxy that a word names: by its name, or by an address. */
+/** Finds the server or host behind a proxy that a word names, by its name or by an address. */
 export function findSubject(word: string, cluster: Cluster): Subject | undefined {
   const entries = indexEntries(cluster)
   const own: readonly Entry[] =
@@ -83,14 +83,14 @@ export function isPartOf({ name, host = name }: Subject): (server: Server) => bo
   return server => server.name === name || server.host === host
 }
 
-/** The directors that have the clients of a service in the situation of the cluster. Empty if that is unknown. */
+/** Returns the directors that have the clients of a service in the situation of the cluster. Empty if that is unknown. */
 export function listActive(cluster: Cluster, key: string): string[] {
   const { find } = knownHolders.getOrInsertComputed(cluster.situation, indexHolders)
   const leader = findLeaders(cluster).get(key) ?? cluster.index.findServices(key)[0]?.vip
   return find(leader ?? '').map(({ name }) => name)
 }
 
-/** On all directors whose keepalived may run. */
+/** Returns the pools that contain a subject, on all directors whose keepalived may run. */
 export function listMemberships(
   cluster: Cluster,
   subject: Subject,
@@ -121,7 +121,7 @@ export function listMemberships(
   )
 }
 
-/** The websites that lead to a pool. The key is absent if none has a name. */
+/** Returns the websites that lead to a pool. The key is absent if none has a name. */
 export function findWebsites({ websites }: Tree, { name }: Pool): Pick<ServiceCourse, 'websites'> {
   const own = knownWebsites.getOrInsertComputed(websites, groupByPool).get(name)
   const names: string[] = nameWebsites(own ?? [], new Set([name]))

@@ -1,4 +1,4 @@
-/** A director is ready if it would serve what the MASTER serves now. This compares their trees. */
+/** Judges whether the proxy of a standby would serve what that of the MASTER serves, by comparing their websites and pools. */
 
 import { hasServer, isUsable, listServing, type Pool, type Tree } from '@lvs/checks/balancers'
 import { elsewhere, fix, unique } from '@lvs/checks/core'
@@ -17,7 +17,10 @@ import { judgeFewer, listLacking } from './judge.ts'
 import { type Group, judgeGroups } from './outcomes.ts'
 import { findWebsites, listActive } from './subjects.ts'
 
-/** The simulation compares IPVS tables, and judgeStandbyFaults() reports an empty pool. */
+/**
+ * Reports the websites and servers that the new director lacks.
+ * The simulation compares IPVS tables, and `judgeStandbyFaults` reports an empty pool.
+ */
 export function judgeTakeover(moves: readonly Move[], cluster: Cluster): Concern[] {
   if (listProxyTrees(cluster).length === 0) return []
   const moved = new Map(
@@ -83,7 +86,7 @@ function reportMissing(group: Group): Concern {
   }
 }
 
-/** Any server may stand on a host that dies, as long as a proxy with clients has not shown its pools. */
+/** Returns a doubt if a proxy with clients has not shown its pools. Any of its servers may then run on the host that dies. */
 export function judgeUnknownPools(cluster: Cluster, host: string): Concern[] {
   return cluster.directors.flatMap(({ name, programs }) =>
     programs.flatMap(program => {

@@ -1,3 +1,8 @@
+/**
+ * Works out what a host does at boot by reading its units, network files, scripts and cron jobs. It runs none of them.
+ * The prediction of a reboot uses the result.
+ */
+
 import { networkFolders } from '@lvs/checks/core'
 import type { Interface } from '@lvs/checks/parsers'
 import type { Probes } from '@lvs/checks/probe'
@@ -35,7 +40,7 @@ export interface Known {
 /** The task of the commands that keepalived runs. */
 export const ofKeepalived = 'scripts of keepalived'
 
-/** No test has booted these. They may restore what they name. */
+/** Files whose effect was never tested with a real boot. They may restore what they mention. */
 const otherFiles: readonly string[] = [
   `${networkFolders.netplan}/*.yaml`,
   ...['network-scripts/ifcfg-*', 'network-scripts/route*', 'modules/*.modules'].map(
@@ -45,10 +50,13 @@ const otherFiles: readonly string[] = [
   ...['/etc/local.d/*.start', '/etc/udev/rules.d/*.rules', '/etc/tmpfiles.d/*.conf'],
 ]
 
-/** A VIP script is short. */
+/** Limits for the scripts in /usr/local. A VIP script is short. */
 const maxLocal = { files: 300, bytes: 16_000 }
 
-/** The kernel finds its hardware, and a container gets its veth from outside. */
+/**
+ * True for an interface that exists without configuration: the kernel finds its hardware, and a container gets its veth from
+ * outside.
+ */
 export const isGiven = ({ kind = 'veth' }: Interface): boolean => kind === 'veth'
 
 export async function readBoot(known: Known, probes: Probes, deadline: Deadline): Promise<Boot> {
@@ -90,7 +98,7 @@ export async function readBoot(known: Known, probes: Probes, deadline: Deadline)
 
 type Begin = (task: string, obstacle?: Obstacle) => BootCall
 
-/** The origin of all that a service does. undefined if the host does not have it. */
+/** Returns the origin of everything that a service does, or undefined if the host does not have it. */
 async function findOrigin(name: string, begin: Begin, { services }: Programs): Promise<BootCall | undefined> {
   const service = await services.explain(name)
   const failed: Obstacle | undefined = services.hasFailed(name) ? { reason: 'failed', name } : undefined
@@ -136,7 +144,7 @@ async function startScripts(begin: Begin, programs: Programs): Promise<void> {
   }
 }
 
-/** @param isShared each job names its user */
+/** Follows the @reboot jobs of a crontab. `isShared` is true if each job names its user. */
 async function runCronJobs(path: string, isShared: boolean, cron: Origin, programs: Programs): Promise<void> {
   const [text = '', about] = [await programs.files.read(path, 'cron'), await programs.files.describe(path)]
   const lines = listLines(text, path)
@@ -162,14 +170,14 @@ async function runCronJobs(path: string, isShared: boolean, cron: Origin, progra
   }
 }
 
-/** The words of each line that may start a unit in a way that the agent does not follow. */
+/** Returns the words of each line that may start a unit in a way that the agent does not follow. */
 function listNamedUnits(effects: readonly Effect[]): Set<string> {
   const words: Effect[] = effects.filter(({ kind, obstacle }) => kind === 'mention' && obstacle === undefined)
   const lines = [...Map.groupBy(words, ({ place }) => place).values()].map(line => namesOf(line))
   return new Set(lines.filter(line => /\bsystemctl\b.*\b(?:re)?start\b/.test(line.join())).flat())
 }
 
-/** Units and scripts that no boot starts. They show what somebody has started by hand. */
+/** Follows the units and scripts that no boot starts. They show what somebody has started by hand. */
 async function startDormant(known: Known, begin: Begin, programs: Programs): Promise<void> {
   const { files, services, called, effects } = programs
   const started = new Set(

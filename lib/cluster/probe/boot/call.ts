@@ -1,3 +1,5 @@
+/** The types with which the simulation of a boot passes from one command to the next. */
+
 import type { Runner } from '@lvs/checks/parsers'
 import type { Change } from '#parsers/boot/commands.ts'
 import type { Assignment } from '#parsers/boot/sysctl-files.ts'
@@ -8,6 +10,7 @@ import type { Services } from './units.ts'
 /** Whether a command succeeds. undefined if only a boot can show that. */
 export type Status = boolean | undefined
 
+/** The context in which a command runs at boot. */
 export interface BootCall extends Origin {
   readonly environment: ReadonlyMap<string, string>
   /** The number of scripts and functions that have led here. */
@@ -16,7 +19,7 @@ export interface BootCall extends Origin {
   readonly output?: string | undefined
 }
 
-/** Scripts, units and programs call each other through this. programs.ts implements it. */
+/** The interface through which scripts, units and programs call each other. programs.ts implements it. */
 export interface Programs {
   readonly effects: Effects
   readonly called: ReadonlySet<string>
@@ -32,7 +35,7 @@ export interface Programs {
   testFile(test: string, path: string): Promise<Status>
 }
 
-/** False if one condition fails. Otherwise undefined if one is unknown. */
+/** Returns false if one condition fails, undefined if one is unknown, and otherwise true. */
 export function allHold(conditions: readonly Status[]): Status {
   return conditions.includes(false) ? false : conditions.every(Boolean) || undefined
 }

@@ -2,12 +2,12 @@ import type { Flaw } from '@lvs/checks/parsers'
 import { type Change, listWords } from '#parsers/boot/commands.ts'
 import { listLines } from '#parsers/boot/lines.ts'
 
-/** The way on which a boot reaches a line. */
+/** How a boot reaches a line. */
 export interface Origin {
-  /** The unit, job or interface that it belongs to. Only effects of the same task have a known order. */
+  /** The unit, job or interface that the line belongs to. Only effects of the same task have a known order. */
   readonly task: string
   readonly place: string
-  /** The boot certainly reaches it, or would without the obstacle. */
+  /** True if the boot certainly reaches the line, or would without the obstacle. */
   readonly isSure: boolean
   readonly obstacle?: Obstacle | undefined
 }
@@ -29,13 +29,13 @@ export interface Obstacle extends Omit<Flaw, 'reason'> {
   readonly name: string
   /** The other value, the code of a character in hex, the engine of the container, or the program that manages the interface. */
   readonly detail?: string
-  /** Of a script with a flaw: nothing was found that runs it, so it may be an old copy. */
+  /** For a script with a flaw: true if nothing was found that runs it, so it may be an old copy. */
   readonly isUnused?: true
 }
 
 const maxEffects = 300_000
 
-/** All that a boot does, in the order in which the agent has found it. */
+/** Collects everything that a boot does, in the order in which the agent finds it. */
 export class Effects {
   readonly all: Effect[] = []
 
@@ -45,7 +45,7 @@ export class Effects {
         this.all.push({ ...each, task, place, isSure: isSure && !each.isUnsure, obstacle })
   }
 
-  /** The words of a command or a setting whose effect is unknown. */
+  /** Records the words of a command or a setting whose effect is unknown. */
   mention(text: string, origin: Origin): void {
     this.add(
       listWords(text).map(name => ({ kind: 'mention', name })),

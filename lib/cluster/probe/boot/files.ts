@@ -20,7 +20,7 @@ import { type Entry, listEntries, listLines } from '#parsers/boot/lines.ts'
 /** What a file is for. */
 export type Topic = 'units' | 'scripts' | 'cron' | 'network' | 'firewall' | 'openings' | 'marks' | 'sysctl'
 
-/** A place that may restore something, but that this user has not read. */
+/** A place that may restore something, but that this user could not read. */
 export interface Unread {
   readonly topic: Topic
   readonly problem: Failure
@@ -32,7 +32,7 @@ const bytesOfLine = 100
 /** Reads the files of a boot within limits, and keeps a list of those that it could not read. */
 export class BootFiles {
   readonly unread = new Map<string, Unread>()
-  /** The lines with a lookalike, by their place. */
+  /** The lines with a character that only looks like ASCII, by their place. */
   readonly pasted = new Map<string, PastedLine>()
   readonly probes: Probes
   readonly deadline: Deadline
@@ -47,12 +47,18 @@ export class BootFiles {
     this.deadline = deadline
   }
 
-  /** For a path that a script names. Behind the door, closed files stay closed after one that a user may change. */
+  /**
+   * The probes for a path that a script names.
+   * In the privileged helper, they only see what every user sees once a file that a user may change has been read.
+   */
   get limitedProbes(): Probes {
     return limitSight(this.probes, this.#distrust)
   }
 
-  /** In latin1. undefined for a program in machine code too. Without a topic, a failure does not matter. */
+  /**
+   * Reads a file as latin1. Returns undefined if that fails, or if the file is a binary.
+   * A failure is only recorded with a `topic`.
+   */
   async read(path: string, topic?: Topic): Promise<string | undefined> {
     if (this.#texts.size > max.files || this.#bytes > max.bytes || this.deadline.signal.aborted) {
       const text = this.deadline.signal.aborted
@@ -77,19 +83,19 @@ export class BootFiles {
     return this.#facts.getOrInsertComputed(path, () => this.probes.describeFile(path))
   }
 
-  /** The output of a program that has succeeded. */
+  /** Runs a program, and returns its output if it succeeds. */
   async ask(program: string, ...argv: readonly string[]): Promise<string | undefined> {
     const answer = await this.probes.command(program, argv, this.deadline)
     return answer.ok && answer.value.exitCode === 0 && !answer.value.cut ? answer.value.stdout : undefined
   }
 
-  /** The settings in files of systemd. */
+  /** Reads the settings in files of systemd. */
   async readEntries(paths: readonly string[], topic: Topic): Promise<Entry[]> {
     const texts = await Promise.all(paths.map(path => this.read(path, topic)))
     return paths.flatMap((path, at) => listEntries(listLines(texts[at] ?? '', path)))
   }
 
-  /** Notes that a list is longer than the check reads, so a fact that it does not find is unknown. */
+  /** Records that a list is longer than the check reads, so a fact that it does not find is unknown. */
   noteExcess(topic: Topic, limit: number, items: string): void {
     const problem = failure('malformed', `this host has more than the limit of ${limit} ${items}`)
     this.unread.set(items, { topic, problem })
@@ -103,7 +109,7 @@ export class BootFiles {
     return valueIfOk(names) ?? []
   }
 
-  /** The paths for a pattern in the last part. A path without a pattern may not exist. */
+  /** Expands a pattern in the last part of a path. A path without a pattern is returned even if it does not exist. */
   async expand(pattern: string, topic?: Topic): Promise<string[]> {
     const { dir, base } = posix.parse(pattern)
     if (!/[*?[]/.test(base)) return [pattern]
@@ -112,7 +118,10 @@ export class BootFiles {
       .map(name => posix.join(dir, name))
   }
 
-  /** The files `*.conf` of folders such as sysctl.d, by their names. A file hides those with its name in later folders. */
+  /**
+   * Lists the files `*.conf` of directories such as sysctl.d, sorted by name.
+   * A file hides those with its name in later directories.
+   */
   async listMerged(folders: readonly string[], topic: Topic, end = 'conf'): Promise<string[]> {
     const paths = new Map<string, string>()
     for (const folder of folders)

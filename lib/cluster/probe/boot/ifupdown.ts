@@ -1,3 +1,5 @@
+/** Follows what ifupdown does at boot: the stanzas of /etc/network/interfaces and their scripts. */
+
 import { posix } from 'node:path'
 import { networkFolders } from '@lvs/checks/core'
 import { addAddress, addGateway, type Change, makeInterface, raiseInterface } from '#parsers/boot/commands.ts'
@@ -9,10 +11,10 @@ import type { BootFiles } from './files.ts'
 import { usualPath } from './start-unit.ts'
 
 const folder: string = networkFolders.ifupdown
-/** run-parts, `source-directory` and the cron of Debian skip all other names. */
+/** Matches the file names that run-parts, `source-directory` and the cron of Debian accept. They skip all others. */
 export const plainName = /\/[\w-]+$/
 
-/** @param hardware the interfaces that udev reports, for allow-hotplug */
+/** Follows the start of ifupdown. `hardware` are the interfaces that udev reports, for allow-hotplug. */
 export async function startIfupdown(
   service: Origin,
   hardware: readonly string[],
@@ -61,7 +63,7 @@ async function readLines(path: string, files: BootFiles, seen: Set<string>): Pro
   return lines.flat()
 }
 
-/** Returns whether all its steps certainly succeed. */
+/** Follows ifup for one stanza. Returns true if all its steps certainly succeed. */
 async function raise(
   { name, method, options }: Stanza,
   origin: Origin,
@@ -125,6 +127,6 @@ const helperOptions: Readonly<Record<string, RegExp>> = {
   ifenslave: /^bond[-_](?:slaves|mode)$/,
   vlan: /^vlan[-_]raw[-_]device$/,
 }
-/** These scripts only set what a stanza asks for, or notify their daemon. */
+/** The hook scripts of packages. They only set what a stanza specifies, or notify their daemon. */
 const ofPackages =
   /\/(?:bridge|ifenslave|vlan|ip|ethtool|resolved|000resolvconf|chrony|ntpsec-ntpdate|postfix|openssh-server|wpasupplicant)$/

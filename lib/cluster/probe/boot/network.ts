@@ -1,3 +1,5 @@
+/** Follows what systemd-networkd, netplan and NetworkManager set up at boot. */
+
 import { posix } from 'node:path'
 import { networkFolders } from '@lvs/checks/core'
 import type { Interface } from '@lvs/checks/parsers'
@@ -14,7 +16,7 @@ const ofNetworkd: readonly string[] = ['/etc', '/run', '/usr/lib', '/lib'].map(
 )
 const maxProfiles = 100
 
-/** For each interface, systemd-networkd only applies the first file that matches. */
+/** Follows the start of systemd-networkd. For each interface, it only applies the first file that matches. */
 export async function startNetworkd(
   service: Origin,
   interfaces: readonly Interface[],
@@ -84,7 +86,10 @@ export async function startNetworkd(
   if (isGenerated && shown !== undefined) for (const path of closed) files.unread.delete(path)
 }
 
-/** A boot generates the files in /run again. They stay the same if nobody has changed those of netplan since. */
+/**
+ * True if the files that netplan has generated in /run are up to date.
+ * A boot generates them again, and they stay the same if nobody has changed those of netplan since.
+ */
 export async function isNetplanApplied(files: BootFiles): Promise<boolean> {
   const listTimes = async (...paths: string[]): Promise<number[]> =>
     (await Promise.all(paths.map(path => files.describe(path)))).map(each =>
@@ -98,7 +103,7 @@ export async function isNetplanApplied(files: BootFiles): Promise<boolean> {
   return generated.length > 0 && Math.max(...written) <= Math.min(...generated)
 }
 
-/** undefined for a condition that the agent does not know. */
+/** True if the [Match] section of a file fits an interface. undefined for a condition that the agent does not know. */
 function fits(entries: readonly Entry[], { name, mac = '', kind }: Interface): boolean | undefined {
   const conditions = Map.groupBy(
     entries.filter(({ key }) => key.startsWith('Match.')),
@@ -144,7 +149,7 @@ function readEntry({ key, value }: Entry, device: string): Change[] {
   ]
 }
 
-/** Only root may read the files of NetworkManager, but every user may ask it. */
+/** Follows the start of NetworkManager. Only root may read its files, but every user may query it with nmcli. */
 export async function startNetworkManager(service: Origin, programs: Programs): Promise<void> {
   const { files, effects } = programs
   const listed = await files.ask('nmcli', '-t', '-e', 'no', '-f', connectionFields, 'connection', 'show')

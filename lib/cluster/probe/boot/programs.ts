@@ -13,14 +13,17 @@ import { startUnit } from './start-unit.ts'
 import { type KernelFiles, sysctlConf } from './sysctl.ts'
 import type { Services } from './units.ts'
 
-/** A reboot empties these folders. */
+/** The directories that a reboot empties. */
 const lostPlace = /^\/(?:proc|sys|dev|run|var\/run|var\/lock|tmp)\//
 const systemFolder = /^(?:\/usr)?\/s?bin$/
 const shells = /^(?:ba|da)?sh$/
 const harmless = /^(?::|true|echo|printf|logger|touch|mkdir|cd|umask|log_\w+_msg)$/
 const maxSteps = 50_000
 
-/** What the programs of a boot do. It knows the forms that the tests have booted, and only notes the words of all others. */
+/**
+ * Interprets the commands of a boot without running them.
+ * It knows the forms that were tested with a real boot, and only records the words of all others.
+ */
 export class KnownPrograms implements Programs {
   readonly effects = new Effects()
   /** The scripts that something calls. */
@@ -40,7 +43,7 @@ export class KnownPrograms implements Programs {
     this.devices = new Set(devices)
   }
 
-  /** false if scripts call each other without an end. */
+  /** Counts one step. Returns false if the limit of steps or time is reached, as when scripts call each other endlessly. */
   takeStep(): boolean {
     if (++this.#steps === maxSteps) this.files.noteExcess('scripts', maxSteps, 'steps in its scripts')
     return this.#steps < maxSteps && !this.files.deadline.signal.aborted
@@ -71,7 +74,7 @@ export class KnownPrograms implements Programs {
     return path === false ? false : undefined
   }
 
-  /** Notes the changes, and returns whether the kernel accepts them. */
+  /** Records the changes, and returns whether the kernel accepts them. */
   apply(changes: readonly Change[], origin: Origin): Status {
     const [isReal, added] = [origin.obstacle === undefined, changes.filter(({ isUndone }) => !isUndone)]
     const addresses: Change[] = added.filter(({ kind }) => kind === 'address')
@@ -94,7 +97,7 @@ export class KnownPrograms implements Programs {
     return isLasting(path) ? this.files.read(path, obstacle === undefined ? 'scripts' : undefined) : undefined
   }
 
-  /** @param test as for the shell: `-x` */
+  /** Evaluates a file test of the shell, such as `-x`. */
   async testFile(test: string, path: string): Promise<Status> {
     const about = isLasting(path) ? await this.files.describe(path) : undefined
     if (!about?.ok) return about?.kind === 'missing' ? false : undefined
@@ -117,7 +120,7 @@ export class KnownPrograms implements Programs {
     return /^-[nz]$/.test(first) ? (second === '') === (first === '-z') : this.testFile(first, second)
   }
 
-  /** false if the program does not exist. */
+  /** Finds the path of a program. Returns false if it does not exist. */
   async #find(program: string, { environment }: BootCall): Promise<string | false | undefined> {
     const folders: string[] = (environment.get('PATH') ?? '').split(':').slice(0, 20)
     for (const path of program.includes('/') ? [program] : folders.map(each => `${each}/${program}`)) {
@@ -127,7 +130,7 @@ export class KnownPrograms implements Programs {
     return false
   }
 
-  /** undefined for a program or a form that the agent does not know. */
+  /** Interprets a known command. Returns undefined for a program or a form that the agent does not know. */
   async #runKnown(
     name: string,
     words: readonly string[],

@@ -1,3 +1,5 @@
+/** Finds the firewall rules that a boot loads: from iptables, nftables, netfilter-persistent, ufw and firewalld. */
+
 import { posix } from 'node:path'
 import { parseEnvironmentFile } from '@lvs/checks/parsers'
 import { unknown } from '#parsers/boot/expand-word.ts'
@@ -11,7 +13,7 @@ const families = [
   { program: 'ip6tables', version: '6', suffix: '6' },
 ] as const
 
-/** Notes the rules that a command loads into the packet filter. undefined for any other command. */
+/** Records the firewall rules that a command loads. Returns undefined for any other command. */
 export async function loadRules(
   name: string,
   words: readonly string[],
@@ -39,7 +41,7 @@ export async function loadRules(
   return { status: tool === 'nft' ? undefined : true }
 }
 
-/** @param text undefined if the agent does not know the rules */
+/** Records that a program loads rules. `text` is undefined if the agent does not know them. */
 function addRules(program: string, text: string | undefined, origin: Origin, { effects }: Programs): void {
   effects.add([{ kind: 'rules', name: program, value: text }], origin)
 }
@@ -91,7 +93,7 @@ async function readWithIncludes(
   return text === undefined || parts.includes(undefined) ? undefined : parts.join('\n')
 }
 
-/** As ufw-init-functions joins the files. */
+/** Records the rules of ufw, joined as ufw-init-functions joins its files. */
 async function loadUfw(call: BootCall, programs: Programs): Promise<void> {
   const texts = [
     await read('/etc/default/ufw', call, programs),
@@ -116,7 +118,7 @@ async function loadUfw(call: BootCall, programs: Programs): Promise<void> {
   programs.assign(parseSysctlFile((await programs.readLasting(path, origin)) ?? '', path), origin)
 }
 
-/** Only its direct rules. firewalld makes all others from its zones. */
+/** Records the direct rules of firewalld. It makes all others from its zones. */
 export async function loadFirewalld(origin: Origin, programs: Programs): Promise<void> {
   const place = '/etc/firewalld/direct.xml'
   const text: string = (await read(place, origin, programs))?.replace(/<!--.{0,2000}?-->/gs, '') ?? ''

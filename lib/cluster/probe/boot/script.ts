@@ -5,12 +5,15 @@ import { expandWord, unknown } from '#parsers/boot/expand-word.ts'
 import type { BootCall, Programs, Status } from './call.ts'
 import type { Origin } from './effect.ts'
 
-/** They change the course of a script in ways that the agent does not follow. */
+/** The commands that change the control flow of a script in ways that the agent does not follow. */
 const turning = /^(?:eval|trap|shift|read|break|continue|kill|alias|unset|getopts|set)$/
-/** They only define functions. */
+/** The included files that only define functions. */
 const libraries = /^(?:\/usr)?\/lib\/lsb\/init-functions$|^\/etc\/(?:rc\.d\/)?init\.d\/functions$/
 
-/** Follows a shell script with its arguments, but runs nothing. After a condition that it cannot decide, its commands are not sure. */
+/**
+ * Follows a shell script with its arguments, but runs nothing.
+ * After a condition that it cannot decide, the commands are uncertain.
+ */
 export class Script {
   readonly #programs: Programs
   readonly #call: BootCall
@@ -18,17 +21,17 @@ export class Script {
   readonly #variables: Map<string, string>
   readonly #exported: Set<string>
   readonly #functions = new Map<string, Statement>()
-  /** undefined for a command line, which has the place of its call. */
+  /** The path of the script. undefined for a command line, which has the place of its call. */
   #path: string | undefined
   #words: readonly string[]
   #isSure: boolean
   #depth: number
-  /** As after `set -e`. */
+  /** True after `set -e`. */
   #isStrict: boolean
   #end: 'exit' | 'return' | undefined
   #mayHaveExited = false
 
-  /** @param shell the program with its options */
+  /** `shell` is the program with its options. */
   constructor(programs: Programs, call: BootCall, shell: string, words: readonly string[]) {
     this.#programs = programs
     this.#call = call
@@ -59,7 +62,7 @@ export class Script {
     this.#mayHaveExited = true
   }
 
-  /** @param isTested its failure does not end a strict script */
+  /** Follows one statement. `isTested` is true if its failure does not end a strict script. */
   async #run(statement: Statement, isTested: boolean): Promise<Status> {
     if (this.#end !== undefined) return undefined
     if (!this.#programs.takeStep()) return this.#loseTrack()
@@ -129,7 +132,10 @@ export class Script {
     return this.#check(await this.#mayRun([first, ...rest], true), isTested)
   }
 
-  /** @param isFallback it runs after a failure, so its success is that of both */
+  /**
+   * Follows statements that may or may not run.
+   * `isFallback` is true if they run after a failure, so that their success is that of both.
+   */
   async #mayRun(statements: readonly Statement[], isTested: boolean, isFallback = false): Promise<Status> {
     if (this.#end !== undefined) return undefined
     let staysSure: boolean = this.#isSure

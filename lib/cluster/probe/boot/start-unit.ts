@@ -6,7 +6,7 @@ import type { Unit } from './units.ts'
 
 export const usualPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
-/** A start by hand does not show that these succeed at boot. */
+/** Settings that may prevent a start at boot. A start by hand does not show that they succeed then. */
 const mayPreventStart =
   /^Service\.(?:ExecCondition=|(?:ExecStartPre=(?!-|\S*(?:mkdir|rm) ).*|ExecStart=)\/(?:run|tmp)\/)/
 
@@ -17,7 +17,7 @@ const fileTests: Readonly<Record<string, string>> = {
   FileIsExecutable: '-x',
 }
 
-/** Notes what a unit or an init script does when it starts. */
+/** Records what a unit or an init script does when it starts. */
 export async function startUnit(
   name: string,
   from: Origin & { depth: number },

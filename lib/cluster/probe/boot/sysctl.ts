@@ -1,17 +1,19 @@
+/** Reads the sysctl settings and the kernel modules that a host applies at boot. */
+
 import { listLines } from '#parsers/boot/lines.ts'
 import { type Assignment, parseSysctlFile } from '#parsers/boot/sysctl-files.ts'
 import type { BootFiles } from './files.ts'
 
 export const sysctlConf = '/etc/sysctl.conf'
 
-/** By their rank. A reboot empties those in /run. */
+/** Returns the directories with this name, by precedence. Those in /run are left out, because a reboot empties them. */
 const inAll = (folder: string): string[] =>
   ['/etc', '/usr/local/lib', '/usr/lib', '/lib'].map(root => `${root}/${folder}`)
 
 export interface KernelFiles {
-  /** In the order in which the boot applies them. */
+  /** The settings, in the order in which the boot applies them. */
   readonly assignments: readonly Assignment[]
-  /** Those of /etc/sysctl.conf. systemd only reads this file through a link in sysctl.d. */
+  /** The settings of /etc/sysctl.conf. systemd only reads this file through a link in sysctl.d. */
   readonly ofSysctlConf: readonly Assignment[]
   /** The modules that are loaded before the settings are applied, with their places. */
   readonly modules: ReadonlyMap<string, string>

@@ -6,12 +6,12 @@ import type { BootFiles } from './files.ts'
 export interface Unit extends UnitFile {
   readonly name: string
   readonly path: string
-  /** The same for all aliases of a unit. */
+  /** An id that is the same for all aliases of a unit. */
   readonly identity: string
   readonly isMasked: boolean
 }
 
-/** By their rank. A reboot empties /run/systemd/system, but the generators write their files again. */
+/** The directories of units, by precedence. A reboot empties /run/systemd/system, but the generators write their files again. */
 const folders: readonly string[] = [
   '/etc/systemd/system',
   '/run/systemd/generator',
@@ -21,8 +21,9 @@ const runlevels: readonly string[] = ['2', '3', '4', '5'].map(level => `/etc/rc$
 const maxUnits = 2_000
 
 /**
- * The services of a host, and which of them a boot starts. It follows the files, because systemd only knows those that
- * it has loaded, and counts links in /run. systemd adds how each unit has fared in this boot.
+ * The services of a host, and which of them a boot starts.
+ * It follows the files, because systemd only knows the units that it has loaded, and counts links in /run.
+ * systemd only adds the result of each unit in this boot.
  */
 export class Services {
   /** The units that a boot starts, by their names. */
@@ -56,7 +57,7 @@ export class Services {
     return services
   }
 
-  /** A start that has not ended counts too. */
+  /** True if a unit has failed in this boot, or its start has not ended. */
   hasFailed(name: string): boolean {
     return /^Result=(?!success)|^ActiveState=activating|^LoadState=(?:error|bad-setting)/m.test(
       this.#states.get(name) ?? '',
@@ -72,7 +73,10 @@ export class Services {
     return [path, `${path}.sh`].find(each => this.initScripts.has(each))
   }
 
-  /** The file that starts a service at boot, or why it does not start. undefined if the host does not have this service. */
+  /**
+   * Returns the file that starts a service at boot, and any reason why it does not start.
+   * Returns undefined if the host does not have this service.
+   */
   async explain(name: string): Promise<{ readonly path: string; readonly obstacle?: Obstacle } | undefined> {
     const unit = await this.load(name)
     if (unit !== undefined) {
@@ -87,7 +91,7 @@ export class Services {
       : { path, obstacle: { reason: 'init script disabled', name: path } }
   }
 
-  /** The names of all services that have a file. */
+  /** Returns the names of all services that have a file. */
   async listNames(inFolders: readonly string[] = folders): Promise<string[]> {
     const names = this.hasSystemd
       ? await Promise.all(inFolders.map(each => this.#files.list(each, 'units')))

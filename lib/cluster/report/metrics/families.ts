@@ -3,7 +3,7 @@ import type { Rates } from '../rates.ts'
 
 export const roleNumbers = { stopped: 0, BACKUP: 1, MASTER: 2, FAULT: 3 } as const
 
-/** The metrics of `lvs-checks status`, with their help. */
+/** The metrics of `lvs-checks status`, with their help texts. */
 export const families = {
   lvs_cluster_state: `State of the whole cluster: ${stateNumbers}.`,
   lvs_cluster_clients_state: `Do clients get their service? ${stateNumbers}.`,
@@ -72,7 +72,7 @@ export const families = {
 
 export type ClusterSample = Sample<keyof typeof families>
 
-/** One sample for each value that is known. */
+/** Returns one sample for each value that is known. */
 export function listKnown(
   labels: Labels,
   values: Readonly<Partial<Record<ClusterSample['name'], number | boolean | undefined>>>,

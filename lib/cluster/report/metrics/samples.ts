@@ -1,4 +1,4 @@
-/** A cluster as series for Prometheus. Prometheus sets the label `instance` itself, so no series has it. */
+/** Converts a cluster into series for Prometheus. Prometheus sets the label `instance` itself, so no series has it. */
 
 import { splitAddress } from '@lvs/checks/balancers'
 import { formatEndpoint } from '@lvs/checks/core'
@@ -18,7 +18,7 @@ import { type Summary, summarizeCluster } from '../summary.ts'
 import { type ClusterSample, listKnown, listRateSamples, roleNumbers } from './families.ts'
 import { listTreeSamples } from './trees.ts'
 
-/** keepalived only acts after `fall` failures. */
+/** Whether each state of a tracker counts as up. keepalived only acts after `fall` failures. */
 const isTrackerUp: Readonly<Record<TrackerState['state'], boolean | undefined>> = {
   succeeds: true,
   'begins to fail': true,
@@ -168,7 +168,7 @@ export function listIpvsSamples(cluster: Cluster): ClusterSample[] {
   ]
 }
 
-/** A large cluster first loses the entries of its standbys, then those that are up. */
+/** Limits the entries. A large cluster first loses those of its standbys, then those that are up. */
 function chooseEntries(all: readonly Entry[]): readonly Entry[] {
   if (all.length <= maxEntries) return all
   const active = all.filter(({ table }) => table.isActive)

@@ -1,4 +1,7 @@
-/** The websites, pools and servers of each director as series. A virtual server is one website and one pool, both without a name. */
+/**
+ * Converts the websites, pools and servers of each director into series.
+ * A virtual server is one website and one pool, both without a name.
+ */
 
 import {
   hasServer,
@@ -16,7 +19,10 @@ import type { Branch } from '#model/parts.ts'
 import { indexRates, type RatesOfParts } from '../rates.ts'
 import { type ClusterSample, listKnown, listRateSamples } from './families.ts'
 
-/** A larger cluster first loses the series of its single servers, and then those of its standbys. */
+/**
+ * The most servers or pools that get series.
+ * A larger cluster first loses the series of its single servers, and then those of its standbys.
+ */
 const maxParts: number = 5_000
 
 const numbers: Readonly<Record<Seen, boolean | undefined>> = { yes: true, no: false, unknown: undefined }

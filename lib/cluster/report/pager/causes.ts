@@ -10,10 +10,10 @@ import type { Explanation } from '../explanation.ts'
 import type { Summary } from '../summary.ts'
 import { labelLaterStep, makeStep } from '../words/steps.ts'
 
-/** A concern is a weakness of the next failover, or a doubt that no check reports. */
+/** A fault, or a concern: a failover risk, or a doubt that no check reports. */
 export type Cause = Fault | Concern<string, KnownValues | ConcernValues>
 
-/** The cause is undefined if the check cannot tell, although nothing has failed. */
+/** The levels of each cause. The cause is undefined if the check cannot decide, although nothing has failed. */
 export type LevelsByCause = ReadonlyMap<Cause | undefined, Levels>
 
 export type CauseWords = Pick<Explanation, 'reason' | 'background' | 'steps' | 'details'>
@@ -22,7 +22,7 @@ export function isFault(cause: Cause | undefined): cause is Fault {
   return cause !== undefined && 'alike' in cause
 }
 
-/** What programs read about a cause. The `about` of a fault covers all hosts that have it. */
+/** Returns the machine-readable data of a cause. The `about` of a fault covers all hosts that have it. */
 export function identify(cause: Cause): Pick<Finding, 'clients' | 'values'> & { rule: RuleId; about: About } {
   const { rule, values } = isFault(cause) ? cause.cause : cause
   return {
@@ -54,7 +54,7 @@ export function selectKeys<Item>(all: Iterable<readonly [Item, Levels]>, keys: L
   return dropEmpty([...all].map(([item, own]) => [item, new Map([...own].filter(([key]) => keys.has(key)))]))
 }
 
-/** The worst first, and of these the new ones. Otherwise the order of the diagnosis stays. */
+/** Sorts items worst first, and of equal ones the new ones first. Otherwise the order of the diagnosis stays. */
 export function rank<Item>(all: Iterable<readonly [Item, Levels]>, notified: Levels): Map<Item, Levels> {
   const rated = [...all].map(([item, levels]) => {
     const worst: number = weigh(findWorst(levels.values()))

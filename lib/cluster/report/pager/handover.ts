@@ -1,4 +1,7 @@
-/** With --handover, each result carries what its alarms rest on. Icinga 2 copies it to the node that may run the next check. */
+/**
+ * With --handover, each result carries the state that its alarms are based on.
+ * Icinga 2 copies it to the node that may run the next check.
+ */
 
 import type { Cluster } from '#model/cluster.ts'
 import type { Finding } from '#rules/findings.ts'
@@ -8,7 +11,7 @@ import type { Occurrence, Question } from '#wire/occurrences.ts'
 import { identifyVisit, makeBadTest } from '#wire/website-answers.ts'
 import type { Visit, WebsiteAnswer } from '#wire/websites.ts'
 
-/** Adds the line for the next node. A run without a look repeats the last one. */
+/** Adds the line for the next node. A run without a snapshot repeats the last line. */
 export function handOver(finding: Finding, cluster: Cluster, { about, handover }: ClusterOptions): Finding {
   if (!handover || about === undefined) return finding
   const { terms, observer, sightings, websites, usedPools = [], ended } = cluster
@@ -25,7 +28,10 @@ export function handOver(finding: Finding, cluster: Cluster, { about, handover }
   return addHandover(finding, { term, packed })
 }
 
-/** The two questions run on different nodes. So each only carries its own occurrences, and never replaces those of the other. */
+/**
+ * True if the service for this question must hand over an occurrence.
+ * The two questions run on different nodes, so each carries only its own occurrences, and never replaces those of the other.
+ */
 function isNeeded({ kind, alarms, after }: Occurrence, about: Question): boolean {
   switch (kind) {
     case 'alarm':
@@ -42,7 +48,7 @@ function isNeeded({ kind, alarms, after }: Occurrence, about: Question): boolean
     case 'source':
       return (about === 'clients' ? alarms : after) !== undefined
     case 'problem':
-      // It belongs to the changes of the settings, which stay on their node.
+      // This kind belongs to the changes of the settings, which stay on their node.
       return false
   }
 }

@@ -1,4 +1,8 @@
-/** Results that must not change the state. A monitoring host that sees nothing reports that once, through the service Clients. */
+/**
+ * Builds the results that must not change the state of a service.
+ * A monitoring host that can check nothing reports that once, through the service Clients.
+ */
+
 import { type Action, inspect } from '@lvs/checks/core'
 import { state } from '@lvs/plugin'
 import { formatPhrase } from '@lvs/plugin/text'
@@ -14,7 +18,7 @@ function repeatMemory({ receipt, memory }: Previous): string | undefined {
   return receipt ?? (memory && writeMemory(memory))
 }
 
-/** The main service keeps the state about which it has notified. */
+/** Returns a result with which the main service keeps the state about which it has notified. */
 export function holdState(previous: Previous, reason: string): Finding {
   const [last = 'OK'] = previous.isHard ? previous.states : []
   const finding: Finding = state(
@@ -24,7 +28,10 @@ export function holdState(previous: Previous, reason: string): Finding {
   return last === 'OK' ? finding : { ...finding, memory: repeatMemory(previous) }
 }
 
-/** Harm to clients that is too new for a PROBLEM still forbids a RECOVERY. @param status the command that shows it */
+/**
+ * Keeps the alarm if clients are affected by a failure that is too new for a PROBLEM. That still forbids a RECOVERY.
+ * `status` is the command that shows it.
+ */
 export function holdAlarm(previous: Previous, { brief = [] }: Cluster, status: string): Finding | undefined {
   const [last] = previous.states
   const harm = brief.find(({ place }) => place === 'service')
@@ -34,7 +41,7 @@ export function holdAlarm(previous: Previous, { brief = [] }: Cluster, status: s
   return { ...state(last, makeRobust(text), { actions }), memory: repeatMemory(previous) }
 }
 
-/** @param finding it reports that the overload has left no result */
+/** Returns the result for an overloaded monitoring host. `finding` reports that the overload has left no result. */
 export function judgeOverload(
   finding: Finding,
   { previous, about, alarm, handover }: ClusterOptions,

@@ -1,3 +1,5 @@
+/** Writes the results of the monitoring services that notify (`--about`), and of their numbered services. */
+
 import { type Action, inspect, type NonEmpty, unique } from '@lvs/checks/core'
 import { type State, state } from '@lvs/plugin'
 import { count, formatPhrase, isContinuation, upperFirst } from '@lvs/plugin/text'
@@ -32,15 +34,15 @@ import { askAboutRedundancy, describeBlindness } from './redundancy.ts'
 
 const maxListed = 10
 
-/** An answer, with the command that shows all its details. */
+/** An answer of the pager, with the command that shows all its details. */
 interface Writer extends PagerAnswer {
   readonly status: string
   readonly summary: Summary
-  /** Otherwise it is for `-v` or JSON, which omit nothing. */
+  /** True for a short notification. Otherwise the text is for `-v` or JSON, which omit nothing. */
   readonly isMail: boolean
 }
 
-/** The verdict for `--about`. */
+/** Returns the verdict for `--about`. */
 export function judgeQuestion(summary: Summary, options: ClusterOptions): Finding {
   const { about, previous } = options
   const blindness: string | undefined = about === 'redundancy' ? describeBlindness(summary) : undefined
@@ -61,7 +63,7 @@ export function judgeQuestion(summary: Summary, options: ClusterOptions): Findin
   return { ...finding, state: news.state, memory }
 }
 
-/** Bad news about clients would contradict the state OK, so the first line has none. */
+/** Reports that there is no alarm. The first line mentions no failures of clients, which would contradict the state OK. */
 function reportCalm(writer: Writer, isAboutClients: boolean): Finding {
   const { cluster, basis } = writer.summary
   const [who] = writer.describeWho(new Map())
@@ -76,7 +78,7 @@ function reportCalm(writer: Writer, isAboutClients: boolean): Finding {
   })
 }
 
-/** The faults that cause no alarm. */
+/** Lists the faults that cause no alarm. */
 function listExcused({ summary, held = [], traces = [], isMail }: Writer): string[] {
   return [
     ...summary.planned.slice(0, maxListed).map(each => `planned: ${summary.explain(each).reason[0]}`),
@@ -84,7 +86,7 @@ function listExcused({ summary, held = [], traces = [], isMail }: Writer): strin
   ]
 }
 
-/** The results of the numbered services, until the next run of the main one. */
+/** Writes the results of the numbered services, which hold until the next run of the main one. */
 function writeNotices(
   { turns, told: notified, over }: News,
   { memory, states }: Previous,
@@ -105,7 +107,7 @@ function writeNotices(
     const alarms = selectKeys(writer.alarms, own)
     if (turn === 'ended') return recover(who => writer.describeEnd(over, who))
     if (turn === 'moved') return recover(describeMove)
-    // It must not miss the text of its recovery.
+    // The numbered service must not miss the text of its recovery.
     if (turn === 'idle') return isShown ? last : undefined
     if (last === undefined || last.state === 'OK')
       return { state: writer.stateOf(own), ...writeAbout(alarms) }
@@ -114,7 +116,7 @@ function writeNotices(
   })
 }
 
-/** @param begin makes the beginning of the line from the sentence about clients */
+/** Reports the alarms, worst first. `begin` makes the beginning of the line from the sentence about clients. */
 function reportAlarms(
   alarms: LevelsByCause,
   notified: Levels,
@@ -159,7 +161,7 @@ function reportAlarms(
   const steps: readonly NextStep[] = cause === undefined ? [] : listOwnSteps(words, writer)
   const stepLines: Line[] = writeStepLines(steps, writer.status)
   const step: string | undefined = stepLines[0]?.text
-  // The usual mail of Nagios has only the first line.
+  // The default notification of Nagios has only the first line.
   const whole: string | undefined = step && `${makeRobust(line)}. ${upperFirst(step)}`
   const needsNextLine: boolean = Boolean(isContinuation(rest[0]) || words.details.inquiry?.isLead)
   const hasStep: boolean = whole !== undefined && whole.length <= usualFreeLength && !needsNextLine
@@ -202,7 +204,10 @@ function reportAlarms(
   }
 }
 
-/** The words for the cause of these harms. If only connections show it, they must not name those of an older outage. */
+/**
+ * Returns the text for the cause of these failures.
+ * If only connections show it, the text must not name those of an older outage.
+ */
 function focus(cause: Cause | undefined, harms: readonly Harm[], summary: Summary): CauseWords {
   const whole: CauseWords = explainCause(cause, summary)
   if (!isFault(cause) || cause.shared) return whole
@@ -217,14 +222,14 @@ function report(cause: Cause | undefined, level: State, text: string): Finding {
   return { ...state(level, text), ...(cause && identify(cause)) }
 }
 
-/** An unrelated fault must not look like the cause of an outage. */
+/** Returns the wordings of a reason, with a prefix for an unrelated fault. That must not look like the cause of an outage. */
 function writeReason(cause: Cause | undefined, { reason }: CauseWords, writer: Writer): NonEmpty<string> {
   const [whole, ...shorter] = reason
   const start: string = cause && writer.isUnrelated?.(cause) ? 'Another fault: ' : ''
   return [start + whole, ...shorter.map(each => start + each)]
 }
 
-/** There is always one thing to do. */
+/** Returns the steps of a cause, or else the step to run `status`, so that there is always one thing to do. */
 function listOwnSteps({ steps }: CauseWords, { status }: Writer): readonly NextStep[] {
   const action: Action = { ...inspect('Run', status), isSelfEvident: true }
   return steps.length > 0 ? steps : [makeStep('next step on the monitoring host', action, true)]

@@ -1,16 +1,21 @@
+/** Formats text and commands so that they arrive unchanged in a notification of Nagios, and fit into its few lines. */
+
 import type { Action } from '@lvs/checks/core'
 import { formatAction, isContinuation, numberCommands } from '@lvs/plugin/text'
 import { fitLines, type Line, listTexts, makeLines } from '../words/budget.ts'
 import { beginSentence } from '../words/first-line.ts'
 import { listStepLines, type NextStep } from '../words/steps.ts'
 
-/** Nagios removes or replaces these by default, its mail command misreads a backslash, and `…` shows a cut. */
+/**
+ * The characters that do not survive a notification.
+ * Nagios removes or replaces these by default, its mail command misreads a backslash, and `…` shows a cut.
+ */
 const fragile = /[`~$&|'"<>;\\\u2026]/
 
 const maxStepLength = 200
 const maxCommands = 3
 
-/** A text that every monitoring system passes on as it is. */
+/** Returns a sentence that every monitoring system passes on unchanged. */
 export function makeRobust(text: string): string {
   return beginSentence(removeFragile(text))
 }
@@ -19,10 +24,10 @@ function removeFragile(text: string): string {
   return text.replaceAll(';', ',').replace(/[`~$&|'"<>\\]/g, '')
 }
 
-/** The first line, `more:` and `checked at` are the other three of six lines. */
+/** The most lines in the body of a notification. The first line, `more:` and `checked at` are the other three of six. */
 export const maxBodyLines: number = 3
 
-/** The lines below the first one. At most one of them comes before the step. */
+/** Chooses and orders the lines below the first one. At most one of them comes before the step. */
 export function fitMail(lines: readonly Line[]): string[] {
   const kept: Line[] = fitLines(lines, maxBodyLines)
   const [first, second, step] = kept
@@ -41,10 +46,7 @@ export function writeStepLines(steps: readonly NextStep[], status: string): Line
   return listStepLines(steps, each => writeLabelledStep(each, status))
 }
 
-/**
- * An action whose commands arrive unchanged.
- * @param status the command that shows all actions in a terminal
- */
+/** Writes an action so that its commands arrive unchanged. `status` is the command that shows all actions in a terminal. */
 export function writeStep({ command, ...action }: Action, status: string): string {
   const words: string = formatAction(action)
   const step: string | undefined = joinRobustly(command === undefined ? words : `${words}: `, command)
@@ -52,7 +54,7 @@ export function writeStep({ command, ...action }: Action, status: string): strin
   return action.isLasting ? makeRobust(words) : `To see what to do, ${pointTo(status)}`
 }
 
-/** The same with the label that `status` prints. */
+/** Like `writeStep`, with the label that `status` prints. */
 function writeLabelledStep({ label, lead, command, action }: NextStep, status: string): string {
   const step: string | undefined = joinRobustly(lead, command)
   if (step !== undefined) return `${removeFragile(label)}: ${step}`
@@ -63,7 +65,7 @@ function writeLabelledStep({ label, lead, command, action }: NextStep, status: s
   return `${removeFragile(label)}: ${words}${action.isLasting ? '' : `. For the command, ${pointTo(status)}`}`
 }
 
-/** undefined if a mail would change the step, or if it is too long. */
+/** Joins the words and the command of a step. Returns undefined if a notification would change it, or if it is too long. */
 function joinRobustly(words: string, command?: string): string | undefined {
   // Without quotes in any part, these characters can only separate commands.
   const commands: string[] = command?.split(/; | && /) ?? []

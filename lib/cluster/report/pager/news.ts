@@ -1,3 +1,8 @@
+/**
+ * Assigns new alarms to the main service and the numbered services (`--alarm`), so that each new problem causes one
+ * notification. A key identifies one alarm across runs.
+ */
+
 import { unique } from '@lvs/checks/core'
 import type { State } from '@lvs/plugin'
 import type { Fault } from '#model/fault.ts'
@@ -7,29 +12,34 @@ import { joinLevels, type Levels, weigh } from '#wire/levels.ts'
 import { alarmCount, type LostKey, type Memory, type Previous } from '#wire/memory.ts'
 import { isFault, type LevelsByCause } from './causes.ts'
 
-/** What one run has found. */
+/** The alarms that the current run has found. */
 export interface Present {
   readonly alarms: LevelsByCause
   readonly levels: Levels
-  /** The state that some of these levels mean together. */
+  /** Returns the service state that results from a subset of the levels. */
   stateOf(levels: Levels): State
-  /** The run cannot tell whether this has ended. */
+  /** True if the run cannot tell whether the alarm with this key has ended. */
   isHidden(key: string): boolean
 }
 
-/** What a numbered service must do. `moved`: it is needed for news, so the main service takes over its alarm. */
+/**
+ * What a numbered service must report.
+ * `moved`: the service is needed for a new alarm, so the main service takes over its present one.
+ */
 export type Turn = 'idle' | 'alarm' | 'ended' | 'moved'
 
+/** Which service reports which alarm, with the state to save for the next run. */
 export interface News extends Omit<Memory, 'notices'> {
-  /** For the numbered services. */
+  /** The action of each numbered service. */
   readonly turns: readonly Turn[]
-  /** The keys whose end they report. */
+  /** The keys whose end the numbered services report. */
   readonly over: readonly string[]
 }
 
 /**
- * Decides which service notifies. A monitoring system only notifies if a state changes, and an acknowledgement stops even
- * that. So each piece of news gets a service that is OK. A change counts once two runs in a row have seen it.
+ * Decides which service notifies.
+ * A monitoring system only notifies if a state changes, and an acknowledgement stops even that.
+ * So each new alarm gets a service that is OK. A change counts once two runs in a row have seen it.
  */
 export function findNews(
   { alarms, levels, stateOf, isHidden }: Present,
@@ -65,10 +75,10 @@ export function findNews(
   const successor = numbered.findLast(at => isBusy(at) && hasNotified(at))
   if (!isBusy(0) && ended.length > 0 && successor !== undefined) release(successor, 'ended')
 
-  // Each change between two states of a problem notifies again.
+  // Each change between two non-OK states notifies again.
   const isCertain = seenState === 'CRITICAL' || seenState === memory?.seenState
   const state = isCertain ? seenState : (memory?.state ?? seenState)
-  // The next run knows whether the main service has sent the news with its new state.
+  // If the state changes, the next run knows whether the main service has notified about the new alarms with it.
   const isNew = (key: string, level: State | undefined) =>
     state === memory?.state && weigh(level) > weigh(all.get(key))
   const news = new Map([...levels].filter(([key, level]) => isNew(key, level) && isNew(key, before.get(key))))
@@ -78,14 +88,14 @@ export function findNews(
     turns[free] = 'alarm'
   } else if (news.size > 0 && numbered.every(at => isBusy(at) && hasNotified(at))) release(1, 'moved')
 
-  // The mail about a fault that has stayed is enough: it no longer names the others.
+  // The notification about a remaining fault is enough: it does not name the faults that have ended.
   const [over, open] = turns.includes('ended') ? [ended, []] : [[], followed.hasLeftover ? [] : ended]
   const isChanging =
     levels.size !== before.size || [...levels].some(([key, level]) => before.get(key) !== level)
   return { ...now, ...(isChanging && { isChanging }), state, told, ended: open, turns: turns.slice(1), over }
 }
 
-/** What each service has notified about. Without a memory nothing is known, so everything is news. */
+/** Returns the alarms that each service has notified about. Without saved state, every alarm is new. */
 export function listNotified({ memory, stamp, isHard, states }: Previous): Levels[] {
   const told = Array.from({ length: alarmCount }, (_, at): Levels => memory?.told[at] ?? new Map())
   if (memory === undefined || !isHard || states[0] === 'OK') return told
@@ -97,13 +107,13 @@ export function listNotified({ memory, stamp, isHard, states }: Previous): Level
   return told.with(0, joinLevels([told[0], own]))
 }
 
-/** A numbered service is done with a key once the main one has told as much. */
+/** Removes a key from a numbered service once the main service has notified about it at the same or a worse level. */
 function keepWorse(told: readonly Levels[]): Levels[] {
   const isWorse = ([key, level]: readonly [string, State]) => weigh(level) > weigh(told[0]?.get(key))
   return told.map((each, at) => (at === 0 ? each : new Map([...each].filter(isWorse))))
 }
 
-/** Lowers or removes what has become better, so that it is news if it comes back. */
+/** Lowers or removes the notified alarms that have improved, so that they notify again if they come back. */
 function relax(told: Levels, lasting: Levels, isHidden: Present['isHidden']): Levels {
   return new Map(
     [...told].flatMap(([key, state]): [string, State][] => {
@@ -114,20 +124,24 @@ function relax(told: Levels, lasting: Levels, isHidden: Present['isHidden']): Le
   )
 }
 
-/** The pools of a shared cause fall and recover one by one. That sends no mail, but a fault that stays after the repair does. */
-
-/** The slowest pool may need so long to follow the first one, down or up. */
+/**
+ * The maximum time by which the slowest pool of a shared cause follows the first one, down or up.
+ * Pools that fall and recover one by one send no notification, but a fault that stays after the repair does.
+ */
 const maxLagMs: number = 120_000
 
 interface Followed {
   /** What each service counts as notified. */
   readonly told: Levels[]
   readonly lost: readonly LostKey[]
-  /** A fault has stayed after the repair of a shared cause. Its keys have left `told`, so they are news. */
+  /** True if a fault remains after the repair of a shared cause. Its keys are removed from `told`, so they notify again. */
   readonly hasLeftover: boolean
 }
 
-/** @param before from the last run */
+/**
+ * Tracks the pools of a shared cause, which fail and recover one by one.
+ * That sends no notification, but a fault that remains after the repair does. `before` is the result of the last run.
+ */
 function followSharedCauses(
   alarms: LevelsByCause,
   notified: readonly Levels[],
@@ -176,7 +190,11 @@ function identifyPart({ shared }: Fault): string | undefined {
   return shared && `${shared.kind} ${shared.name}`
 }
 
-/** A server that answers with an error has a fault of its own. Any other failure may only be late. */
+/**
+ * True if the fault remains after the repair of its shared cause.
+ * A server that responds with an error has a fault of its own.
+ * Any other failure counts after `maxLagMs`, because its recovery may only be late.
+ */
 function isLeftover({ cause }: Fault, traces: readonly (LostKey | undefined)[], now: number): boolean {
   if (hasTrait(cause.rule, 'of traffic') || !traces.some(each => each?.began !== undefined)) return false
   const manner = findManner(cause)
@@ -186,7 +204,10 @@ function isLeftover({ cause }: Fault, traces: readonly (LostKey | undefined)[], 
   return traces.every(each => each?.left !== undefined && (answers || now - each.left >= maxLagMs))
 }
 
-/** The service that has just notified about one of the fresh keys takes the others too, unless they are worse. */
+/**
+ * Adds the other alarms of a shared cause to the service that has just notified about one of the `fresh` keys, unless they
+ * are worse.
+ */
 function addFollowers(told: readonly Levels[], levels: Levels, fresh: readonly string[]): Levels[] {
   const all: Levels = joinLevels(told)
   const first: Levels | undefined = told.find(each => fresh.some(key => each.has(key)))

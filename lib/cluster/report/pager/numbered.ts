@@ -1,15 +1,23 @@
+/**
+ * Computes the result of a numbered service (`--alarm`), which notifies about a further problem while the main service is
+ * already in alarm.
+ */
+
 import { fix, inspect } from '@lvs/checks/core'
 import { state } from '@lvs/plugin'
 import type { Finding } from '#rules/findings.ts'
 import type { Previous } from '#wire/memory.ts'
 import { makeRobust } from './mail.ts'
 
-/** While a numbered service and its main service are OK. It promises nothing: a service is also OK before its first check. */
+/**
+ * The output while a numbered service and its main service are OK.
+ * It promises nothing, because a service is also OK before its first check.
+ */
 export const noNews: string = 'No further alarm: the main service has no alarm'
-/** A numbered service has no evidence of its own, so it claims nothing about clients. */
+/** The output when the alarm has ended. A numbered service has no evidence of its own, so it claims nothing about clients. */
 const recovery: string = 'This alarm has ended, and the main service has none'
 
-/** The verdict for `--alarm`: what the main service has left for the one with this number. It needs no model of the cluster. */
+/** Returns the result that the main service has saved for the service with this number. It needs no model of the cluster. */
 export function judgeNumbered(number: number, { states, memory, receipt }: Previous): Finding {
   const notice = memory?.notices[number - 2]
   if (notice !== undefined)

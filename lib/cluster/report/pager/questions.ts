@@ -1,3 +1,8 @@
+/**
+ * Computes the alarms of the service Clients (`--about`) from the faults of a cluster.
+ * Also defines the result type that the redundancy service shares.
+ */
+
 import { type NonEmpty, unique } from '@lvs/checks/core'
 import { joinWords, mentionGaps } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
@@ -16,36 +21,39 @@ import { listHiddenTraffic } from '../words/gaps.ts'
 import { type Cause, dropEmpty, isFault, type LevelsByCause, rank, selectKeys } from './causes.ts'
 import type { Present } from './news.ts'
 
-/** The answer to `--about`, before anybody knows what is new in it. */
+/** The result for one value of `--about`, before it is compared with what has been notified. */
 export interface PagerAnswer extends Present {
-  /** A sentence for each fault that needs no mail yet. */
+  /** A sentence for each fault that needs no notification yet. */
   readonly held?: readonly string[]
   /** A sentence for each fault that is over. */
   readonly traces?: readonly string[]
-  /** Who is affected by some of these alarms. The first sentence begins the notification. */
+  /** Describes which clients these alarms affect. The first sentence begins the notification. */
   describeWho(alarms: LevelsByCause, notified?: Levels): NonEmpty<Who>
-  /** Clients are hurt, but not by this cause. */
+  /** True if clients are affected, but not by this cause. */
   isUnrelated?(cause: Cause): boolean
   /** The second sentence if nothing is wrong. */
   readonly allClear: string
-  /** The beginning of a notification about an end, while something else lasts. */
+  /** Returns the beginning of the notification that these alarms have ended while another one lasts. */
   describeEnd(keys: readonly string[], who: string): string
 }
 
 const wholeCluster = 'cluster'
-/** A second key of a service. Many clients are CRITICAL already, but it is news if all of them fail. */
+/**
+ * The suffix of a second alarm key of a service.
+ * Failures of many clients are CRITICAL already, but it notifies again if all of them fail.
+ */
 const forAll = ' for all'
-/** The same for each website or pool that fails. */
+/** The infix of a further alarm key for each website or pool that fails. */
 const forPart = ' for part '
 const maxParts: number = 20
 const keyOfService = (key: string): string => key.split(' for ', 1)[0] ?? key
 const keyOfTarget = (target: Target): string => (typeof target === 'string' ? target : target.key)
 
-/** Do clients get their service? */
+/** Computes the alarms about whether clients get their service. */
 export function askAboutClients(summary: Summary): PagerAnswer {
   const { cluster } = summary
   const alarms = listClientAlarms(summary)
-  // The memory lists all harms before the doubts.
+  // The saved state lists all client impacts before the UNKNOWN alarms.
   const levels = joinLevels([...listHarms(alarms).map(levelsOfHarm), ...alarms.values()])
   const unproven = alarms.size === 0 ? listUnproven(cluster) : []
   const unseen: string[] = listUnseenHosts(cluster)
@@ -76,7 +84,10 @@ export function askAboutClients(summary: Summary): PagerAnswer {
   }
 }
 
-/** A check without a result may have missed harm to clients. A director that is down has none. */
+/**
+ * Lists the hosts with an UNKNOWN check, which may have missed an impact on clients.
+ * A director that is down has no clients, and is left out.
+ */
 function listUnseenHosts(cluster: Cluster): string[] {
   const isUnseen = ({ rule, state, place, host }: Problem): boolean =>
     state === 'UNKNOWN' &&
@@ -85,7 +96,10 @@ function listUnseenHosts(cluster: Cluster): string[] {
   return hostsOf(cluster.problems.filter(isUnseen))
 }
 
-/** What both questions need to know: the harms to clients, and what leaves them in doubt. */
+/**
+ * Lists the impacts on clients, and the faults that leave the state of clients unknown.
+ * The client and the redundancy service both use it.
+ */
 export function listClientAlarms({ cluster, causes, planned, explain }: Summary): LevelsByCause {
   const alarms: LevelsByCause = dropEmpty(
     [...causes, ...planned].map(fault => {
@@ -119,7 +133,7 @@ function listDoubtKeys(fault: Fault): string[] {
     .flatMap(({ services }) => (services?.size ? [...services].map(({ key }) => key) : wholeCluster))
 }
 
-/** The harms that have a key of these alarms. With `notified`, those of each fault are ranked. */
+/** Lists the client impacts that have a key of these alarms. With `notified`, those of each fault are ranked. */
 export function listHarms(alarms: Iterable<readonly [Cause | undefined, Levels]>, notified?: Levels): Harm[] {
   return [...alarms].flatMap(([cause, levels]) => {
     if (!isFault(cause) || cause.isPlanned) return []
@@ -138,7 +152,7 @@ function reportUndescribed(fault: Fault | undefined, explain: Summary['explain']
   return { ...concern, rule, values, text: `${text}. ${beginSentence(reason[0])}`, actions }
 }
 
-/** The clients of one service pass each hop, or those of one VIP if no service is known. */
+/** True if a service got a test request, or evidence covers each hop of one service (of one VIP if no service is known). */
 function hasWitness(paths: readonly ServicePath[], { isOneHost, directors, services }: Cluster): boolean {
   if (listAsked({ services }).length > 0) return true
   if (isOneHost) return false
@@ -148,7 +162,7 @@ function hasWitness(paths: readonly ServicePath[], { isOneHost, directors, servi
   )
 }
 
-/** The services and VIPs with a hop that lacks evidence. Nobody is paged for them, but no good news covers them. */
+/** Lists the services and VIPs with a hop that lacks evidence. They cause no notification, but an OK result does not cover them. */
 export function listUnproven(cluster: Cluster): Target[] {
   const { ways } = followClients(cluster)
   return ways.flatMap(path => (findEnd(path) === undefined ? [] : (path.service ?? path.vip ?? [])))
@@ -162,6 +176,7 @@ export function listLevels(alarms: LevelsByCause): Levels {
   return joinLevels([...alarms.values()])
 }
 
+/** Describes which clients these alarms affect, in at least one sentence. */
 export function describeWho(alarms: LevelsByCause, cluster: Cluster, notified?: Levels): NonEmpty<Who> {
   const doubt = { state: 'UNKNOWN', text: 'The check cannot tell whether clients are served' } as const
   const harms: Who[] = describeHarms(listHarms(alarms, notified))

@@ -1,4 +1,4 @@
-/** The question about redundancy: the faults that clients do not feel yet, and the weaknesses of the next failover. */
+/** Computes the alarms of the redundancy service: the faults that do not affect clients yet, and the failover risks. */
 
 import { type Action, describeAge, inspect, unique } from '@lvs/checks/core'
 import { overload } from '@lvs/plugin/runner'
@@ -22,8 +22,8 @@ import { type Cause, dropEmpty, type LevelsByCause } from './causes.ts'
 import { describeWho, listClientAlarms, listLevels, type PagerAnswer } from './questions.ts'
 
 /**
- * Is anything broken that clients do not feel yet?
- * @param notified faults with an alarm. They do not end when clients begin to feel them
+ * Computes the alarms about faults that do not affect clients yet.
+ * `notified` holds the open alarms, which do not end when clients begin to be affected.
  */
 export function askAboutRedundancy(summary: Summary, notified: Levels): PagerAnswer {
   const { cluster, causes, outlook, explain } = summary
@@ -35,7 +35,7 @@ export function askAboutRedundancy(summary: Summary, notified: Levels): PagerAns
   )
   const isFelt = (fault: Fault) => {
     const { cause } = fault
-    // A mere guess may be a fault of its own, but a tracked script watches the service.
+    // A cause that is only suspected may be a fault of its own, but a tracked script watches the service.
     if (named.has(fault)) return !fault.isUnproven || cause.shows === 'tracker'
     if (isDoubt(cause)) return failure === undefined
     if (isBehindOutage(fault, causes)) return true
@@ -96,7 +96,7 @@ export function askAboutRedundancy(summary: Summary, notified: Levels): PagerAns
     stateOf: some => (findWorst(some.values()) === 'CRITICAL' ? 'WARNING' : findWorst(some.values())),
     isHidden: key => failure !== undefined || [...silent, ...withoutDoor].includes(hostOfFault(key)),
     describeWho(some) {
-      // "A possible cause" must follow the harm that it may explain.
+      // "A possible cause" must follow the impact that it may explain.
       const own: LevelsByCause = new Map([...ofClients].filter(([cause]) => some.has(cause)))
       return [own.size > 0 ? describeWho(own, cluster)[0] : who]
     },
@@ -113,7 +113,7 @@ export function askAboutRedundancy(summary: Summary, notified: Levels): PagerAns
   }
 }
 
-/** Why a look shows nothing about the reserve, if the question about clients reports that. */
+/** Returns why the snapshot shows nothing about redundancy, if the service Clients already reports that reason. */
 export function describeBlindness(summary: Summary): string | undefined {
   const { failure, directors, isStarved } = summary.cluster
   if (failure?.isCutOff) return 'the monitoring host is cut off'
@@ -130,7 +130,10 @@ function emptiesPool({ rule, shows }: Problem): boolean {
   return shows === 'pool' || rule === 'no-back-end'
 }
 
-/** A second outage of a service hides its empty pool from the clients. That does not make the pool a new fault. */
+/**
+ * True if the fault empties the pool of a service that is already down for all clients.
+ * The other outage hides the empty pool from the clients, which does not make the pool a new fault.
+ */
 function isBehindOutage(fault: Fault, all: readonly Fault[]): boolean {
   const { cause } = fault
   if (!emptiesPool(cause) && listLostServers(cause).length === 0) return false
@@ -143,7 +146,10 @@ function isBehindOutage(fault: Fault, all: readonly Fault[]): boolean {
   )
 }
 
-/** A deploy stops one server after the other. The last one of a pool never waits, and an alarm never goes back to waiting. */
+/**
+ * True if the fault is a lost server or a paused replica within the grace period, because a deploy stops one server after
+ * the other. The last server of a pool never waits, and an alarm never goes back to waiting.
+ */
 function mayWait(fault: Fault, cluster: Cluster, notified: Levels): boolean {
   const isNewLoss = (problem: Problem): boolean => {
     const servers: string[] = listLostServers(problem)
@@ -158,7 +164,10 @@ function mayWait(fault: Fault, cluster: Cluster, notified: Levels): boolean {
   )
 }
 
-/** A lag shows that the pause has begun before its first occurrence. */
+/**
+ * True if a replica is paused, within the grace period and not yet notified.
+ * A lag can show that the pause began before its first occurrence.
+ */
 function isNewPause(problem: Problem, cluster: Cluster, notified: Levels): boolean {
   return (
     listPausedReplicas(problem).some(name => isInGrace(name, cluster)) &&
@@ -167,12 +176,12 @@ function isNewPause(problem: Problem, cluster: Cluster, notified: Levels): boole
   )
 }
 
-/** A weakness belongs to no host: it stays the same if the roles change. */
+/** The key prefix of a failover risk. It names no host, because the risk stays the same if the roles change. */
 const ofWeakness = '\tweakness '
 
 /**
- * A weakness does not end while a fault may hide it: each fault would cause two more mails.
- * @param notified the keys with an alarm
+ * Lists the alarms for failover risks. An open alarm (a key in `notified`) does not end while a fault may hide the risk:
+ * each fault would cause two more notifications.
  */
 function listWeaknesses({ outlook, cluster }: Summary, notified: Levels): [Cause, Levels][] {
   const command = writeCommandLine('what-if', cluster.naming)
@@ -199,14 +208,15 @@ function listWeaknesses({ outlook, cluster }: Summary, notified: Levels): [Cause
   return [...found, [unknown, toLevels(kept, 'WARNING')]]
 }
 
-/** A new weakness waits while somebody works on a director. */
+/** True if a failover risk should alarm. A new risk waits while somebody works on a director. */
 function isDue(key: string, outlook: FailoverRisks | undefined, notified: Levels): boolean {
   return !outlook?.isChanging || notified.has(ofWeakness + key)
 }
 
-/** The keys under which the question about redundancy remembers a fault. A new key sends a mail. */
-
-/** Before 0.12.0, a drained server had the key of its rule. An open alarm keeps that key, so that an upgrade sends no mail. */
+/**
+ * Returns the alarm key of a lost server. Before 0.12.0, a drained server had the key of its rule.
+ * An open alarm keeps that key, so that an upgrade sends no notification.
+ */
 function keyOfLoss(server: string, { host, rule }: Problem, notified: Levels): string {
   const former: string = `${host}\t${rule} ${server}`
   return notified.has(former) ? former : keyOfAbsence(server)
@@ -217,8 +227,9 @@ function keyOfAbsence(host: string): string {
 }
 
 /**
- * Each dead service of a director counts, although one tracked script may stand for all of them. A lost source and an absorbed
- * fault keep their keys, so that their alarms do not end.
+ * Lists the problems of a fault that get their own alarm keys.
+ * Each dead service of a director counts, although one tracked script may stand for all of them.
+ * A lost source and an absorbed fault keep their keys, so that their alarms do not end.
  */
 function listFaults({ alike, consequences, absorbed = [] }: Fault): Problem[] {
   const own: Problem[] = consequences.filter(each => isDeadOnDirector(each) || each.rule === 'source-lost')
@@ -231,7 +242,10 @@ function isDeadOnDirector({ rule, place, values }: Problem): boolean {
 
 const maxWebsites: number = 20
 
-/** What tells a fault from all others, as long as it lasts: its host, its kind, and its service. */
+/**
+ * Returns the keys that identify a problem as long as it lasts: its host, its kind and its service.
+ * A new key sends a notification.
+ */
 function listFaultKeys(problem: Problem, notified: Levels): string[] {
   const { rule, host, place, shows, servers, services = new Set() } = problem
   if (isOfWebsite(problem))
@@ -252,7 +266,10 @@ function hostOfFault(key: string): string {
   return key.split('\t', 1)[0] ?? ''
 }
 
-/** A mistake in a file notifies at once, and the missing reload minutes later. Both are one edit. An open alarm keeps its key. */
+/**
+ * Replaces a missing reload by the notified configuration mistake that precedes it.
+ * The mistake notifies at once, and the missing reload minutes later, but both are one edit. An open alarm keeps its key.
+ */
 function findFirstSign(problem: Problem, { problems }: Cluster, notified: Levels): Problem {
   if (problem.rule !== 'config-not-loaded' || listFaultKeys(problem, notified).some(key => notified.has(key)))
     return problem

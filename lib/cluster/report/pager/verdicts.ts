@@ -1,4 +1,4 @@
-/** The two questions of the pager, in words that are short enough for a wall screen. */
+/** Summarizes the state of clients and of redundancy, each in words that are short enough for a wall screen. */
 
 import { hasServer } from '@lvs/checks/balancers'
 import { joinAbout, sumOf, unique } from '@lvs/checks/core'
@@ -22,10 +22,11 @@ import { type Cause, explainCause } from './causes.ts'
 import { askAboutClients, listHarms, listUnproven, type PagerAnswer } from './questions.ts'
 import { askAboutRedundancy } from './redundancy.ts'
 
+/** The short result for clients or for redundancy. */
 export interface Verdict {
-  /** That of `check_lvs_cluster --about`. */
+  /** The state that `check_lvs_cluster --about` reports. */
   readonly state: State
-  /** The pager is quiet, but this run cannot promise that all is well. */
+  /** True if the state is OK, but this run cannot promise that all is well. */
   readonly isQualified: boolean
   readonly title: string
   readonly text: string
@@ -34,7 +35,7 @@ export interface Verdict {
 export interface Verdicts {
   readonly clients: Verdict
   readonly reserve: Verdict
-  /** The faults, then the weaknesses of the next failover. */
+  /** The faults, then the failover risks. */
   readonly causes: readonly Cause[]
 }
 
@@ -142,7 +143,7 @@ function judgeReserve(
   return say('Standby is ready', `${standing}. ${rest}`, false)
 }
 
-/** The directors that are BACKUP of an instance, and that would serve what the MASTER serves now. */
+/** Lists the directors that are BACKUP of an instance, and that would serve what the MASTER serves. */
 function listStandbys({ directors, problems, services }: Cluster): string[] {
   return directors.flatMap(({ name, instances, isPlanned }) => {
     const roles = instances.or([]).map(findRole)
@@ -162,7 +163,7 @@ function listStandbys({ directors, problems, services }: Cluster): string[] {
   })
 }
 
-/** The request fails on the MASTER too, because both lack the same pool. */
+/** True if the request fails on the MASTER too, because it lacks the same pool as the standby. */
 function failsAlike({ answers, branches }: Service, standby: string): boolean {
   const hasEmptyPool = ({ pools }: Branch): boolean => pools.some(each => hasServer(each) === 'no')
   return !answers.or(true) && branches.some(each => each.director === standby && hasEmptyPool(each))

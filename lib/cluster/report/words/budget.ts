@@ -1,11 +1,12 @@
-/** A mail and `status` have room for only a few lines. This file decides which. `-v` and JSON have them all. */
+/** Selects the lines of a notification and of `status`, which have room for only a few. `-v` and JSON show all lines. */
 
 import { groupAlike, unique } from '@lvs/checks/core'
 import { isAside, splitSentences } from '@lvs/plugin/text'
 
 /**
- * The kinds of lines, the most important first. Each entry admits one more line of its kind, so that three changes cannot
- * push out the step. The lines that remain come after all of these.
+ * The kinds of lines, the most important first.
+ * Each entry admits one more line of its kind, so that three changes cannot push out the next step.
+ * The remaining lines come after all of these.
  */
 const priorities = [
   // The first thing to do.
@@ -41,7 +42,7 @@ const priorities = [
   'repair',
   'planned',
   'evidence',
-  // Something that the run has not seen.
+  // Something that the run has not checked.
   'gap',
   'failover risk',
   'gap',
@@ -49,14 +50,14 @@ const priorities = [
   'remark',
 ] as const
 
-/** A line below the first one. */
+/** A line of output below the first one. */
 export interface Line {
   /** Only `-v` shows a `detail`. */
   readonly kind: (typeof priorities)[number] | 'detail'
   readonly text: string
-  /** The end of the text, if the reader can paste it. */
+  /** The end of the text, if it is a command that the reader can paste. */
   readonly command?: string
-  /** The step refers to it, so it stays wherever the step does. */
+  /** True if the next step refers to this line, so it is kept together with the step. */
   readonly isForStep?: boolean
   /** A wording that does not refer to the line above it. */
   readonly standalone?: string
@@ -67,8 +68,9 @@ export function makeLines(kind: Line['kind'], texts: readonly string[]): Line[] 
 }
 
 /**
- * @param rest what writeFirstLine() has left over
- * @param comparison its first sentence compares the directors. That must not push out the message of a log, which follows it
+ * Classifies the sentences that `writeFirstLine` has left over (`rest`).
+ * The first sentence of `comparison` compares the directors.
+ * It gets a lower priority, so that it cannot push out the log message that follows it.
  */
 export function makeCauseLines(rest: readonly string[], comparison: string = ''): Line[] {
   const [compared] = splitSentences(comparison)

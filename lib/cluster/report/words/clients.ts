@@ -1,3 +1,5 @@
+/** Writes the sentences that say how clients are affected, or on what evidence they count as served. */
+
 import { groupAlike, joinAbout, type NonEmpty, orderBy, shortenKey, unique } from '@lvs/checks/core'
 import type { Trait } from '@lvs/checks/rules'
 import { type State, severity } from '@lvs/plugin'
@@ -14,7 +16,7 @@ import { hasTrait } from '#rules/rule-index.ts'
 import { keyForClients } from '#site/plan/address-index.ts'
 import { beginSentence } from './first-line.ts'
 
-/** The first sentence of a notification leaves room for its cause. */
+/** The maximum length of a list of services. The first sentence of a notification must leave room for the cause. */
 const maxListLength = 45
 const shortList = 23
 
@@ -22,11 +24,11 @@ const shortList = 23
 export interface Who {
   readonly state: State
   readonly text: string
-  /** The same, but it only counts the services. */
+  /** A shorter form, which counts the services instead of naming them. */
   readonly brief?: string
 }
 
-/** What clients get, in one sentence for each kind of harm. The worst comes first. */
+/** Describes what clients get, in one sentence for each kind of impact. The worst comes first. */
 export function describeHarms(harms: readonly Harm[]): Who[] {
   const ranked = harms.toSorted(
     orderBy(
@@ -65,7 +67,10 @@ export function describeHarms(harms: readonly Harm[]): Who[] {
   })
 }
 
-/** Other harms of a shared cause, such as a sorry server, keep their own sentences. */
+/**
+ * True if a shared cause takes down a whole service, website or pool.
+ * Its other impacts, such as a sorry server, keep their own sentences.
+ */
 function isTotalAndShared({ allWebsites, state, part, problem }: Harm): boolean {
   return (
     allWebsites !== undefined &&
@@ -74,7 +79,10 @@ function isTotalAndShared({ allWebsites, state, part, problem }: Harm): boolean 
   )
 }
 
-/** `Clients get errors from all 5 websites and 192.0.2.11:6379`. A pool without a website of its own serves the unknown names. */
+/**
+ * Describes the impacts of a shared cause in one sentence: `Clients get errors from all 5 websites and 192.0.2.11:6379`.
+ * A pool without a website of its own serves the unknown names.
+ */
 function describeSharedHarms(harms: NonEmpty<Harm>): Who {
   const [{ state, allWebsites = new Set() }] = harms
   const pools: string[] = harms.flatMap(({ part }) => (part?.websites ? [] : (part?.pools ?? [])))
@@ -110,7 +118,7 @@ function nounOf(targets: readonly Target[]): string {
   return targets.every(each => typeof each === 'string') ? 'VIP' : 'service'
 }
 
-/** Its own sentence has the share or the time. */
+/** True if the problem was measured in client traffic. Its own text then has the share or the time. */
 export function isMeasured({ rule, place }: Problem): boolean {
   return place === 'service' && hasTrait(rule, 'of traffic')
 }
@@ -132,7 +140,7 @@ function describeEffect({ problem, isSeen, part }: Harm): string {
   return `${who} get ${is('no connection') || is('no answer') ? 'no answer' : 'wrong answers'} from`
 }
 
-/** `192.0.2.10:80 and :443`, `7 services on 192.0.2.10` */
+/** Names services or VIPs briefly: `192.0.2.10:80 and :443`, `7 services on 192.0.2.10`. */
 export function listTargets(targets: readonly Target[]): string {
   const distinct = unique(targets)
   const byVip = Map.groupBy(distinct, each => (typeof each === 'string' ? each : (each.vip ?? each.key)))
@@ -151,7 +159,7 @@ export function listTargets(targets: readonly Target[]): string {
   )
 }
 
-/** @param isVipKnown the reader has just seen its VIP */
+/** Names a service or VIP as clients know it. With `isVipKnown`, the reader has just seen the VIP, so the port is enough. */
 function nameTarget(target: Target, isVipKnown: boolean): string {
   if (typeof target === 'string') return target
   if (target.vip === undefined || target.port === undefined) return nameService(target)
@@ -161,8 +169,8 @@ function nameTarget(target: Target, isVipKnown: boolean): string {
 }
 
 /**
- * For a cluster whose clients are well. It only claims what was checked.
- * @param isSurprising it follows the word CRITICAL
+ * Describes a cluster whose clients are not affected, and claims only what was checked.
+ * `isSurprising` means that the sentence follows the word CRITICAL.
  */
 export function describeServed(cluster: Cluster, isSurprising = false): string {
   const brief: string | undefined = describeBrief(cluster)
@@ -182,21 +190,21 @@ export function describeServed(cluster: Cluster, isSurprising = false): string {
     : `Test requests ${still}succeed${directors && ` via ${directors}`}${down && `, except those to ${down}`}`
 }
 
-/** It begins an OK while a fault is too new to notify. */
+/** The beginning of an OK result while a fault is too new to notify. */
 export const noLastingFault: string = 'The checks see no lasting fault'
 
-/** describeServed() speaks of our own requests, so no later line needs to. */
+/** True if `describeServed` mentions the test requests, so that no later line needs to. */
 export function claimsOwnRequests(cluster: Cluster): boolean {
   return describeBrief(cluster) === undefined && findClaim(cluster).strength === 'own requests'
 }
 
-/** For the harm that does not notify yet. */
+/** Describes an impact on clients that has not lasted long enough to notify. */
 export function describeBrief({ brief = [] }: Cluster): string | undefined {
   const [first] = brief.toSorted(orderBy(each => each.place !== 'service'))
   return first && `${beginSentence(formatPhrase(first.text))}, but that only notifies if it lasts`
 }
 
-/** The evidence for describeServed(). */
+/** Describes the results of the test requests, which are the evidence for `describeServed`. */
 export function describeAsked({ services: all, problems }: Cluster): string {
   const services: Service[] = all.filter(each => !isLeftOver(each))
   if (services.length === 0) return 'The site file names no service, so only the VIPs are checked'
@@ -219,7 +227,7 @@ export function describeAsked({ services: all, problems }: Cluster): string {
   return [lack ?? answer, unconfirmed && describeUnconfirmed(unconfirmed)].filter(Boolean).join('. ')
 }
 
-/** These got a datagram that needs no answer, and sent none. They may be up or down. */
+/** Describes services that got a datagram that needs no response, and sent none. They may be up or down. */
 export function describeUnconfirmed(services: readonly Target[]): string {
   return `Nothing confirms ${listTargets(services)}, which need not answer`
 }

@@ -1,3 +1,5 @@
+/** Summarizes the consequences of a fault in short phrases, one for each kind of problem. */
+
 import { groupAlike, type NonEmpty, unique } from '@lvs/checks/core'
 import { joinWords, plural, shorten, splitSentences, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
@@ -10,7 +12,7 @@ import type { VirtualService } from '#wire/layout.ts'
 export interface Brief {
   readonly text: string
   readonly problems: readonly Problem[]
-  /** It belongs into the sentence about the cause. */
+  /** True if the phrase belongs in the sentence about the cause. */
   readonly isHeadline: boolean
 }
 
@@ -24,7 +26,7 @@ const has =
   ({ rule }: Problem) =>
     rules.includes(rule)
 
-/** These belong into the sentence about the cause. The most important ones come first. */
+/** The kinds of consequences that belong in the sentence about the cause. The most important ones come first. */
 const headlines: readonly Kind[] = [
   {
     is: ({ rule, variant }) =>

@@ -1,8 +1,10 @@
+/** Writes the next step for hosts that are running, but that the monitoring host or another host cannot reach. */
+
 import { type Action, elsewhere, inspect } from '@lvs/checks/core'
 import { joinWords } from '@lvs/plugin/text'
 import type { CutOff, SignOfLife } from '#diagnose/details.ts'
 
-/** It replaces the question whether these hosts are running. */
+/** Returns the advice to check firewalls and routes. It replaces the advice to check whether these hosts are running. */
 export function adviseCutOff({ hosts, from, sign }: CutOff, addresses: readonly string[] = []): Action {
   const [first = ''] = hosts
   const way = `the firewalls and routes between ${from ?? 'the monitoring host'} and ${joinWords(hosts, 3)}`

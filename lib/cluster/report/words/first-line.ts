@@ -1,4 +1,4 @@
-/** The first line of each alarm: who is affected, then the cause and its host. */
+/** Writes the first line of each alarm: which clients are affected, then the cause and its host. */
 
 import type { NonEmpty } from '@lvs/checks/core'
 import {
@@ -10,16 +10,15 @@ import {
   upperFirst,
 } from '@lvs/plugin/text'
 
-/** The characters that remain after the longest beginning of a line. */
+/** The number of characters that remain after the longest prefix of a first line. */
 export const usualFreeLength: number = maxFirstLineLength - 'LVS CLUSTER CRITICAL - '.length
 
-/** With less room, a part of a cause would only confuse. */
+/** The minimum room for the cause. With less, a part of a cause would only confuse. */
 const minFreeLength: number = 35
 
 /**
- * @param who the sentence about clients, then a shorter one. Empty if nothing is known about them
- * @param cause the same for the cause
- * @param ends the same for the end of the line
+ * Fits the client sentence (`who`), the cause and an ending (`ends`) into `room` characters, and returns the line and the
+ * sentences left over. Each list holds alternatives, the longest first. `who` is empty if nothing is known about clients.
  */
 export function writeFirstLine(
   who: readonly string[],
@@ -45,7 +44,7 @@ export function writeFirstLine(
   }
 }
 
-/** The names of hosts and programs keep their small letter. */
+/** Capitalizes the first word if it is a known ordinary word. The names of hosts and programs keep their case. */
 export function beginSentence(words: string): string {
   return words.replace(
     /^(?:on|our|if|the|this|no|an?|unknown|cannot|planned|nothing|only|interface|certificate|persistence|requests|answers|packets|backends?|(?:real|virtual) servers?)(?=[ :])/,

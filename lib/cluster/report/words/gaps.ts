@@ -12,7 +12,7 @@ import { listProxyTrees } from '#model/trees.ts'
 import { suggestQuestion, whyUnasked } from '#site/plan/questions.ts'
 import type { Origin } from '#wire/snapshot.ts'
 
-/** Each subject once, with its hosts. */
+/** Lists the gaps of a run: each subject once, with its hosts. */
 function listUnchecked(cluster: Cluster): Gap[] {
   const { gaps, isOneHost, services } = cluster
   const ofChecks: Gap[] = groupAlike(gaps, ({ subject }) => subject).map(same => {
@@ -26,7 +26,7 @@ function listUnchecked(cluster: Cluster): Gap[] {
   ]
 }
 
-/** The end of a sentence that says that all is well: ` (not checked: traffic control for r1)`. */
+/** Returns the suffix of an OK sentence that names the gaps: ` (not checked: traffic control for r1)`. */
 export function mentionUnchecked(cluster: Cluster, more: readonly Gap[] = []): string {
   const agents =
     cluster.skipped === undefined ? [] : [`the agents of ${count(cluster.skipped, 'real server')}`]
@@ -37,7 +37,7 @@ export function describeGap({ subject, reason, actions }: Gap): string {
   return [`not checked: ${subject}: ${reason}`, formatHint(actions)].filter(Boolean).join('. ')
 }
 
-/** What a run has not checked, each a sentence. */
+/** Describes what a run has not checked, one sentence for each gap. */
 export function describeUnchecked(cluster: Cluster): string[] {
   const { skipped, directors } = cluster
   return [
@@ -53,7 +53,7 @@ export function describeUnchecked(cluster: Cluster): string[] {
   ]
 }
 
-/** One missing permission often causes several gaps. */
+/** Keeps each hint only on its first gap. One missing permission often causes several gaps. */
 function dropRepeatedActions(gaps: readonly Gap[]): Gap[] {
   const hints = gaps.map(({ actions }) => formatHint(actions))
   return gaps.map((gap, at) => (hints.indexOf(hints[at]) < at ? { ...gap, actions: [] } : gap))
@@ -79,7 +79,10 @@ function describeUnreadFilters({ directors, realServers }: Cluster): string[] {
   })
 }
 
-/** Optional advice. It would distract from a fault whose cause is known. */
+/**
+ * Advises letting the agent read the statistics of HAProxy.
+ * The advice is optional, and would distract from a fault whose cause is known.
+ */
 export function describeUnreadProxies(cluster: Cluster): string[] {
   const withPools = listProxyTrees(cluster).flatMap(({ director, pools }) =>
     pools.length > 0 ? director : [],
@@ -91,7 +94,7 @@ export function describeUnreadProxies(cluster: Cluster): string[] {
   return hosts.length === 0 ? [] : [`${text}. To let the agent read them, see: lvs-checks docs back-ends`]
 }
 
-/** One sentence for each reason why UDP services got no request, with the way out. */
+/** Returns one sentence for each reason why UDP services got no test request, with the remedy. */
 function describeUnasked({ services, isOnlyConfiguration }: Cluster): string[] {
   if (isOnlyConfiguration) return []
   return [...Map.groupBy(services, ({ unasked }) => unasked)].flatMap(([why, own]) => {

@@ -1,3 +1,5 @@
+/** Explains why a health check of keepalived disagrees with what clients get, and suggests a better one. */
+
 import { fix } from '@lvs/checks/core'
 import { suggestCheck } from '@lvs/checks/parsers'
 import { joinWords, withVerb } from '@lvs/plugin/text'
@@ -6,7 +8,7 @@ import { nameService } from '#model/names.ts'
 import { keyForClients } from '#site/plan/address-index.ts'
 import { makeStep, type NextStep } from './steps.ts'
 
-/** The sentence that follows the cause. */
+/** Describes how the health check differs from a client request. The sentence follows the cause. */
 export function describeDisagreement({ kind, service, servers, gaps, status }: Disagreement): string {
   const difference = joinWords(gaps.map(describeGap))
   if (kind === 'wrong')
@@ -49,7 +51,7 @@ function describeGap(gap: CheckGap): string {
   }
 }
 
-/** The health check that would agree with the clients. */
+/** Suggests a health check that would agree with the clients. */
 export function adviseHealthCheck(disagreement: Disagreement): NextStep {
   const { kind, service, servers, gaps, status } = disagreement
   const names = joinWords(servers, 2)
@@ -64,7 +66,10 @@ export function adviseHealthCheck(disagreement: Disagreement): NextStep {
   return makeStep(isFirstStep(disagreement) ? 'fix it' : 'also', fix(text), false)
 }
 
-/** Silence has many causes on the director too, and its own check knows more about those. */
+/**
+ * True if correcting the health check is the first thing to do. A different source address without a response is not enough:
+ * that has many causes on the director too, and the director's own check knows more about those.
+ */
 export function isFirstStep({ kind, gaps, status }: Disagreement): boolean {
   return kind === 'wrong' && (status !== undefined || gaps[0]?.of !== 'source address')
 }

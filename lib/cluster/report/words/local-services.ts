@@ -15,7 +15,7 @@ interface Untested {
   readonly socket: Readiness['socket']
 }
 
-/** The proxy of this standby has served the clients after the loss of their director. */
+/** True if the proxy of the standby `to` has served clients after the loss of their director. */
 function hasTakenOver(to: string, service: Service | undefined, cluster: Cluster): boolean {
   if (!service?.branches.length) return false
   const [from = ''] = cluster.findVip(service.vip).holders
@@ -47,7 +47,7 @@ function listUntested(cluster: Cluster): Untested[] {
   )
 }
 
-/** The directors that have given a good answer for each service whose VIP they do not have. */
+/** Lists the directors that have responded correctly for each local service whose VIP they do not have. */
 export function listTestedStandbys({ directors, services, findVip }: Cluster): string[] {
   const local = services.filter(({ scheduler }) => scheduler === undefined)
   return directors.flatMap(({ name }) => {
@@ -67,7 +67,7 @@ const reasons: Readonly<Record<Readiness['socket'], string>> = {
   unknown: 'its keepalived.conf is unreadable, or keepalived has its own network namespace',
 }
 
-/** What a run does not know about these services, each a sentence. */
+/** Describes which local services were not tested, and why. */
 export function describeUntested(cluster: Cluster): Line[] {
   const untested = groupAlike(listUntested(cluster), ({ host, socket }) => `${host} ${socket}`)
   const unasked = Map.groupBy(cluster.directors, ({ whyNoServices }) => whyNoServices)
@@ -91,7 +91,7 @@ export function describeUntested(cluster: Cluster): Line[] {
   ]
 }
 
-/** The standbys that may be unable to serve, although no check shows that. */
+/** Lists the standbys that may be unable to serve, although no check shows that. */
 export function listUntestedStandbys(cluster: Cluster): string[] {
   const unasked = cluster.directors.flatMap(({ name, whyNoServices, isActive }) =>
     whyNoServices === undefined || isActive ? [] : name,
@@ -101,7 +101,7 @@ export function listUntestedStandbys(cluster: Cluster): string[] {
   return [...hosts].filter(host => !excused.includes(host))
 }
 
-/** The end of a sentence that says that all is well: `, but the standby d2 was not tested`. */
+/** Returns the suffix of an OK sentence that names untested standbys: `, but the standby d2 was not tested`. */
 export function describeReservation(cluster: Cluster): string {
   const hosts = listUntestedStandbys(cluster)
   if (hosts.length === 0) return ''

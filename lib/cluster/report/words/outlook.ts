@@ -1,4 +1,4 @@
-/** Sentences about the next failover of a cluster at rest. */
+/** Sentences about the risks of the next failover of a cluster in a steady state. */
 
 import { type Action, elsewhere, inspect } from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
@@ -40,17 +40,14 @@ export function describeOutlook(
   ]
 }
 
-/** `if chk_haproxy fails on lvs1, 192.0.2.10 stays there, and clients get no answer. The reason: …` */
+/** Describes a failover risk: `if chk_haproxy fails on lvs1, 192.0.2.10 stays there, and clients get no answer. The reason: …` */
 export function describeWeakness({ conditions, failures, text, because }: Weakness): string {
   if (conditions.length === 0) return text
   const more = failures > 1 ? ` (and in ${count(failures - 1, 'more failure')})` : ''
   return `if ${conditions[0]}${more}, ${text}${because === undefined ? '' : `. The reason: ${because}`}`
 }
 
-/**
- * There is always one thing to do.
- * @param command the call of `lvs-checks what-if` for this cluster
- */
+/** Returns one or two actions for a failover risk, never none. `command` is the call of `lvs-checks what-if` for this cluster. */
 export function adviseWeakness({ actions, location }: Weakness, command: string): Action[] {
   const placed = actions.map((action, at) =>
     elsewhere(

@@ -1,4 +1,4 @@
-/** The present traffic in words. */
+/** Formats the rates, failures and response times of the current traffic. */
 
 import type { Pool } from '@lvs/checks/balancers'
 import { orderBy, shortenKey, unique } from '@lvs/checks/core'
@@ -10,14 +10,14 @@ import { indexSharing, measureTraffic, type Rates } from '../rates.ts'
 
 const maxLines: number = 200
 
-/** `39 req/s`, `6 conn/min` */
+/** Formats a rate: `39 req/s`, `6 conn/min`. */
 export function formatRate({ unit, perSecond }: Rates): string | undefined {
   if (perSecond === undefined) return undefined
   const [value, time] = perSecond > 0 && perSecond < 1 ? [perSecond * 60, 'min'] : [perSecond, 's']
   return `${value > 0 && value < 1 ? '<1' : formatCount(Math.round(value))} ${unit === 'request' ? 'req' : 'conn'}/${time}`
 }
 
-/** `2 % failed`. undefined if none has failed. */
+/** Formats the share of failures: `2 % failed`. Returns undefined if none has failed. */
 export function formatFailures({ failedShare }: Rates): string | undefined {
   if (!failedShare) return undefined
   return `${failedShare < 0.01 ? '<1' : Math.round(100 * failedShare)} % failed`
@@ -31,7 +31,7 @@ export function formatWait({ ms }: Rates): string | undefined {
   return ms === undefined ? undefined : describeWait(ms)
 }
 
-/** `39 req/s, 2 % failed, 4 ms`, and then shorter forms that keep what matters most. */
+/** Returns `39 req/s, 2 % failed, 4 ms`, and then shorter forms that keep what matters most. */
 export function abbreviateRates(rates: Rates | undefined): string[] {
   if (rates === undefined) return []
   const [rate, failures, wait] = [formatRate, formatFailures, formatWait].map(format => format(rates))
@@ -40,7 +40,7 @@ export function abbreviateRates(rates: Rates | undefined): string[] {
   return unique(forms.map(parts => parts.filter(Boolean).join(', '))).filter(Boolean)
 }
 
-/** The numbers of each website, pool and server. Pools with failures come first. */
+/** Lists the traffic of each website, pool and server. Pools with failures come first. */
 export function listRateLines(cluster: Parts): string[] {
   const trees: readonly OwnTree[] = listActiveTrees(cluster)
   const findSharing = indexSharing(trees.flatMap(({ pools }) => pools))

@@ -1,10 +1,12 @@
+/** Reconstructs from the keepalived logs when each director was MASTER, and when it was not. */
+
 import type { Cluster } from '#model/cluster.ts'
 import type { Instance } from '#wire/answer.ts'
 import { logNotes } from '#wire/write-answer.ts'
 import { failoverMs } from '../measurements.ts'
 import { listEvents } from './timeline.ts'
 
-/** A time in which the log shows the role of a director in one instance. Times are milliseconds on the clock of this host. */
+/** A period in which the log shows the role of a director in one instance. Times are milliseconds on the clock of this host. */
 export interface RolePeriod {
   readonly host: string
   readonly from: number
@@ -15,7 +17,7 @@ export interface RolePeriod {
 type Event = ReturnType<typeof listEvents>[number]
 type Change = 'MASTER' | 'leaves' | 'starts'
 
-/** Who has been MASTER since this time? A time without a period is unknown. */
+/** Lists the known roles of each director since `start`. The role at a time without a period is unknown. */
 export function listRolePeriods({ directors, ended }: Cluster, start: number): RolePeriod[] {
   const events = listEvents(directors)
   return directors.flatMap(({ name: host, clock, instances, history: log }) => {

@@ -1,3 +1,5 @@
+/** Writes the sentence about the cause of a fault, and the evidence that follows it in an alarm. */
+
 import { joinClauses } from '@lvs/checks/advice'
 import { listServing } from '@lvs/checks/balancers'
 import { describeAge, groupAlike, type NonEmpty, unique } from '@lvs/checks/core'
@@ -11,7 +13,7 @@ import { describeProblem, type Length, nameService, namesHost } from '#model/nam
 import { hostsOf, type Problem, problemsOf } from '#model/problem.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 
-/** The short form of a frequent cause. It fits any number of hosts. */
+/** Returns the short form of a frequent cause, if it has one. It fits any number of hosts. */
 function describeBriefly(fault: Fault, stay: Stay | undefined): string | undefined {
   const { cause, alike, consequences } = fault
   const hosts = joinWords(hostsOf(alike), 3)
@@ -27,12 +29,12 @@ function describeBriefly(fault: Fault, stay: Stay | undefined): string | undefin
     const error = consequences.find(({ values }) => values.unit && values.error)?.values.error
     return `${program} is not running on ${hosts}${stays}${error ? `. Its last error: ${error}` : ''}`
   }
-  // The rule only tells who has the VIP afterwards.
+  // The rule only says who has the VIP afterwards.
   const isAlike: boolean = alike.every(({ rule }) => rule === cause.rule) && stay?.reason === undefined
   return isAlike ? undefined : describeTersely(fault)
 }
 
-/** Some checks name the cause at the end of a long sentence. This wording begins with it. */
+/** Returns a wording that begins with the cause, for the checks that name it at the end of a long sentence. */
 function describeTersely({ cause, alike }: Fault): string | undefined {
   const { rule, shows, trackers = [], vips = [], servers = [], values } = cause
   const hosts: string = joinWords(hostsOf(alike), 3)
@@ -79,7 +81,7 @@ function describeEnd(alike: readonly Problem[]): string {
   return isEach('unclean') ? 'was killed or has crashed' : 'is not running'
 }
 
-/** The cause of a fault, for a reader who has just been told what clients get. The second wording may be shorter. */
+/** Describes the cause of a fault, after the sentence about what clients get. The second wording, if any, may be shorter. */
 export function describeCause(fault: Fault, cluster: Cluster, stay: Stay | undefined): NonEmpty<string> {
   const { cause, hurtsUsers, consequences } = fault
   if (hasTrait(cause.rule, 'of traffic')) return [cause.values.symptom ?? describeProblem(cause, cluster)]
@@ -99,7 +101,7 @@ export function describeCause(fault: Fault, cluster: Cluster, stay: Stay | undef
   return [write(whole), write([terse, ...listAdditions(cause, source)].join('. '))]
 }
 
-/** The parts of the whole text of a cause that describeTersely() omits, but that the repair needs. */
+/** Lists the parts of the full text of a cause that `describeTersely` omits, but that the repair needs. */
 function listAdditions({ rule, values }: Problem, whole: string): string[] {
   const [first = '', ...later] = splitSentences(whole)
   if (rule === 'service-not-on-vip' || rule === 'not-accepted' || rule === 'gateway') return [first, ...later]
@@ -108,7 +110,7 @@ function listAdditions({ rule, values }: Problem, whole: string): string[] {
   return [`The reason: ${first.slice(first.indexOf(': ') + 1).trimStart()}`, ...later]
 }
 
-/** Only the connections show this fault. */
+/** Describes a fault that only shows in the connections to a service. */
 function describeSymptom({ cause, alike }: Fault, { findVip }: Cluster): string {
   const { host, values } = cause
   const servers = unique(alike.flatMap(each => [...(each.servers ?? [])]))
@@ -126,7 +128,7 @@ function describeSymptom({ cause, alike }: Fault, { findVip }: Cluster): string 
       service?.branches
         .find(({ director }) => director === holders[0])
         ?.pools.flatMap(each => listServing(each)) ?? []
-    // A proxy only passes on the words of a database.
+    // A proxy only passes on the error message of a database.
     const failing: string[] =
       values.namesCause && behind.length === 1 ? namesOf(behind) : unique([...holders, ...(same ?? [])])
     return `${withVerb(failing, 'fails', 'fail', 3)}: ${values.symptom}. ${values.comparison}`
@@ -159,7 +161,7 @@ function describeAlike({ cause, alike }: Fault, cluster: Cluster, length: Length
   return `${text}. The same on ${joinWords(hosts.slice(1), 3)}`
 }
 
-/** What the connections have shown if they are the only witness, and whether the cause is unknown. */
+/** Describes what the connections have shown if they are the only evidence, and whether the cause is unknown. */
 export function describeEvidence(fault: Fault, cluster: Cluster): string[] {
   const { cause, consequences, hasOthersOnItsWay } = fault
   const { values, servers, services: [service] = [] } = cause
@@ -177,7 +179,10 @@ export function describeEvidence(fault: Fault, cluster: Cluster): string[] {
   return [`${values.failed} of ${values.connections} connections to ${nameService(service)} ${effect}`]
 }
 
-/** A full file system alone proves nothing. But it is the first suspect if a program on its host fails. */
+/**
+ * Names full file systems as a possible cause.
+ * One alone proves nothing, but it is the first suspect if a program on its host fails.
+ */
 export function describeFullDisks(fault: Fault, cluster: Cluster): string[] {
   const { cause } = fault
   const isOfProgram: boolean =
@@ -209,7 +214,7 @@ function isSymptom({ cause, hurting }: Fault): boolean {
   )
 }
 
-/** If a fault leaves a VIP without a MASTER: a sentence about since when, and after what on each director. */
+/** If the fault leaves a VIP without a MASTER, says since when, and what happened last on each director. */
 export function describeVacancy(fault: Fault, cluster: Cluster): string[] {
   const vip = problemsOf(fault)
     .flatMap(({ rule, vips = [] }) => (rule === 'vip-unanswered' ? [...vips] : []))

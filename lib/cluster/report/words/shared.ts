@@ -1,4 +1,4 @@
-/** The sentence and the step for several pools with one cause. */
+/** Writes the sentence and the next step for several pools that fail for one cause. */
 
 import { describeDefect, splitAddress } from '@lvs/checks/balancers'
 import { type Action, inspect, type NonEmpty, parseAddress, type SettingKind } from '@lvs/checks/core'
@@ -16,7 +16,10 @@ const nouns: Partial<Record<SettingKind, string>> = {
   address: 'addresses',
 }
 
-/** undefined if the fault has no shared cause, or if only its rule knows the setting. */
+/**
+ * Describes a shared cause in a long and a short form.
+ * Returns undefined if the fault has none, or if only its rule knows the setting.
+ */
 export function describeShared(
   { shared, cause }: Fault,
   inquiry: Inquiry | undefined,
@@ -62,7 +65,7 @@ function describeLoss(
   }
 }
 
-/** It replaces the steps for single servers. undefined if these are the right ones. */
+/** Returns the steps for a shared cause, which replace those for single servers. Returns undefined if those are the right ones. */
 export function adviseOnShared(
   { shared, cause }: Fault,
   inquiry: Inquiry | undefined,

@@ -1,3 +1,5 @@
+/** Explains why a VIP stays on a director whose service fails, and what to do about it. */
+
 import { type Action, describeAge, fix, inspect } from '@lvs/checks/core'
 import { quoteWord } from '@lvs/plugin/text'
 import type { Stay } from '#diagnose/details.ts'
@@ -9,7 +11,7 @@ function explain(reason: StayReason, { instance, vip }: Stay): ReturnType<typeof
   return explainStay(reason, { instance, vips: [vip], trackers: [], ...reason })
 }
 
-/** The sentences that follow that of the cause. */
+/** Describes the notify script and why the VIP has not moved. These sentences follow the cause. */
 export function describeStay(stay: Stay | undefined): string[] {
   if (stay === undefined) return []
   const { holder, reason } = stay
@@ -17,7 +19,7 @@ export function describeStay(stay: Stay | undefined): string[] {
   return [describeNotify(stay), why].filter(each => each !== undefined)
 }
 
-/** keepalived neither waits for a notify script nor logs its exit code. */
+/** Says whether the notify script has run. keepalived neither waits for it nor logs its exit code. */
 function describeNotify({ holder, notify }: Stay): string | undefined {
   if (notify === undefined) return undefined
   const { keyword, program, seconds = 0, starts, refusal, task } = notify
@@ -28,7 +30,7 @@ function describeNotify({ holder, notify }: Stay): string | undefined {
     : `keepalived on ${holder} did not run ${keyword}: ${explainRefusal(program, refusal)[0]}`
 }
 
-/** These steps come after those that bring the service back. */
+/** Returns the steps for the notify script and the next failover. They come after those that bring the service back. */
 export function adviseStay(stay: Stay | undefined): NextStep[] {
   if (stay === undefined) return []
   const { holder, notify, reason } = stay
@@ -47,7 +49,7 @@ function adviseNotify({ program, starts, refusal }: NonNullable<Stay['notify']>)
   )
 }
 
-/** The advice for these reasons is to test the service. */
+/** The reasons whose advice is to test the service. */
 const withoutTest: readonly StayReason['kind'][] = ['untracked', 'script-unused', 'succeeds', 'no-failure']
 
 function adviseReason(reason: StayReason, stay: Stay): Action | undefined {

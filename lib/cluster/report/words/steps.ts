@@ -1,3 +1,5 @@
+/** Builds the next steps of a fault from the actions of its checks: what to inspect or fix, and on which host. */
+
 import { allowAbsent, fitToDirectors, showSnat } from '@lvs/checks/advice'
 import { formatLogCommand } from '@lvs/checks/balancers'
 import {
@@ -29,19 +31,19 @@ import { hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
 import type { Line } from './budget.ts'
 import { adviseCutOff } from './cut-off.ts'
 
-/** An action, for a reader who does not know where the check ran. */
+/** An action with a label, for a reader who does not know where the check ran. */
 export interface NextStep extends Pick<Action, 'kind' | 'command' | 'isRollout'> {
-  /** `fix it on lvs1`, `look next` */
+  /** For example `fix it on lvs1` or `look next`. */
   readonly label: string
   /** A command, or a sentence that may end with one. */
   readonly text: string
-  /** The same without the command. */
+  /** The text without the command. */
   readonly lead: string
-  /** The same as an action of check_lvs_cluster. */
+  /** The step as an action of check_lvs_cluster. */
   readonly action: Action
-  /** It loads the file that an earlier step has changed. */
+  /** True if the step loads the file that an earlier step has changed. */
   readonly isLoading?: boolean
-  /** It undoes the first change that the alarm shows. */
+  /** True if the step undoes the first change that the alarm shows. */
   readonly isUndo?: boolean
 }
 
@@ -81,14 +83,14 @@ export function listSteps(fault: Fault, cluster: Cluster, cutOff: CutOff | undef
   ]
 }
 
-/** In place of the steps for a cause that is only a weak suspect. */
+/** Returns steps to inspect the failing services. They replace the steps for a cause that is only a weak suspect. */
 export function listStepsForSymptoms({ consequences }: Fault, cluster: Cluster): NextStep[] {
   const seen: Problem[] = consequences.filter(({ place }) => place === 'service')
   return seen.length === 0 ? [] : listPlacesToInspect(seen, cluster)
 }
 
 /**
- * Joins the order of `rollOut` with the fix before it, because a mail or the page may show only one step.
+ * Joins the order of `rollOut` with the fix before it, because a notification or the page may show only one step.
  * Omits the order if the directors disagree already, or if only one of them runs keepalived.
  */
 function fitRollout(hint: Hint, { vips }: About, { faults, directors, isOneHost }: Cluster): Hint {
@@ -105,7 +107,10 @@ function fitRollout(hint: Hint, { vips }: About, { faults, directors, isOneHost 
   return [{ ...first, text: formatHint([first, second]) ?? '', isRollout: true }, ...others]
 }
 
-/** keepalived reads its file and tests its scripts only at a start or a reload. */
+/**
+ * Returns the step that loads a corrected keepalived.conf.
+ * keepalived reads its file and tests its scripts only at a start or a reload.
+ */
 function adviseLoading({ cause, alike }: Fault, { directors }: Cluster): NextStep[] {
   const { check, rule, state, actions } = cause
   const isChange: boolean = isMistakeInFile(check, rule) && state !== 'UNKNOWN' && actions[0]?.kind === 'fix'
@@ -130,7 +135,10 @@ function adviseLoading({ cause, alike }: Fault, { directors }: Cluster): NextSte
 
 const maxGroups = 4
 
-/** The actions of the checks. Each host gets those of all its findings, and hosts with the same commands share them. */
+/**
+ * Turns the actions of the checks into steps.
+ * Each host gets those of all its findings, and hosts with the same commands share them.
+ */
 function listOwnSteps({ cause, alike, consequences, absorbed = [] }: Fault, cluster: Cluster): NextStep[] {
   const areCompared =
     cluster.directors.length > 1 && cluster.directors.every(({ origin }) => origin?.from === 'director')
@@ -171,7 +179,10 @@ export function labelLaterStep({ isLasting, isAlternative }: Action): string {
   return isLasting ? 'to keep it' : isAlternative ? 'or' : 'also'
 }
 
-/** @param namesHost otherwise the label adds nothing to a whole sentence */
+/**
+ * Builds a step from an action. `namesHost` says that the label names a host.
+ * Otherwise the label adds nothing to a whole sentence.
+ */
 export function makeStep(label: string, action: Action, namesHost: boolean): NextStep {
   const { kind, command, isSelfEvident, isAlternative, isRollout } = action
   const words = isAlternative ? lowerFirst(action.text) : action.text
@@ -190,7 +201,7 @@ export function makeStep(label: string, action: Action, namesHost: boolean): Nex
   }
 }
 
-/** `fix it on lvs1: systemctl start keepalived`, and the steps after it. */
+/** Formats the steps as output lines, such as `fix it on lvs1: systemctl start keepalived`. */
 export function listStepLines(
   steps: readonly NextStep[],
   write = ({ label, text }: NextStep): string => `${label}: ${text}`,
@@ -206,7 +217,7 @@ export function listStepLines(
       ...(step.isRollout && { isForStep: true }),
     }
   })
-  // An edit shares its line with the reload, so that no budget keeps one without the other.
+  // An edit shares its line with the reload, so that the line limit cannot keep one without the other.
   const at: number = steps.findIndex(({ isLoading }) => isLoading)
   const [edit, load] = [lines[0], lines[at]]
   if (edit === undefined || load === undefined || at === 0 || edit.command !== undefined) return lines
@@ -215,14 +226,18 @@ export function listStepLines(
   return lines.toSpliced(at, 1).with(0, { ...load, kind: 'step', text })
 }
 
-/** The check has found the problem on the host itself, not from outside. */
+/** True if the check has found the problem on the host itself, not from outside. */
 function isOnItsHost({ rule, place, host, peer, about, check }: Problem, { index }: Cluster): boolean {
   const isOfCluster: boolean = check === 'check_lvs_cluster' && !hasTrait(rule, 'of own host')
   const isOutside = place === 'service' || place === 'monitoring host' || isOfCluster
   return !isOutside && !index.isVip(host) && peer === undefined && about.host === undefined
 }
 
-/** The check itself does not know the forwarding method. undefined if only the port of the answer is wrong. */
+/**
+ * Returns the fix for responses from a wrong source address.
+ * It depends on the forwarding method, which the check itself does not know.
+ * Returns undefined if only the port of the response is wrong.
+ */
 function adviseOnSource(cause: Problem, { index, directors }: Cluster): NextStep | undefined {
   const { host: vip, servers, services: [service] = [] } = cause
   if (servers === undefined || service === undefined) return undefined
@@ -238,7 +253,10 @@ function adviseOnSource(cause: Problem, { index, directors }: Cluster): NextStep
   return makeStep(`fix it on ${joinWords(hosts, 3)}`, fix(text), true)
 }
 
-/** Health checks pass without a way back. No agent can see SNAT, and those behind NAT are often out of reach. */
+/**
+ * Returns the steps to check the return path of a NAT service. Health checks pass without a return path.
+ * No agent can see SNAT, and the agents behind NAT are often out of reach.
+ */
 function adviseOnNat({ rule, values, services, servers: named }: Problem, cluster: Cluster): NextStep[] {
   const [service] = services ?? []
   const servers = service?.servers.filter(({ method, isSorry }) => method === 'NAT' && !isSorry) ?? []
@@ -255,7 +273,10 @@ function adviseOnNat({ rule, values, services, servers: named }: Problem, cluste
   ]
 }
 
-/** A server closes each connection without the header that it expects. keepalived cannot send that either. */
+/**
+ * Suggests the option for the PROXY protocol if all connections break off.
+ * A server closes each connection that lacks the header it expects, and keepalived cannot send the header either.
+ */
 function adviseOnProxy({ clients, rule, values, services }: Problem): NextStep[] {
   const [service] = services ?? []
   if (service === undefined || service.sendsProxyHeader || service.question !== undefined) return []
@@ -268,7 +289,7 @@ function adviseOnProxy({ clients, rule, values, services }: Problem): NextStep[]
   return [makeStep('or', fix(text), false)]
 }
 
-/** Ping has no hint if a host is slow, or behind a router. */
+/** Returns an action for a real server that is slow or silent. The ping check has no hint if a host is slow, or behind a router. */
 function adviseOnPing({ place, rule, host }: Problem, { realServers }: Cluster): Action[] {
   if (place !== 'real server') return []
   const address = realServers.find(({ name }) => name === host)?.addresses[0] ?? host
@@ -280,7 +301,7 @@ function adviseOnPing({ place, rule, host }: Problem, { realServers }: Cluster):
 
 type PlaceToInspect = readonly [where: string, command: string, words?: string]
 
-/** Each step sees something that this run has not seen. */
+/** Lists the steps for a failure without a known cause. Each step shows something that this run has not seen. */
 function listPlacesToInspect(failing: readonly Problem[], cluster: Cluster, first = 'next step'): NextStep[] {
   const { index, findVip } = cluster
   // On these hosts, root would see more.
@@ -317,7 +338,7 @@ function listPlacesToInspect(failing: readonly Problem[], cluster: Cluster, firs
       : sockets && serving.length > 0
         ? [[on(serving), sockets, 'Find the program, and read its log']]
         : []
-  // The packets of a wrong answer have made their way.
+  // A wrong response proves that the network path works.
   if (failing[0]?.shows === 'content' && program.length > 0) return makeSteps(program, first)
   const examine = isLocal
     ? `lvs-checks check_lvs_realserver --local-service ${quoteWord(shortenKey(service.key))} --firewall`
@@ -346,7 +367,10 @@ function makeSteps(places: readonly PlaceToInspect[], first: string): NextStep[]
   )
 }
 
-/** A standby cannot find the files of every program that has failed to start. The holder shows that it listens on the VIP itself. */
+/**
+ * Advises ip_nonlocal_bind if the service of a standby is down, and the VIP owner shows that it listens on the VIP itself.
+ * The standby cannot find the files of every program that has failed to start.
+ */
 function adviseOnAbsentVip(problem: Problem, { findVip, findDirector, settings }: Cluster): Hint | undefined {
   const { host, values, actions, services = [] } = problem
   if (values.role !== 'standby' || values.reason !== 'service-down') return undefined
@@ -361,7 +385,10 @@ function adviseOnAbsentVip(problem: Problem, { findVip, findDirector, settings }
   return vips.length === 0 ? undefined : addLastingSteps([allowAbsent(vips, undefined)])
 }
 
-/** Routers and clients keep the MAC of a real server that has answered for a VIP, also after its fix. Returns an action for each holder. */
+/**
+ * Returns an arping action for each VIP owner.
+ * Routers and clients keep the MAC of a real server that has answered for a VIP, also after its fix.
+ */
 function adviseOnStaleArp(
   { cause, consequences }: Fault,
   { findVip }: Cluster,

@@ -1,4 +1,7 @@
-/** Changes and differences in an alarm. They are facts, so no sentence here calls one the cause. */
+/**
+ * Describes the changed and differing settings that an alarm lists as suspects, and the steps for them.
+ * They are facts, so no sentence here calls one the cause.
+ */
 
 import { fitToDirectors } from '@lvs/checks/advice'
 import { daemon, fix, inspect, splitWarning, unique } from '@lvs/checks/core'
@@ -33,7 +36,7 @@ export function describeSuspect(suspect: Suspect, { ended }: Cluster): string {
   }
 }
 
-/** Tells the reader to look elsewhere, if nothing has changed on the way of a fault without a known cause. */
+/** Says that no setting has changed on the path of a fault without a known cause, so that the reader searches elsewhere. */
 export function describeUnchanged({ good, unchanged }: Inquiry, { settings, ended }: Cluster): string[] {
   if (good === undefined || unchanged.length === 0) return []
   const missing = new Set(
@@ -43,7 +46,7 @@ export function describeUnchanged({ good, unchanged }: Inquiry, { settings, ende
   return [`no setting has changed on ${joinWords(unchanged, 3)} since ${formatTime(good.time, ended)}${gaps}`]
 }
 
-/** What the first line says in place of a weak suspect. */
+/** Returns what the first line says in place of a weak suspect. */
 export function describeLead({ suspects }: Inquiry): string {
   const changes: Suspect[] = suspects.filter(({ found }) => found === 'changed' || found === 'earlier')
   const hosts: string = joinWords(unique(changes.flatMap(each => each.hosts)), 3)
@@ -52,6 +55,7 @@ export function describeLead({ suspects }: Inquiry): string {
     : `${plural(changes.length, 'A setting has', 'Settings have')} changed on ${hosts}`
 }
 
+/** Explains why the cause that a rule has found is only a weak suspect. */
 export function describeWeak({ isProxyLikelier, workingHost }: Inquiry, cause: string): string[] {
   const ofSetting: string =
     workingHost === undefined
@@ -61,7 +65,7 @@ export function describeWeak({ isProxyLikelier, workingHost }: Inquiry, cause: s
   return [`a weak suspect, because ${reason}: ${cause}`]
 }
 
-/** The steps for the suspects, if no rule knows the cause. */
+/** Returns the steps for the suspects, if no rule knows the cause. */
 export function adviseOnLead(inquiry: Inquiry, cluster: Cluster): NextStep[] {
   const { suspects, isLead } = inquiry
   const edit: Suspect | undefined = findEdit(inquiry)
@@ -74,7 +78,7 @@ export function adviseOnLead(inquiry: Inquiry, cluster: Cluster): NextStep[] {
   ]
 }
 
-/** The lead, if somebody can undo it. */
+/** Returns the main suspect, if it is a change that somebody can undo. */
 function findEdit({ suspects: [first], isLead }: Inquiry): Suspect | undefined {
   if (!isLead || (first?.found !== 'changed' && first?.found !== 'earlier')) return undefined
   const isEvent: boolean = first.kind === 'listener' || (first.kind === 'program' && first.name === 'state')
@@ -96,7 +100,10 @@ function adviseUndo(edit: Suspect, { isClear, moreSince }: Inquiry, cluster: Clu
   )
 }
 
-/** A time without a date means the last 24 hours, and the mail may wait for its reader. */
+/**
+ * Writes the command `lvs-checks diff --since`.
+ * Only a recent time omits the date: a time alone means the last 24 hours, and the notification may wait for its reader.
+ */
 function writeDiff(since: number, { naming, ended }: Cluster): string {
   const moment: string = writeMoment(since - 1)
   const isRecent: boolean = ended - since < 3_600_000 && !moment.endsWith('Z')
@@ -136,7 +143,7 @@ export function adviseOnConsole(
 
 const recently: string = `${incubation / 60_000}m`
 
-/** The choice of the suspects may be wrong. */
+/** Offers the command that lists all changes, because the choice of the suspects may be wrong. */
 export function adviseOnMore(inquiry: Inquiry, cluster: Cluster): NextStep[] {
   if (inquiry.moreSince === undefined || findEdit(inquiry)) return []
   return [makeStep('also', inspect('See all changes', writeDiff(inquiry.moreSince, cluster)), false)]
@@ -148,7 +155,10 @@ const signs: Readonly<Record<UnprovenHarm['sign'], string>> = {
   rejections: 'some requests were rejected',
 }
 
-/** @param isBrief an OK lists no change, so it only leads to `-v` */
+/**
+ * Names a change that may have affected clients, although no check proves it.
+ * With `isBrief`, only refers to `-v`, because an OK result lists no change.
+ */
 export function describeUnprovenHarm(cluster: Cluster, isBrief: boolean): string[] {
   const harm: UnprovenHarm | undefined = findUnprovenHarm(cluster)
   if (harm === undefined) return []
@@ -160,7 +170,7 @@ export function describeUnprovenHarm(cluster: Cluster, isBrief: boolean): string
 
 const maxRecent: number = 3
 
-/** Whoever asks by hand may know of a fault that no check sees. */
+/** Lists the recent changes of settings. Whoever runs the check by hand may know of a fault that no check sees. */
 export function describeRecent(cluster: Cluster): string[] {
   const { settings, ended, naming } = cluster
   const changes = listChanges(settings.listHosts(), ended - incubation, cluster)

@@ -1,3 +1,5 @@
+/** Builds the timeline of `--since` from the keepalived logs of all directors and the changes of settings. */
+
 import { describeAge } from '@lvs/checks/core'
 import { count, joinWords } from '@lvs/plugin/text'
 import { formatTime } from '#core/time.ts'
@@ -29,10 +31,13 @@ interface Burst {
   readonly subjects: Set<string>
 }
 
-/** Milliseconds. Both directors notice a failed real server within one round of health checks. */
+/**
+ * How many milliseconds may lie between the events of one burst.
+ * Both directors notice a failed real server within one round of health checks.
+ */
 const atOnce = { note: 2_000, role: 2_000, server: 10_000 }
 
-/** Puts the events of all directors within so many seconds in order. */
+/** Puts the events of all directors within the last `seconds` in order. */
 export function makeTimeline(cluster: Cluster, seconds: number): Timeline {
   const { directors, index, began } = cluster
   const since = began - seconds * 1000
@@ -65,7 +70,10 @@ export function makeTimeline(cluster: Cluster, seconds: number): Timeline {
 
 const maxPerSnapshot: number = 3
 
-/** A change of a setting has the time of its reload, or else that of the look which has found it. */
+/**
+ * Lists the changes of settings as timeline entries.
+ * A change has the time of its reload, or else that of the snapshot that found it.
+ */
 function listEdits(since: number, cluster: Cluster): Moment[] {
   return listAllChanges(since, cluster).flatMap(all =>
     all.slice(0, maxPerSnapshot).map((each, at) => {
@@ -90,7 +98,7 @@ export function listEvents(directors: readonly Director[]): (LogEvent & { readon
     .toSorted((one, other) => one.time - other.time)
 }
 
-/** @param masters the last MASTER of each instance until now */
+/** Describes a burst of events. `masters` holds the latest MASTER of each instance, and is updated. */
 function describeBurst(
   burst: Burst,
   all: readonly Burst[],

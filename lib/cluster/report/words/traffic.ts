@@ -1,4 +1,4 @@
-/** What a verdict about clients rests on. */
+/** Describes the client traffic that a result about clients is based on. */
 
 import {
   nameWebsites,
@@ -20,8 +20,8 @@ import { onlyRedirects } from '#model/weigh/claim.ts'
 import { listTargets } from './clients.ts'
 
 /**
- * `2,340 requests in the last minute, 2 failed`. At most one line.
- * @param isLimitKnown the line before it claims no more than our own requests show
+ * Returns at most one line, such as `2,340 requests in the last minute, 2 failed`.
+ * `isLimitKnown` means that the line before it already claims no more than the test requests show.
  */
 export function describeBasis(cluster: Cluster, isLimitKnown: boolean = false): string[] {
   const { ofAnswers = [], ofConnections = [] } = Object.groupBy(
@@ -58,14 +58,17 @@ export function describeBasis(cluster: Cluster, isLimitKnown: boolean = false): 
   return sentences.length === 0 ? [] : [sentences.join('. ')]
 }
 
-/** Clients have stopped coming. Their work may be done, but a fault in front of the logs looks the same. */
+/** A period in which clients have stopped coming. Their work may be done, but a fault in front of the logs looks the same. */
 interface Silence {
   readonly seconds: number
   /** The websites. Empty for the whole cluster. */
   readonly names: readonly string[]
 }
 
-/** After a failover, only the former director has seen the clients. So all trees count. */
+/**
+ * Finds whether clients have stopped coming, to the whole cluster or to some websites.
+ * All directors count, because after a failover only the former one has seen the clients.
+ */
 function findSilence(parts: Parts): Silence | undefined {
   const ofAll: number = measureSilence(parts.trees.flatMap(listSeen).map(({ traffic }) => traffic))
   if (ofAll > 0) return { seconds: ofAll, names: [] }
@@ -84,7 +87,7 @@ function describeSilence({ seconds, names }: Silence): string {
   return `${only} test requests were seen ${describeWindow(seconds)}, although real clients came earlier`
 }
 
-/** These may be scanners, or a fault that the checks cannot prove. */
+/** Describes a notable share of 4xx responses. They may come from scanners, or from a fault that the checks cannot prove. */
 function describeRejected(all: readonly Seen[], { requests }: TimeBucket): string[] {
   const weigh = ({ traffic }: Seen): number => (traffic.rejected?.share ?? 0) * sumPresent(traffic).requests
   const [most] = [...Map.groupBy(all, ({ traffic }) => traffic.rejected?.code)]

@@ -14,7 +14,7 @@ function lacksServices({ directors, vips, services, results, isOnlyConfiguration
   )
 }
 
-/** The end of a sentence that says that all is well; undefined if the run knows services. */
+/** Returns the suffix of an OK sentence, which says that services were not checked. Returns undefined if the run knows services. */
 export function describeLack(cluster: Cluster): string | undefined {
   if (!lacksServices(cluster)) return undefined
   const asked = new Set(cluster.websites?.visits.flatMap(({ service, answer }) => (answer ? service : [])))
@@ -27,7 +27,7 @@ export function describeLack(cluster: Cluster): string | undefined {
   return `, and ${withVerb(unique(seen), 'is', 'are', 3)} open, but no request was sent`
 }
 
-/** How to add a service, each a sentence. */
+/** Returns sentences on how to add a service to the check. */
 export function adviseOnServices(cluster: Cluster): string[] {
   const { directors, isOneHost, findDirector } = cluster
   const vip = cluster.vips[0]?.address ?? ''

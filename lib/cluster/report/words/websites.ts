@@ -1,4 +1,4 @@
-/** Sentences about the websites that a look has asked, and about those that it has not. */
+/** Sentences about the websites that a check run has requested, and about those that it has not. */
 
 import { describeAge, groupAlike, shortenKey, unique } from '@lvs/checks/core'
 import { count, formatCount, joinWords, plural } from '@lvs/plugin/text'
@@ -30,7 +30,7 @@ const reasons: Readonly<Record<SkippedWebsite['reason'], string>> = {
 
 const maxRemarks: number = 5
 
-/** undefined if all answers are from this look. */
+/** Says how old the oldest response is. Returns undefined if all responses are from this run. */
 function describeOldest(visits: readonly Visit[], { began, ended }: Cluster): string | undefined {
   const oldest: number = visits.reduce(
     (time, each) => Math.min(time, (!each.isPaused && (each.answer?.page ?? each.answer)?.time) || time),
@@ -39,7 +39,11 @@ function describeOldest(visits: readonly Visit[], { began, ended }: Cluster): st
   return oldest < began ? `the oldest answer is ${describeAge((ended - oldest) / 1000)} old` : undefined
 }
 
-/** `5 websites answer`, `32 websites answer (268 are not checked, and the oldest answer is 4 min old)`. undefined without websites. */
+/**
+ * Counts the websites that respond:
+ * `5 websites answer`, `32 websites answer (268 are not checked, and the oldest answer is 4 min old)`.
+ * Returns undefined without websites.
+ */
 export function countAnswering(
   cluster: Cluster,
   { uncheckedWebsites, inDowntime }: Claim,
@@ -62,7 +66,7 @@ export function countAnswering(
   return `${count(answering.size, 'website')} ${plural(answering.size, 'answers', 'answer')}${doubts && ` (${doubts})`}`
 }
 
-/** What a look does not know about the websites, each a sentence. */
+/** Describes which websites were not checked, and why. */
 export function describeWebsites(cluster: Cluster): Line[] {
   const { visits = [], skipped = [], unreached = [] } = cluster.websites ?? {}
   const active: Visit[] = visits.filter(({ isPaused }) => !isPaused)

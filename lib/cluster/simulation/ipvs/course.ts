@@ -1,14 +1,14 @@
 import type { Seconds } from '@lvs/checks/simulation'
 
-/** What an event does to one virtual server, on the director that gets its clients afterwards. */
+/** The predicted effect of an event on one virtual server, on the director that gets its clients afterwards. */
 export interface ServiceCourse {
-  /** As formatService() writes it. */
+  /** The virtual server, as formatService() writes it. */
   readonly key: string
   /** Absent for a firewall mark. */
   readonly vip?: string
-  /** Only behind a proxy. `before` and `after` then have the names of the servers. */
+  /** The pool, only behind a proxy. `before` and `after` then have the names of the servers. */
   readonly pool?: string
-  /** Those of the pool, if they have names. */
+  /** The websites of the pool, if they have names. */
   readonly websites?: readonly string[]
   readonly director: string
   /** The director that had its clients, if that is another one. */
@@ -24,20 +24,20 @@ export interface ServiceCourse {
   readonly wrong?: readonly string[]
   /** How long some new clients fail, until a health check notices. */
   readonly noticed?: Seconds
-  /** The proxy has no health checks, so it tries the dead server again and again, and then another one. */
+  /** True if the proxy has no health checks, so it retries the dead server again and again, and then another one. */
   readonly isTriedAgain?: true
   /** With NAT: the real servers send their answers to this address, but another director has it. */
   readonly gateway?: { readonly address: string; readonly director: string }
   /** The weights of the remaining real servers add up to less than the quorum needs. */
   readonly quorum?: { readonly weight: number; readonly needed: number }
   /**
-   * UDP clients that keep their port. `stay`: on the dead real server, for as long as they send. `wait`: until their entries expire.
-   * `may wait`: the setting that decides this is unknown.
+   * What happens to UDP clients that keep their port. `stay`: on the dead real server, for as long as they send.
+   * `wait`: until their entries expire. `may wait`: the setting that decides this is unknown.
    */
   readonly flows?: 'stay' | 'wait' | 'may wait'
   /** Open connections that break. Absent if that is unknown. */
   readonly broken?: number
-  /** Further connections without a copy. They may be so new that it is on its way. */
+  /** Further connections without a synchronized copy. They may be so new that the copy is still in transit. */
   readonly young?: number
   /** Why the director lacks connections. */
   readonly loss?: Loss
@@ -46,8 +46,8 @@ export interface ServiceCourse {
 }
 
 /**
- * `missing`: the director lacks this virtual server. `some fail`: a dead real server keeps getting clients.
- * `no way back`: the answers go to another director.
+ * What the clients of a virtual server get. `missing`: the director lacks this virtual server.
+ * `some fail`: a dead real server keeps getting clients. `no way back`: the responses go to another director.
  */
 export type Outcome =
   | 'served'
@@ -59,11 +59,12 @@ export type Outcome =
   | 'missing'
   | 'unknown'
 
+/** Why a virtual server has its `Outcome`. */
 export type OutcomeReason =
   /** Of `some refused`: a hash meets weight 0, or real servers are full. `hash` may also explain `unknown` and `sorry server`. */
   | 'hash'
   | 'threshold'
-  /** Of `some fail`. `persistence`: remembered clients stay on an inhibited real server. */
+  /** Of `some fail`. `persistence`: persistent clients stay on an inhibited real server. */
   | 'no health check'
   | 'persistence'
   /** Of `noticed` after a failover: the health checks of the director have not run yet. With alpha, it has no real server until then. */
@@ -79,6 +80,7 @@ export type OutcomeReason =
   /** Of `missing`: its file lacks the virtual server too. */
   | 'not configured'
 
+/** Why the director that takes over lacks open connections. */
 export type Loss =
   /** Their real server is the old director itself, and the new one does not use it. */
   | 'own server'

@@ -3,8 +3,8 @@ import { isOverloaded, serve } from './outcome.ts'
 import { isServing, type Member, type SimulatedPool } from './pool.ts'
 
 /**
- * Whether weight 0 moves all new clients of some real servers to the others, and these get them served.
- * @param settings of the kernel
+ * True if weight 0 moves all new clients of the leaving real servers to the others, and the others can serve them.
+ * `settings` are the IPVS sysctls of the kernel.
  */
 export function canDrain(
   pool: SimulatedPool,

@@ -1,18 +1,20 @@
+/** Finds the VIPs that serve as the default gateway of real servers behind NAT. */
+
 import { networkOf, uniqueBy } from '@lvs/checks/core'
 import type { DescribedModel } from '@lvs/checks/parsers'
 import { poolsOf } from './pool.ts'
 
-/** The size of a network, if nothing shows it. */
+/** The prefix length to assume if nothing shows it. */
 export const usualPrefix = { 4: 24, 6: 64 } as const
 
-/** The prefix of a single address does not show the network of a VIP. */
+/** Returns the prefix length of the network of a VIP. /32 and /128 do not show the network, so the usual length replaces them. */
 export function findPrefix({ family, prefix }: { readonly family: 4 | 6; readonly prefix: number }): number {
   return prefix === (family === 4 ? 32 : 128) ? usualPrefix[family] : prefix
 }
 
 const known = new WeakMap<DescribedModel, ReadonlyMap<string, readonly string[]>>()
 
-/** For each virtual server with NAT: the VIPs in the network of its real servers. One of them is their gateway. */
+/** Maps each virtual server with NAT to the VIPs in the network of its real servers. One of them is their gateway. */
 export function gatewaysOf(model: DescribedModel): ReadonlyMap<string, readonly string[]> {
   return known.getOrInsertComputed(model, findGateways)
 }

@@ -1,20 +1,23 @@
+/** Determines which director gets the clients of each VIP and virtual server in a simulated cluster. */
+
 import type { Director, Situation } from '@lvs/checks/simulation'
 import { countEntries } from './outcome.ts'
 import { type DirectorPool, poolsOf } from './pool.ts'
 import { translateKey } from './twins.ts'
 
 /**
- * What keepalived.conf does not show: by the key of a service, the VIP of a firewall mark, or the instance that a floating
- * address follows.
+ * Maps the key of a service to what keepalived.conf does not show: the VIP of a firewall mark, or the instance that a
+ * floating address follows.
  */
 export type Leaders = ReadonlyMap<string, string>
 
+/** A virtual server on one director, and whether its clients arrive there. */
 export interface Placed extends DirectorPool {
-  /** This director has its clients. */
+  /** True if this director has the clients of the virtual server. */
   readonly isActive: boolean
 }
 
-/** By the address of a real server: its virtual servers on all directors whose keepalived may run. */
+/** Maps the address of each real server to its virtual servers on all directors whose keepalived may run. */
 export function placeServers(situation: Situation, leaders: Leaders): ReadonlyMap<string, readonly Placed[]> {
   const { alive, held } = indexHolders(situation)
   const all = alive.flatMap(director => [...poolsOf(director).values()].map(pool => ({ director, pool })))
@@ -38,7 +41,7 @@ interface Holders {
   /** The directors whose keepalived may run. */
   readonly alive: readonly Director[]
   readonly held: ReadonlyMap<Director, ReadonlySet<string>>
-  /** Those that get the clients of a VIP or an instance. */
+  /** Returns the directors that get the clients of a VIP or an instance. */
   find(leader: string): readonly Director[]
 }
 
@@ -48,7 +51,7 @@ export function indexHolders({ directors }: Situation): Holders {
   return { alive, held, find: leader => alive.filter(each => held.get(each)?.has(leader)) }
 }
 
-/** Its VIPs, and the names of their instances. */
+/** Lists the instances in which the director is MASTER, and their VIPs. */
 function listHeld({ model, instances }: Director): ReadonlySet<string> {
   const own = model.instances.filter(
     ({ name }) => Object.hasOwn(instances, name) && instances[name]?.role === 'MASTER',
@@ -56,7 +59,7 @@ function listHeld({ model, instances }: Director): ReadonlySet<string> {
   return new Set(own.flatMap(({ name, vips }) => [name, ...vips.map(({ address }) => address)]))
 }
 
-/** No instance shows who has the clients. Any MASTER may have them, or else any director. The busiest one comes first. */
+/** Guesses who has the clients if no instance shows it: any MASTER, or else any director. The busiest one comes first. */
 function guessActive(sides: DirectorPool[], held: Holders['held']): DirectorPool[] {
   // An unread table may have clients, but an idle one has none.
   const isUnread = ({ director }: DirectorPool): number => Number(director.table === undefined)

@@ -5,8 +5,8 @@ import { addressesOf, countOpen, hasFlows, hasHealthCheck, isDown, isServing, ty
 import { timeToNotice } from './timing.ts'
 
 /**
- * What happens to a virtual server if the real server with these addresses stops answering.
- * @param isBlind tells whether the health checks of a real server are broken
+ * Predicts what happens to a virtual server if the real server with these addresses stops responding.
+ * `isBlind` says whether the health checks of a real server are broken.
  */
 export function loseServer(
   placed: Placed,
@@ -57,7 +57,10 @@ export function loseServer(
   return isFull ? { ...course, outcome: 'some refused', cause: 'threshold' } : { ...course, flows }
 }
 
-/** ip_vs_in() only gives up an entry if its real server has left the table. Weight 0 moves no entry. */
+/**
+ * Predicts what happens to the UDP flows of the lost real servers. ip_vs_in() only gives up an entry if its real server has
+ * left the table. Weight 0 moves no entry.
+ */
 function findFlows({ director: { kernel }, pool }: Placed, lost: readonly Member[]): ServiceCourse['flows'] {
   const isMarked = ({ address, entries }: Member) =>
     pool.vip === undefined && entries > 0 && kernel?.sample?.flows.some(([each]) => each === address)

@@ -1,3 +1,8 @@
+/**
+ * Predicts what a failover does to the virtual servers: which real servers the new director uses, and how many connections
+ * break.
+ */
+
 import { isOfLoopback } from '@lvs/checks/core'
 import { type DescribedModel, findScheduler } from '@lvs/checks/parsers'
 import type { Course, Director, Load, Sample, Seconds, Situation, VipCourse } from '@lvs/checks/simulation'
@@ -20,14 +25,17 @@ import {
 import { timeToAdmit, timeToNotice } from './timing.ts'
 import { translateKey } from './twins.ts'
 
-/** Clients go from one director to another. */
+/** A move of clients from one director to another. */
 interface Move {
   readonly from?: Director
   readonly to: Director
   readonly course: VipCourse
 }
 
-/** The virtual servers whose clients get another director, and those that lose the gateway of their real servers. */
+/**
+ * Predicts the effect on the virtual servers whose clients get another director, and on those that lose the gateway of their
+ * real servers.
+ */
 export function moveServices(
   before: Situation,
   course: Course,
@@ -61,7 +69,7 @@ export function moveServices(
   return [...found.values()]
 }
 
-/** Of several holders afterwards, the new one counts. */
+/** Returns the move of the VIPs of an instance, if they get a new owner. Of several owners afterwards, the new one counts. */
 function findMove(course: VipCourse, before: Situation, after: Situation): Move | undefined {
   const name = course.after.find(each => !course.before.includes(each))
   if (name === undefined) return undefined
@@ -94,7 +102,7 @@ function moveService(key: string, { from, to, course }: Move, before: Situation)
 
 const knownKeys = new WeakMap<DescribedModel, ReadonlyMap<string | undefined, readonly string[]>>()
 
-/** @param vip undefined for the firewall marks */
+/** Lists the keys of the virtual servers on a VIP, or those of the firewall marks if `vip` is undefined. */
 function listKeys(model: DescribedModel, vip: string | undefined): readonly string[] {
   const byVip = knownKeys.getOrInsertComputed(model, () => {
     const pools = poolsOf({ model })
@@ -103,7 +111,10 @@ function listKeys(model: DescribedModel, vip: string | undefined): readonly stri
   return byVip.get(vip) ?? []
 }
 
-/** With NAT, the answers must pass the director that has the VIP. So the gateway of the real servers must be there too. */
+/**
+ * Lists the NAT services whose VIP and gateway end up on different directors.
+ * With NAT, the responses must pass the director that has the VIP, so the gateway of the real servers must be there too.
+ */
 function findParted(
   { after, vips }: Course,
   leaders: Leaders,
@@ -122,7 +133,10 @@ function findParted(
   )
 }
 
-/** Of several addresses, the real servers use one that was with the VIP before. undefined if one of these is still with it. */
+/**
+ * Returns the gateway that is separated from the VIP, or undefined if one is still with it.
+ * Of several addresses, the real servers use one that was with the VIP before.
+ */
 function findGateway(
   own: VipCourse,
   gateways: readonly string[],
@@ -153,9 +167,8 @@ function cutOff(
 type Effects = Omit<ServiceCourse, 'key' | 'vip' | 'director'>
 
 /**
- * What the clients of a virtual server get from another director.
- * @param old undefined if no director had them
- * @param started if its keepalived has only just started: the seconds from then until it gets the clients
+ * Predicts what the clients of a virtual server get from another director. `old` is undefined if no director had them.
+ * `started` is set if the new keepalived has only just started: the seconds from then until it gets the clients.
  */
 function takeOver(old: DirectorPool | undefined, next: DirectorPool, started: Seconds | undefined): Effects {
   const { after: before = [], outcome: was } = old ? serve(old.pool) : {}
@@ -181,7 +194,10 @@ function takeOver(old: DirectorPool | undefined, next: DirectorPool, started: Se
 
 type First = { readonly pool: SimulatedPool } & Pick<ServiceCourse, 'wrong' | 'noticed' | 'cause' | 'quorum'>
 
-/** The director runs its own health checks, so its table counts. But it does not know that somebody has drained a real server. */
+/**
+ * Lists the drained real servers that the new director would use. It runs its own health checks, so its table counts.
+ * But it does not know that somebody has drained a real server.
+ */
 function compare(old: SimulatedPool | undefined, pool: SimulatedPool): First {
   const isDrained = (member: Member) =>
     old !== undefined && member.real !== undefined && member.weight === 0 && !isDown(member, old)
@@ -191,7 +207,10 @@ function compare(old: SimulatedPool | undefined, pool: SimulatedPool): First {
   return { pool, wrong: wrong.length > 0 ? wrong : undefined }
 }
 
-/** The health checks of the director have not run yet. They will find what those of the other director have found. */
+/**
+ * Predicts the pool of a director whose health checks have not run yet.
+ * They will find what those of the other director have found.
+ */
 function beginChecks(
   old: SimulatedPool | undefined,
   next: DirectorPool,
@@ -226,12 +245,12 @@ function beginChecks(
 type Losses = Pick<ServiceCourse, 'broken' | 'young' | 'loss'>
 type Uncopied = Readonly<Record<'idle' | 'busy', number>>
 
-/** Single copies can get lost. */
+/** The minimum number of ended connections that shows a failing sync. Single copies can get lost. */
 const leastEnded = 3
-/** The counters of two directors differ by this share, because they are not read at the same moment. */
+/** The share by which the counters of two directors may differ, because they are not read at the same moment. */
 const tolerance = 0.1
 
-/** The established connections of a virtual server that break if another director gets their packets. */
+/** Counts the established connections of a virtual server that break if another director gets their packets. */
 function countLosses(old: DirectorPool, next: DirectorPool, isStarting: boolean): Losses {
   const uncopied = countUncopied(old, next, isStarting)
   const isLeft = ({ address, real }: Member): boolean =>
@@ -262,8 +281,9 @@ function countUncopied(old: DirectorPool, next: DirectorPool, isStarting: boolea
 }
 
 /**
- * IPVS copies each connection that ends, however short it was. So those prove whether copies arrive. Established ones do not:
- * they are copied at their third packet, and then only at every 50th.
+ * True if connections have ended on the sender, but the receiver has no copy of any.
+ * IPVS copies each connection that ends, however short it was.
+ * Established ones prove nothing: they are copied at their third packet, and then only at every 50th.
  */
 function isSyncFailing({ kernel: sender }: Director, { kernel: receiver }: Director): boolean {
   if (sender?.settings.sync_persist_mode === 1) return false
@@ -288,7 +308,10 @@ function split(text = ''): string[] {
   return Array.from({ length }, (_, at) => text.slice(at * fingerprintLength, (at + 1) * fingerprintLength))
 }
 
-/** Of a long list, the two directors have read different parts. The copies should be at least as many as the idle connections. */
+/**
+ * Estimates the connections without a copy from the counters, because the two directors have read different parts of a long
+ * list. The copies should be at least as many as the idle connections.
+ */
 function compareCounters(
   { idleShare }: Sample,
   open: number | undefined,
@@ -296,12 +319,12 @@ function compareCounters(
 ): Uncopied | undefined {
   if (open === undefined || copies === undefined) return undefined
   const missing = Math.round(open * idleShare) - copies
-  // The root covers the chance in small numbers.
+  // The square root allows for random variation in small numbers.
   const idle = missing > open * tolerance + 3 * Math.sqrt(open) ? missing : 0
   return { idle, busy: Math.max(0, open - copies - idle) }
 }
 
-/** The real server depends only on the addresses in the packet. */
+/** True if the choice of the real server depends only on the addresses in the packet. */
 function isHashed({ scheduler, members }: SimulatedPool): boolean {
   return (
     findScheduler(scheduler).hashes !== undefined ||
@@ -309,7 +332,10 @@ function isHashed({ scheduler, members }: SimulatedPool): boolean {
   )
 }
 
-/** Schedulers with a hash fill their buckets in the order of the kernel's list. */
+/**
+ * True if both pools hash a client to the same real server.
+ * Schedulers with a hash fill their buckets in the order of the kernel's list.
+ */
 function choosesAlike(one: SimulatedPool, other: SimulatedPool): boolean {
   const describe = ({ scheduler, block, members }: SimulatedPool) =>
     [

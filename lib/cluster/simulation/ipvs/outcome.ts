@@ -1,3 +1,5 @@
+/** Simulates the IPVS scheduler and the quorum of keepalived, to predict what new clients get from a virtual server. */
+
 import { sumOf } from '@lvs/checks/core'
 import { findScheduler } from '@lvs/checks/parsers'
 import type { ServiceCourse } from './course.ts'
@@ -7,7 +9,7 @@ type ClientResult = Pick<ServiceCourse, 'after' | 'outcome' | 'cause'>
 
 const known = new WeakMap<SimulatedPool, ClientResult>()
 
-/** What new clients get from a virtual server. */
+/** Predicts what new clients get from a virtual server. */
 export function serve(pool: SimulatedPool): ClientResult {
   return known.getOrInsertComputed(pool, schedule)
 }
@@ -23,7 +25,7 @@ function schedule(pool: SimulatedPool): ClientResult {
   return refusal === undefined ? { after, outcome: 'served' } : { after, outcome: refusal, cause }
 }
 
-/** Its scheduler refuses the clients whose hash leads to a real server that is full or has weight 0. */
+/** True if the scheduler refuses the clients whose hash leads to a real server that is full or has weight 0. */
 export function lacksFallback({ scheduler, block }: SimulatedPool): boolean {
   const { hashes, fallback = '' } = findScheduler(scheduler)
   return hashes !== undefined && !block.flags.includes(fallback)
@@ -43,7 +45,7 @@ function findRefusal(pool: SimulatedPool): 'some refused' | 'unknown' | undefine
   return !skipsUnused || idle.some(wasUsed) ? 'some refused' : 'unknown'
 }
 
-/** Whether the present connections of `load` would fill the real servers of `pool`, so that the kernel refuses clients. */
+/** True if the present connections of `load` would fill the real servers of `pool`, so that the kernel refuses clients. */
 export function isOverloaded(pool: SimulatedPool, load: SimulatedPool): boolean {
   const serving = pool.members.filter(isServing)
   if (serving.length === 0) return false
@@ -64,8 +66,8 @@ export function countEntries({ members }: SimulatedPool): number {
 }
 
 /**
- * The virtual server after the health checks of some real servers have failed (update_quorum_state in ipwrapper.c of keepalived).
- * @returns `quorum` if this loses it
+ * Returns the virtual server after the health checks of some real servers have failed (update_quorum_state in ipwrapper.c of
+ * keepalived). The result has `quorum` if this loses the quorum.
  */
 export function failChecks(
   pool: SimulatedPool,
@@ -89,7 +91,10 @@ export function failChecks(
   }
 }
 
-/** keepalived counts its own weights, and does not see those that somebody has set with ipvsadm. */
+/**
+ * Sums the weights that count for the quorum.
+ * keepalived uses its own weights, and does not see those that somebody has set with ipvsadm.
+ */
 function weigh(members: readonly Member[]): number {
   return members.reduce((sum, { real, weight }) => {
     if (real === undefined || weight === undefined || (weight === 0 && real.inhibitOnFailure)) return sum

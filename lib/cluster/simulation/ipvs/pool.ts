@@ -1,3 +1,8 @@
+/**
+ * Builds the virtual servers that the simulation works on, from the configuration, the IPVS table and the connections of a
+ * director.
+ */
+
 import { formatService, sumOf, unique } from '@lvs/checks/core'
 import {
   type DescribedModel,
@@ -14,9 +19,9 @@ export interface SimulatedPool {
   readonly vip?: string
   readonly block: DescribedVirtualServer
   readonly scheduler: string
-  /** The table lacks it. */
+  /** True if the IPVS table lacks the virtual server. */
   readonly isMissing: boolean
-  /** Those of the table in its order, then the other configured ones. */
+  /** The servers of the table in its order, then the other configured ones. */
   readonly members: readonly Member[]
   readonly load?: Load
 }
@@ -27,14 +32,15 @@ export interface DirectorPool {
   readonly pool: SimulatedPool
 }
 
+/** A real server or sorry server of a `SimulatedPool`. */
 export interface Member {
   readonly address: string
   /** Absent for a sorry server, and for a real server that was added by hand. */
   readonly real?: DescribedRealServer
   readonly isSorry?: true
-  /** In the table. Absent: the table lacks it. */
+  /** The weight in the IPVS table. Absent if the table lacks the server. */
   readonly weight?: number
-  /** It has had a weight above 0 since it entered the table. Absent if that is unknown. */
+  /** True if the server has had a weight above 0 since it entered the table. Absent if that is unknown. */
   readonly hadWeight?: boolean
   /** Its entries in the list of connections, also those that have ended. */
   readonly entries: number
@@ -44,14 +50,17 @@ export interface Member {
 
 type Pools = ReadonlyMap<string, SimulatedPool>
 
-/** A short line can configure a huge range of addresses, each with all real servers. */
+/** Limits on the size of the simulation. A short line can configure a huge range of addresses, each with all real servers. */
 const maxPools = 20_000
 const maxMembers = 1_000_000
 
 const known = new WeakMap<DescribedModel, WeakMap<object, WeakMap<object, Pools>>>()
 const absent = {}
 
-/** The configured virtual servers of a director, by their keys. Thousands of predictions share them, so they are made once. */
+/**
+ * Returns the configured virtual servers of a director, by their keys.
+ * The result is cached, because thousands of predictions share it.
+ */
 export function poolsOf({ model, table, kernel }: Pick<Director, 'model' | 'table' | 'kernel'>): Pools {
   return known
     .getOrInsertComputed(model, () => new WeakMap())
@@ -94,13 +103,13 @@ function makePools(
   return pools
 }
 
-/** Only its real servers show that a firewall mark is for IPv6. */
+/** Finds the row of an IPv6 firewall mark without real servers. Only its real servers show that a mark is for IPv6. */
 function findEmptyMark(key: string, rows: ReadonlyMap<string, TableRow>): TableRow | undefined {
   const row = key.endsWith(' IPv6') ? rows.get(key.replace(' IPv6', '')) : undefined
   return row?.servers.length === 0 ? row : undefined
 }
 
-/** The table that keepalived makes if all health checks pass. */
+/** Returns the table entries that keepalived makes if all health checks pass. */
 function assumeHealthy(block: DescribedVirtualServer, reals: readonly DescribedRealServer[]): Member[] {
   const sum = sumOf(reals, ({ weight }) => weight)
   const isSorry = block.sorryServer !== undefined && (sum === 0 || sum < block.quorum + block.hysteresis)
@@ -116,7 +125,10 @@ function assumeHealthy(block: DescribedVirtualServer, reals: readonly DescribedR
   ]
 }
 
-/** A sorry server that is also a real server has no entry of its own. */
+/**
+ * Returns the weight of a sorry server that is not in use: 0 with inhibit, otherwise undefined (no entry).
+ * A sorry server that is also a real server has no entry of its own.
+ */
 export function idleWeightOfSorry(block: DescribedVirtualServer): 0 | undefined {
   const { sorryServer: sorry, realServers } = block
   const isTwin = realServers.some(({ address, port }) => address === sorry?.address && port === sorry.port)
@@ -154,22 +166,25 @@ function joinRow(
   ]
 }
 
-/** IPVS keeps an entry for each port of a UDP client, unless it schedules each datagram on its own. */
+/**
+ * True if the virtual server has UDP flows.
+ * IPVS keeps an entry for each port of a UDP client, unless it schedules each datagram on its own.
+ */
 export function hasFlows({ key, vip, block }: SimulatedPool): boolean {
   return !block.onePacket && (vip === undefined ? block.protocol === 'UDP' : key.startsWith('UDP'))
 }
 
-/** Resolvers use a new port for each question. */
+/** True for a DNS service (port 53). Resolvers use a new source port for each query. */
 export function isForNames(key: string): boolean {
   return key.endsWith(':53')
 }
 
-/** It gets new clients. */
+/** True if the server gets new clients. */
 export function isServing({ weight = 0 }: Member): boolean {
   return weight > 0
 }
 
-/** Its health check fails: keepalived has removed it, or has set its weight to 0. */
+/** True if the health check of the server fails: keepalived has removed it, or has set its weight to 0. */
 export function isDown({ real, weight }: Member, pool: SimulatedPool): boolean {
   if (real === undefined || real.checkers.length === 0 || pool.isMissing) return false
   // The sorry server replaces healthy real servers too.
@@ -177,13 +192,13 @@ export function isDown({ real, weight }: Member, pool: SimulatedPool): boolean {
   return weight === 0 && real.weight > 0 && real.inhibitOnFailure === true
 }
 
-/** Sorted, because the order of the kernel changes whenever a real server returns. */
+/** Lists the addresses of the servers. They are sorted, because the order of the kernel changes whenever a real server returns. */
 export function addressesOf(members: readonly Member[]): string[] {
   const all = unique(members.map(({ address }) => address))
   return all.sort((one, other) => one.length - other.length || (one < other ? -1 : 1))
 }
 
-/** Established connections. undefined if they are unknown. */
+/** Counts the established connections. Returns undefined if they are unknown. */
 export function countOpen(members: readonly Member[]): number | undefined {
   let sum = 0
   for (const { open, weight } of members) {

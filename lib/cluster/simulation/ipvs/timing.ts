@@ -1,11 +1,13 @@
+/** Computes how long the health checks of keepalived need to remove or to admit a real server. */
+
 import type { DescribedChecker } from '@lvs/checks/parsers'
 import type { Seconds } from '@lvs/checks/simulation'
 import type { Member } from './pool.ts'
 
 /**
- * How long the health checks need to find that these real servers are dead. A refused connection fails at once, a silent host
- * only after the timeout. undefined if the times of a check are unknown.
- * @param first the longest wait for the next run
+ * Returns how long the health checks need to find that these real servers are dead, or undefined if the times of a check are
+ * unknown. A refused connection fails at once, a silent host only after the timeout.
+ * `first` names the setting that gives the longest wait for the next run.
  */
 export function timeToNotice(
   members: readonly Member[],
@@ -28,7 +30,7 @@ function timeToFail(checker: DescribedChecker, wait: number | undefined): Second
   return { least: retry * delayBeforeRetry, most: wait + timeout + retry * (delayBeforeRetry + timeout) }
 }
 
-/** With alpha: how long it takes until the first of these real servers has passed all its health checks. */
+/** Returns how long it takes, with alpha, until the first of these real servers has passed all its health checks. */
 export function timeToAdmit(members: readonly Member[], first: 'delayLoop' | 'warmup'): Seconds | undefined {
   const max = members.reduce((soonest, { real }) => {
     const wait = (real?.checkers ?? []).reduce((all, each) => Math.max(all, each[first] ?? Infinity), 0)

@@ -1,10 +1,15 @@
+/** Matches the firewall marks that stand for the same virtual server on different directors. */
+
 import { formatService } from '@lvs/checks/core'
 import { type DescribedModel, findTwinMarks } from '@lvs/checks/parsers'
 import type { Director } from '@lvs/checks/simulation'
 
 const known = new WeakMap<DescribedModel, WeakMap<DescribedModel, ReadonlyMap<string, string>>>()
 
-/** The key of a virtual server on this director. It may use another firewall mark than the director from which the key comes. */
+/**
+ * Returns the key of a virtual server on this director.
+ * It may use another firewall mark than the director from which the key comes.
+ */
 export function translateKey(
   key: string,
   { model }: Pick<Director, 'model'>,

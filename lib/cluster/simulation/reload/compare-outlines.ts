@@ -1,3 +1,5 @@
+/** Lists the differences between the outlines of the loaded and the new keepalived.conf. */
+
 import { parseAddress, unique } from '@lvs/checks/core'
 import type { Entry, Outline } from './outline.ts'
 
@@ -22,8 +24,8 @@ const synonyms: ReadonlyMap<string, string> = new Map([
 const collection = /^(?:global_defs|authentication|unicast_peer|virtual_(?:ip|r)\w+|static_\w+|track_\w+)$/
 
 /**
- * The order of blocks and of different keywords does not count.
- * @param predecessors for each instance of the new file, the name of the old one that it continues or replaces
+ * Lists the differences between two outlines. The order of blocks and of different keywords does not count.
+ * `predecessors` maps each instance of the new file to the name of the old one that it continues or replaces.
  */
 export function compareOutlines(
   before: Outline,

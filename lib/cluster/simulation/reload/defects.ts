@@ -1,3 +1,5 @@
+/** The known bugs of keepalived releases that a reload can trigger, and the changes that trigger them. */
+
 import { type DescribedModel, isNewer } from '@lvs/checks/parsers'
 import type { Difference } from './compare-outlines.ts'
 import type { ServicePlan } from './services.ts'
@@ -10,14 +12,14 @@ interface Changes {
 }
 
 interface ReloadDefect {
-  /** The first release without it. A distribution may have fixed it earlier. */
+  /** The first release without the bug. A distribution may have fixed it earlier. */
   readonly fixedIn: string
-  /** Earlier releases are known not to have it. */
+  /** The first release with the bug. Earlier ones are known not to have it. */
   readonly since?: string
   isMet(changes: Changes): boolean
 }
 
-/** Mistakes of keepalived at a reload. */
+/** The bugs of keepalived at a reload, by name. */
 export const defects = {
   'persistence stays': {
     fixedIn: '2.1.0',

@@ -1,8 +1,10 @@
+/** Classifies what a reload of keepalived does with one changed setting. */
+
 import { isNewer } from '@lvs/checks/parsers'
 import type { Difference } from './compare-outlines.ts'
 import type { Entry } from './outline.ts'
 
-/** The worst first. */
+/** The effects that a reload can have on a setting, the worst first. */
 export const effects = [
   'refused',
   'made again',
@@ -13,7 +15,10 @@ export const effects = [
 ] as const
 export type ReloadEffect = (typeof effects)[number]
 
-/** If one of these settings differs, keepalived refuses the whole reload: reload_config() of its main.c. With the first version. */
+/**
+ * The settings whose change makes keepalived refuse the whole reload (reload_config() of its main.c), each with the first
+ * version that does so.
+ */
 const fixed: ReadonlyMap<string, string | undefined> = new Map([
   ['net_namespace', undefined],
   ['instance', undefined],
@@ -28,11 +33,11 @@ const usualTables: Readonly<Record<string, string>> = {
   nftables_ipvs: 'keepalived_ipvs',
 }
 
-/** keepalived only uses these when it starts. `state` is the first role of an instance. */
+/** The settings that keepalived only uses when it starts. `state` is the first role of an instance. */
 const atStart =
   /^(?:state|startup_script(?:_timeout)?|lvs_flush|use_pid_dir|namespace_with_ipsets|net_namespace_ipvs|vrrp_startup_delay|vrrp_delay_after_boot|enable_snmp_\w+|snmp_socket)$/
 
-/** What a reload does with a difference, unless its instance is made again. */
+/** Returns what a reload does with a difference, unless its instance is recreated. */
 export function findEffect({ within, before, after }: Difference, version: string): ReloadEffect {
   const [keyword = '', , , block] = after[0] ?? before[0] ?? []
   if (block !== undefined || keyword === '')

@@ -1,11 +1,12 @@
-/** The outline of a parsed file, without its secrets. */
-
 import { makeChecksum } from '@lvs/checks/core'
 import type { Parsed } from '@lvs/checks/parsers'
 import { listPublicLines, type PublicLine } from '#parsers/keepalived/public-lines.ts'
 import type { Entry, Outline } from './outline.ts'
 
-/** @param digest an outline that stays on this host can have an exact one */
+/**
+ * Builds the outline of a parsed file, without its secrets.
+ * `digest` hashes the secrets: an outline that stays on this host can use an exact one.
+ */
 export function makeOutline(
   trees: Parsed['trees'],
   digest: (secret: string) => string = makeChecksum,

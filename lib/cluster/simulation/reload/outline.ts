@@ -11,9 +11,9 @@ export type Entry = readonly [
   block?: Outline,
 ]
 
-/** What is known about the lines of a configuration. */
+/** The outline of a configuration, and whether it is complete. */
 export interface Outlined {
   readonly entries: Outline
-  /** The virtual_server blocks did not fit into the description. */
+  /** True if the virtual_server blocks did not fit into the description. */
   readonly lacksServers?: boolean
 }

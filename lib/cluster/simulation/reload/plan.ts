@@ -1,3 +1,5 @@
+/** Predicts what a reload of keepalived does on one director, by comparing the loaded configuration with the new file. */
+
 import type {
   DescribedChecker,
   DescribedInstance,
@@ -19,7 +21,7 @@ export interface Configuration {
 }
 
 interface NewFile extends Configuration {
-  /** It has a mistake on which keepalived ends. */
+  /** True if the file has a mistake on which keepalived exits. */
   readonly isFatal: boolean
   /** `keepalived -t` fails. */
   readonly failsTest: boolean
@@ -32,9 +34,9 @@ export interface Edit extends Difference {
 /** An instance of the new file, and the loaded one that it follows. */
 interface Succession {
   readonly instance: DescribedInstance
-  /** Absent: it is new. */
+  /** Absent if the instance is new. */
   readonly predecessor?: DescribedInstance
-  /** keepalived does not recognise it: it gives up the old one, and starts this one from the beginning. */
+  /** True if keepalived does not recognise the instance: it gives up the old one, and starts this one from the beginning. */
   readonly isRemade: boolean
 }
 
@@ -48,14 +50,15 @@ interface MovedVip {
 /** What a reload does on one director. */
 export interface ReloadPlan {
   /**
-   * `refused`: keepalived cannot change a setting at a reload. `test fails`: the loaded file has reload_check_config.
-   * `strict`: it ends, because the new file has that keyword and a mistake. With the first two, it keeps the loaded file.
+   * Whether keepalived loads the file. `refused`: it cannot change a setting at a reload.
+   * `test fails`: the loaded file has reload_check_config. With these two, it keeps the loaded file.
+   * `strict`: it exits, because the new file has that keyword and a mistake.
    */
   readonly result: 'loaded' | 'refused' | 'test fails' | 'fatal' | 'strict'
   readonly edits: readonly Edit[]
-  /** `not the virtual servers`, `only the model`: other keywords may differ too. */
+  /** What was compared. With `not the virtual servers` or `only the model`, other keywords may differ too. */
   readonly compared: 'all' | 'not the virtual servers' | 'only the model'
-  /** These describe the file, also if keepalived does not load it. */
+  /** This field and the following ones describe the new file, even if keepalived does not load it. */
   readonly instances: readonly Succession[]
   readonly movedVips: readonly MovedVip[]
   readonly services: readonly ServicePlan[]
@@ -92,7 +95,10 @@ export function planReload(
   }
 }
 
-/** keepalived ignores the names. But people mean the same instance if it has the same name or VIP. */
+/**
+ * Matches each new instance with a loaded one.
+ * keepalived ignores the names, but people mean the same instance if it has the same name or VIP.
+ */
 function matchInstances(loaded: DescribedModel, next: DescribedModel): Succession[] {
   const identify = (instance: DescribedInstance) => identifyInstance(instance, loaded.global.version)
   const known = new Map(loaded.instances.map(each => [identify(each), each]))
@@ -111,7 +117,10 @@ function matchInstances(loaded: DescribedModel, next: DescribedModel): Successio
   })
 }
 
-/** VIPs that go from one instance to another one, while both go on. One may add the address before the other removes it. */
+/**
+ * Lists the VIPs that go from one instance to another, while both continue.
+ * One may add the address before the other removes it.
+ */
 function listMovedVips(successions: readonly Succession[]): MovedVip[] {
   const kept = successions.flatMap(({ instance, predecessor, isRemade }) =>
     predecessor === undefined || isRemade ? [] : { instance, predecessor },
@@ -129,7 +138,7 @@ function listMovedVips(successions: readonly Succession[]): MovedVip[] {
   )
 }
 
-/** Both sides must be of the same kind. */
+/** Returns the outline of one side for the comparison. Both sides must be of the same kind. */
 function chooseLines({ model, outline }: Configuration, compared: ReloadPlan['compared']): Outline {
   if (outline === undefined || compared === 'only the model') return outlineModel(model)
   if (compared === 'all') return outline.entries
@@ -174,7 +183,7 @@ function* listEdits(
     if (isRemade) yield { effect: 'made again', within: [['service', key, '']], before: [], after: [] }
 }
 
-/** Only with these does keepalived send a real server to the kernel again. */
+/** True for a change of weight or lvs_method. Only these make keepalived send a real server to the kernel again. */
 function isSending(difference: Difference): boolean {
   return hasKeyword(difference, /^(?:weight|lvs_method)$/)
 }
@@ -183,7 +192,7 @@ function hasKeyword({ before, after }: Difference, pattern: RegExp): boolean {
   return [...before, ...after].some(([keyword]) => pattern.test(keyword))
 }
 
-/** In the order of keepalived: the test, the settings of the parent, and then the children. */
+/** Decides whether the file is loaded, in the order of keepalived: the test, the settings of the parent, and then the children. */
 function findResult(loaded: Configuration, next: NewFile, edits: readonly Edit[]): ReloadPlan['result'] {
   if (hasTest(loaded) && (next.failsTest || next.isFatal)) return 'test fails'
   if (edits.some(({ effect }) => effect === 'refused')) return 'refused'
@@ -191,7 +200,7 @@ function findResult(loaded: Configuration, next: NewFile, edits: readonly Edit[]
   return hasTest(next) && next.failsTest ? 'strict' : 'loaded'
 }
 
-/** Whether it has reload_check_config. */
+/** True if the configuration has reload_check_config. */
 function hasTest({ outline }: Configuration): boolean {
   return (outline?.entries ?? []).some(
     ([keyword, , , block]) =>
@@ -201,7 +210,7 @@ function hasTest({ outline }: Configuration): boolean {
 
 type Value = string | number | boolean | undefined
 
-/** The lines that each description has, also that of an old agent. The model must be without secrets. */
+/** Builds an outline from the model, which each description has, also that of an old agent. The model must be without secrets. */
 function outlineModel({ global, instances, syncGroups, virtualServers }: DescribedModel): Outline {
   const daemon = global.syncDaemon?.value
   return [

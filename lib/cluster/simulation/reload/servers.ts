@@ -1,18 +1,23 @@
+/** Predicts the state of one real server after a reload of keepalived. */
+
 import type { DescribedChecker, DescribedRealServer } from '@lvs/checks/parsers'
 import { isServing, type Member } from '../ipvs/pool.ts'
 
 /** A real server of one service after a reload. */
 export interface ServerPlan extends Member {
   readonly real: DescribedRealServer
-  /** keepalived counts it for the quorum. */
+  /** True if keepalived counts the server for the quorum. */
   readonly isAlive: boolean
-  /** keepalived starts it from the beginning. */
+  /** True if keepalived starts the server from the beginning. */
   readonly isNew?: boolean
   /** Its health checks that the loaded file does not have in the same way. */
   readonly untried: readonly DescribedChecker[]
-  /** It is down. `surely`: the reload brings it back. `perhaps`: only if the check that fails is among the changed ones. */
+  /**
+   * Set if the server is down. `surely`: the reload brings it back.
+   * `perhaps`: only if the failing check is among the changed ones.
+   */
   readonly returns?: 'surely' | 'perhaps'
-  /** Somebody has changed its weight with ipvsadm, or has removed it. */
+  /** Set if somebody has changed the weight with ipvsadm, or has removed the server: what the reload does with that change. */
   readonly byHand?: 'kept' | 'undone'
 }
 
@@ -21,13 +26,14 @@ export interface Former {
   readonly member: Member
   readonly loaded: DescribedRealServer
   readonly isDown: boolean
-  /** The sorry server stands in for it, so the table does not show its state. */
+  /** True if the sorry server stands in for it, so the table does not show its state. */
   readonly isReplaced: boolean
 }
 
 /**
+ * Predicts a real server after a reload.
  * keepalived compares the two files, not a file with the kernel: clear_diff_rs() of its ipwrapper.c.
- * @param isKnown keepalived recognises the virtual server, and so keeps the states of its real servers
+ * `isKnown` means that keepalived recognises the virtual server, and so keeps the states of its real servers.
  */
 export function planServer(
   real: DescribedRealServer,
@@ -63,7 +69,10 @@ export function planServer(
   return { ...same, weight: isSent ? weight : member.weight, isAlive: true, byHand }
 }
 
-/** A check only inherits its failure from an equal one: migrate_checkers() of keepalived's ipwrapper.c. */
+/**
+ * Predicts whether a reload brings a failed real server back.
+ * A check only inherits its failure from an equal one: migrate_checkers() of keepalived's ipwrapper.c.
+ */
 function findReturn(
   before: readonly DescribedChecker[],
   after: readonly DescribedChecker[],
@@ -73,7 +82,10 @@ function findReturn(
   return after.some(({ alpha }) => alpha) ? undefined : 'surely'
 }
 
-/** The interval and the retries do not count, but connect_timeout does. An abridged model has no edition. */
+/**
+ * True if keepalived takes two health checks for the same.
+ * The interval and the retries do not count, but connect_timeout does. An abridged model has no edition.
+ */
 function isSameCheck(old: DescribedChecker, current: DescribedChecker): boolean {
   const keys = ['type', 'address', 'port', 'subject', 'virtualHost'] as const
   return (

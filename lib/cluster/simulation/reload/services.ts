@@ -1,3 +1,5 @@
+/** Predicts the virtual servers in the IPVS table after a reload of keepalived. */
+
 import { sumOf } from '@lvs/checks/core'
 import type { DescribedModel, DescribedRealServer, DescribedVirtualServer } from '@lvs/checks/parsers'
 import type { Director } from '@lvs/checks/simulation'
@@ -16,15 +18,15 @@ export interface ServicePlan {
   readonly key: string
   /** Absent for a firewall mark. */
   readonly vip?: string
-  /** Absent: the file lacks it. */
+  /** Absent if the loaded file lacks the service. */
   readonly before?: SimulatedPool
   readonly after?: SimulatedPool
-  /** Both files have it, but in blocks that keepalived does not take for the same. */
+  /** True if both files have the service, but in blocks that keepalived does not take for the same. */
   readonly isRemade?: boolean
   readonly servers: readonly ServerPlan[]
   /** The real servers that leave the kernel. */
   readonly removed: readonly Member[]
-  /** Somebody has added them with ipvsadm, and they stay. */
+  /** The real servers that somebody has added with ipvsadm. They stay. */
   readonly strangers: readonly Member[]
   /** Only if the reload loses the quorum. */
   readonly quorum?: { readonly weight: number; readonly needed: number }
@@ -47,7 +49,10 @@ export function planServices(
   return plans
 }
 
-/** keepalived knows a block of a group by its position among the users of this group, and any other by its service. */
+/**
+ * Returns the identity of each block.
+ * keepalived identifies a block of a group by its position among the users of this group, and any other by its service.
+ */
 function identifyBlocks({ virtualServers }: DescribedModel): ReadonlyMap<DescribedVirtualServer, string> {
   const groups = Map.groupBy(virtualServers, ({ name }) => (name.startsWith('group ') ? name : ''))
   return new Map(
@@ -125,7 +130,7 @@ function hasQuorum(pool: SimulatedPool): boolean {
   return !isReplacedBySorry(pool) && weight >= Math.max(1, quorum - hysteresis)
 }
 
-/** The table and the connections of a director after a reload. */
+/** Returns the table and the connections of a director after a reload. */
 export function applyServices(
   { table, kernel }: Pick<Director, 'table' | 'kernel'>,
   pools: readonly SimulatedPool[],

@@ -1,3 +1,8 @@
+/**
+ * Derives the directors of a cluster, with their names, addresses and virtual services, from the site file and from their
+ * descriptions or copies of keepalived.conf.
+ */
+
 import {
   addressesOf,
   fix,
@@ -26,13 +31,13 @@ import type { Site, SiteDirector } from './site.ts'
 /** A director of the site file or the command line, with all that is known about its keepalived.conf. */
 export interface DirectorSource {
   readonly given: SiteDirector
-  /** That of its description, or else that of its copy. Without both, it is empty. */
+  /** The model of its description, or else that of its copy. Without both, it is empty. */
   readonly model: DescribedModel
   readonly copy?: Copy
   readonly description?: Description
-  /** Seconds, if the description is that of an earlier run. */
+  /** The age of the description in seconds, if it is from an earlier run. */
   readonly age?: number
-  /** With `age`: the director may still answer. */
+  /** Set with `age` if the director may still respond. */
   readonly isAwaited?: true
   /** The director has just sent this model, or has shown that keepalived still uses it. */
   readonly isCurrent?: true
@@ -50,7 +55,7 @@ export interface Copy {
   readonly modified?: number
   /** The id for which its @ID lines were read: that of the site file, or one that was concluded from the names of the director. */
   readonly id?: string
-  /** The ids that it has lines for, if none of these lines was read. */
+  /** The ids that the copy has @ID lines for, if none of these lines was read. */
   readonly unreadIds?: readonly string[]
 }
 
@@ -58,7 +63,7 @@ export interface Director extends DirectorSource {
   readonly name: string
   /** The address that the monitoring host uses, or a name that it can resolve. */
   readonly address: string
-  /** The same, and those that no other director has. */
+  /** `address`, and the addresses that no other director has. */
   readonly addresses: readonly string[]
 }
 
@@ -69,7 +74,7 @@ const emptyModel: DescribedModel = {
   virtualServers: [],
 }
 
-/** True if copies alone tell what the cluster has. */
+/** True if only copies of keepalived.conf show what the cluster has. */
 export function hasOnlyCopies(sources: readonly DirectorSource[]): boolean {
   return sources.every(({ copy, description }) => copy !== undefined && description === undefined)
 }
@@ -79,8 +84,8 @@ export function undescribed(given: SiteDirector): DirectorSource {
 }
 
 /**
- * Gives each director a name and an address. Both are needed to ask it, so they never depend on its description.
- * @param earlier the hosts of an earlier run, whose names stay
+ * Gives each director a name and an address. Both are needed to query it, so they never depend on its description.
+ * `earlier` holds the hosts of an earlier run, whose names stay.
  */
 export function nameDirectors(
   sources: readonly DirectorSource[],
@@ -108,12 +113,12 @@ export function nameDirectors(
   })
 }
 
-/** A file is named after the director, too. */
+/** Makes a text safe as a host name, and as the name of a file that is named after the director. */
 function toHostName(text: string): string {
   return objectName(text).replaceAll(/^\.|[\s/]/g, '_')
 }
 
-/** The parts of the path of its keepalived.conf, the last one first. One of them is often its name. */
+/** Splits the path of a director's keepalived.conf, the last part first. One of the parts is often its name. */
 export function listPathParts({ config = '' }: SiteDirector): string[] {
   return config
     .replace(/\.conf$/, '')
@@ -122,8 +127,9 @@ export function listPathParts({ config = '' }: SiteDirector): string[] {
 }
 
 /**
- * The names of the site file, otherwise each router_id, configuration id or file. Samples have the same router_id for all:
- * then the ids count, or the first part of the paths that differs, as in `lvs1/keepalived.conf`.
+ * Chooses the names of the directors: those of the site file, otherwise each router_id, configuration id or file. Samples
+ * have the same router_id for all: then the ids count, or the first part of the paths that differs, as in
+ * `lvs1/keepalived.conf`.
  */
 function chooseNames(sources: readonly DirectorSource[], earlier: ReadonlySet<string>): string[] {
   const paths = sources.map(({ given }) => listPathParts(given))
@@ -186,7 +192,7 @@ export function listVirtualServices(directors: readonly Director[]): VirtualServ
   return [...found.values()]
 }
 
-/** The block comes from an agent before 0.10.0, which does not describe what DNS_CHECK and UDP_CHECK ask. */
+/** True if the block comes from an agent before 0.10.0, which does not describe the queries of DNS_CHECK and UDP_CHECK. */
 export function lacksQuestions({ realServers }: VirtualService['block']): boolean {
   return realServers.some(({ checkers }) =>
     checkers.some(

@@ -1,3 +1,5 @@
+/** Reads which cluster the user means: the site file, the directors on the command line, and their copies of keepalived.conf. */
+
 import { basename, dirname, isAbsolute, join } from 'node:path'
 import { fix, formatEndpoint, guessHost, type Hint } from '@lvs/checks/core'
 import type { Probes } from '@lvs/checks/probe'
@@ -16,10 +18,10 @@ import { addSiteOptions } from './site-options.ts'
 
 const siteLimit = 4_000_000
 
-/** A cluster as the user has named it. No director was asked yet. */
+/** A cluster as the user has named it, before any director is queried. */
 interface NamedCluster<Options> {
   readonly site: Site
-  /** With those of the site file. */
+  /** The options of the command line, together with those of the site file. */
   readonly options: Options
   readonly named: readonly DirectorSource[]
 }
@@ -29,7 +31,7 @@ interface TypedDirector {
   readonly typed?: TypedHost
 }
 
-/** @throws Refusal */
+/** Reads the site file and the copies of keepalived.conf that the options name. Throws a `Refusal` for invalid input. */
 export async function readCluster<Options extends DirectorsOptions>(
   given: Options,
   probes: Probes,
@@ -49,7 +51,7 @@ export async function readCluster<Options extends DirectorsOptions>(
   return { site, options, named }
 }
 
-/** Folds --ssh and --ssh-option into a site. ssh uses the first value of each option. */
+/** Merges --ssh and --ssh-option into a site. They come first, because ssh uses the first value of each option. */
 export function addTransport(site: Site, options: Pick<DirectorsOptions, 'ssh' | 'ssh-option'>): Site {
   return {
     ...site,
@@ -58,7 +60,7 @@ export function addTransport(site: Site, options: Pick<DirectorsOptions, 'ssh' |
   }
 }
 
-/** @throws Refusal */
+/** Reads and validates a site file. Throws a `Refusal` if it is unreadable or invalid. */
 export async function readSiteFile(path: string, probes: Probes): Promise<Site> {
   const content = await probes.readFile(path, siteLimit)
   if (!content.ok) {
@@ -77,7 +79,7 @@ export async function readSiteFile(path: string, probes: Probes): Promise<Site> 
   }
 }
 
-/** The way to the site file in the usual folder that has this name, such as `shop` or `shop.yaml`. */
+/** Returns a hint that names the site file with this name (`shop` or `shop.yaml`) in the usual directory, if it exists. */
 export async function suggestSiteFile(name: string, probes: Probes): Promise<Hint | undefined> {
   const path: string = join(siteFolder, siteEnding.test(name) ? basename(name) : `${basename(name)}.yaml`)
   return (await isFile(path, probes)) ? [fix(`For this cluster, use --site ${quoteWord(path)}`)] : undefined
@@ -100,7 +102,10 @@ async function listDirectors(
   )
 }
 
-/** @param folder that of the site file, if it names the director */
+/**
+ * Reads the director's copy of keepalived.conf, if it has one.
+ * `folder` is the directory of the site file, if that names the director.
+ */
 async function addCopy(
   given: SiteDirector,
   folder: string | undefined,
@@ -122,8 +127,8 @@ async function addCopy(
 const fileEnding: RegExp = /\.(?:conf|cfg|ya?ml)$/
 
 /**
- * A host, `FILE` or `NAME=FILE`. A word that could be both is a file if it exists.
- * @throws Refusal
+ * Parses a director on the command line: a host, `FILE` or `NAME=FILE`. A word that could be both is a file if it exists.
+ * Throws a `Refusal` if it is neither.
  */
 async function readWord(word: string, probes: Probes): Promise<TypedDirector> {
   if (await isSiteFile(word, probes))
@@ -141,7 +146,7 @@ async function readWord(word: string, probes: Probes): Promise<TypedDirector> {
   throw new Refusal(`${quote(hidePassword(word))} is neither a host nor a file`, [fix(advice)])
 }
 
-/** undefined if the word is probably meant as a path. */
+/** Returns advice for a word that looks like a mistyped host, or undefined if it is probably meant as a path. */
 function adviseWord(word: string): string | undefined {
   const { name, config } = locateCopy(word)
   if (name !== undefined)
@@ -155,8 +160,8 @@ function adviseWord(word: string): string | undefined {
 }
 
 /**
- * Adds the user and the ports. If all directors have the same port, the real servers get it too.
- * @throws Refusal
+ * Adds the user and the ports of the command line to the site.
+ * If all directors have the same port, the real servers get it too. Throws a `Refusal` if the logins conflict.
  */
 function addLogins(site: Site, words: readonly TypedDirector[]): Site {
   const hosts: TypedHost[] = words.flatMap(({ typed }) => typed ?? [])

@@ -1,3 +1,5 @@
+/** Reads a copy of keepalived.conf on the monitoring host, and compares it with the description that its director sends. */
+
 import { formatEndpoint, unique } from '@lvs/checks/core'
 import {
   type DescribedInstance,
@@ -36,7 +38,7 @@ export async function readCopy(
   return success({ path, model, modified, id: given, unreadIds: isAnyRead ? [] : ids })
 }
 
-/** The first setting in which the copy of a director differs from its description. */
+/** Returns the first setting in which the copy of a director differs from its description. */
 export async function findOutdated(
   { copy, description }: DirectorSource,
   probes: Probes,
@@ -51,9 +53,9 @@ export async function findOutdated(
 }
 
 /**
- * Without -i, the id of keepalived is the name of its host. The name, the address or the path of the director shows it.
- * @param ids those that the file has lines for
- * @param ownId the name of this host, which may be the director
+ * Infers the configuration id of a director from its name, address or path.
+ * Without -i, the id of keepalived is the name of its host. `ids` are those that the file has lines for.
+ * `ownId` is the name of this host, which may be the director.
  */
 function concludeId(director: SiteDirector, ids: readonly string[], ownId: string): string {
   const { name, address } = director
@@ -72,7 +74,7 @@ export function findDifference(copy: DescribedModel, described: DescribedModel):
   return names.find(name => JSON.stringify(copied.get(name)) !== JSON.stringify(real.get(name)))
 }
 
-/** Comments, the order of blocks, and the places of lines do not count. */
+/** Lists the settings to compare. Comments, the order of blocks, and the places of lines do not count. */
 function listSettings({ instances, virtualServers }: DescribedModel): ComparedValue[] {
   return [...instances.flatMap(listOfInstance), ...virtualServers.flatMap(listOfServer)]
 }

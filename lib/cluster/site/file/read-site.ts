@@ -33,7 +33,7 @@ import {
   typedText,
 } from './site-typing.ts'
 
-/** A file may have thousands of doubtful values. */
+/** The maximum number of notes to report. A file may have thousands of doubtful values. */
 const maxNotes = 5
 
 /**
@@ -44,16 +44,15 @@ export function readSite(text: string, file: string): Site {
   return refuseSkipped(readSiteForChecks(text, file))
 }
 
-/** @throws Refusal if the reader has skipped a setting */
+/** Returns the site, or throws a `Refusal` if an invalid setting was skipped. */
 export function refuseSkipped(site: Site): Site {
   if (site.skipped !== undefined) throw site.skipped
   return site
 }
 
 /**
- * Reads a site file, and skips invalid settings that no verdict needs.
- * @param home replaces `~`
- * @throws Refusal that begins with the place
+ * Reads a site file, and skips invalid settings that no check result depends on. `home` replaces `~`.
+ * Throws a `Refusal` that begins with the place in the file.
  */
 export function readSiteForChecks(text: string, file: string, home?: string): Site {
   const yaml: string = replaceOddSpaces(text)
@@ -146,7 +145,7 @@ function toValue(document: Document, refuse: (mistake: PlacedMistake) => Refusal
   }
 }
 
-/** Removes the skipped settings from the value. */
+/** Validates the value against the schema. Invalid settings that may be skipped are removed from the value. */
 function validate(
   value: unknown,
   refuse: (issue: z.core.$ZodIssue) => Refusal,
@@ -199,10 +198,16 @@ function parse(yaml: string, lineCounter: LineCounter): Document {
   }
 }
 
-/** A correct file has six levels. The tokens are enough for 10,000 real servers with two addresses. */
+/**
+ * Limits on the size of the YAML. A correct file has six levels.
+ * The tokens are enough for 10,000 real servers with two addresses.
+ */
 const limits = { depth: 32, tokens: 200_000, references: 2_000 }
 
-/** The later steps of the library call themselves for each level, and search all references for each alias. */
+/**
+ * Throws if the YAML exceeds `limits`.
+ * The later steps of the library recurse for each level, and search all references for each alias.
+ */
 function refuseExcess(yaml: string, file: string): void {
   const parser = new Parser()
   const refuse = (problem: string, hint: Hint) => {
@@ -252,7 +257,7 @@ function adviseSyntax(code: ErrorCode, line: string): Hint | undefined {
     : undefined
 }
 
-/** `directors[0].config` */
+/** Formats the path of a setting: `directors[0].config`. */
 function nameOf(path: Path): string {
   return path
     .map(key => (typeof key === 'number' ? `[${key}]` : `.${String(key)}`))
@@ -260,7 +265,7 @@ function nameOf(path: Path): string {
     .replace(/^\./, '')
 }
 
-/** Where a value begins in the file, or the nearest value around it that the file has. */
+/** Returns the offset at which a value begins in the file, or that of the nearest enclosing value that the file has. */
 function placeOf(document: Document, path: Path): number {
   for (let length = path.length; length > 0; length--) {
     const node: unknown = document.getIn(path.slice(0, length), true)

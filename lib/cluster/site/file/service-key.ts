@@ -1,17 +1,20 @@
-/** The keys of services in the site file: `192.0.2.10:80`, `[2001:db8::10]:53/udp`, `fwmark 1`. */
 import { type Endpoint, formatEndpoint, parseAddress, parseEndpoint, shortenKey } from '@lvs/checks/core'
 
+/**
+ * The parts of a service key in the site file: `192.0.2.10:80`, `[2001:db8::10]:53/udp`.
+ * A firewall mark has the key `fwmark 1`.
+ */
 export interface KeyParts extends Endpoint {
   /** Absent for TCP. */
   readonly protocol?: 'UDP'
 }
 
-/** @param key as formatService() writes it */
+/** Converts a key as formatService() writes it to its spelling in the site file. */
 export function toSiteKey(key: string): string {
   return shortenKey(key).replace('FWM', 'fwmark')
 }
 
-/** The key of a service in its usual form: `[2001:DB8::10]:80` and `192.0.2.10 80` are accepted too. */
+/** Returns the key of a service in its usual form. `[2001:DB8::10]:80` and `192.0.2.10 80` are accepted too. */
 export function normalizeSiteKey(key: string): string {
   const [, host = '', port = '', protocol = ''] =
     /^(\[.+\](?=:)|[\d.]+(?=:)|\S+(?= ))[: ](\d+)(\/\w+)?$/.exec(key) ?? []
@@ -20,7 +23,7 @@ export function normalizeSiteKey(key: string): string {
   return address === undefined ? key : `${formatEndpoint(address.text, Number(port))}${suffix}`
 }
 
-/** undefined for a firewall mark, and for SCTP. */
+/** Parses a service key. Returns undefined for a firewall mark, and for SCTP. */
 export function parseSiteKey(key: string): KeyParts | undefined {
   const endpoint = parseEndpoint(key.replace(/\/udp$/, ''))
   return endpoint && key.endsWith('/udp') ? { ...endpoint, protocol: 'UDP' } : endpoint

@@ -1,15 +1,17 @@
+/** Finds the restricted ssh keys that `lvs-checks ssh-setup` has created for a host. */
+
 import type { Probes } from '@lvs/checks/probe'
 import { locateHostKeys, setupKey } from './ssh-login.ts'
 
-/** For hosts that refuse Ed25519, as in FIPS mode. */
+/** The path of the ECDSA key, for hosts that refuse Ed25519, as in FIPS mode. */
 export const secondKey: string = `${setupKey}-ecdsa`
-/** The first line in the file with the host keys of such a host. */
+/** The first line in the host keys file of a host that uses `secondKey`. */
 export const secondKeyMark: string = `# This host has ${secondKey}.`
 
 const fileLimit: number = 1_000_000
 
 /**
- * The restricted keys to offer to a host. During a replacement, it may still have the old one.
+ * Lists the restricted keys to offer to a host. During a replacement, it may still have the old one.
  * Empty if this host is not set up, or if this user cannot read its key.
  */
 export async function listSetupKeys(address: string, probes: Probes): Promise<string[]> {

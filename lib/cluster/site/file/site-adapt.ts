@@ -1,3 +1,5 @@
+/** Converts the values of a site file from how people type them to what the schema expects, before validation. */
+
 import { resolve } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import {
@@ -20,14 +22,14 @@ import { type Path, type Shape, shapeBelow } from './site-shape.ts'
 import { percentWithUnit, readSeconds, typedText, Unquoted } from './site-typing.ts'
 import { doubtText } from './site-values.ts'
 
-/** The surroundings of the values of one site file. */
+/** What is needed to resolve paths and to report problems while reading one site file. */
 interface SiteContext {
   readonly folder: string
-  /** The home folder of the user who reads the file. */
+  /** The home directory of the user who reads the file. */
   readonly home: string | undefined
-  /** Advises about a value that is used anyway. */
+  /** Records a note about a doubtful value that is used anyway. */
   doubt(path: Path, problem: string): void
-  /** The error for a value that has no certain meaning. */
+  /** Returns the error for a value that has no certain meaning. */
   refuse(path: Path, problem: string): Error
 }
 
@@ -55,7 +57,7 @@ export function adapt(value: unknown, shape: Shape | undefined, path: Path, cont
   )
 }
 
-/** `admins, ops` is two items, unless an item may contain a comma. */
+/** Splits `admins, ops` into two items, unless an item may contain a comma. */
 function splitItems(item: unknown, { pattern, allOf = [] }: Shape = {}): unknown[] {
   if (typeof item !== 'string' || !item.includes(',')) return [item]
   const patterns: string[] = [pattern, ...allOf.map(each => each.pattern)].flatMap(each => each ?? [])
@@ -83,7 +85,7 @@ function adaptText(text: string, value: unknown, shape: Shape, path: Path, conte
   }
 }
 
-/** The full path of a file on the monitoring host. */
+/** Resolves the path of a file on the monitoring host. */
 function resolveLocal(text: string, path: Path, { folder, home, doubt }: SiteContext): string {
   const [, rest] = /^(?:~|\$HOME|\$\{HOME\})(\/.*|$)/.exec(text) ?? []
   if (rest !== undefined || text.startsWith('~'))
@@ -100,7 +102,7 @@ function readYesOrNo(text: string): boolean | undefined {
   return /^(?:false|no|n|off|0)$/i.test(text) ? false : undefined
 }
 
-/** `1` may be meant as a limit, so only words count. */
+/** Reads `on`, `off` and similar words as `{ enabled }`. `1` may be meant as a threshold, so only words count. */
 function readEnabled(text: string): { readonly enabled: boolean } | string {
   const enabled: boolean | undefined = /^(?:none|disabled?)$/i.test(text) ? false : readYesOrNo(text)
   return enabled === undefined || /^\d/.test(text) ? text : { enabled }
@@ -156,7 +158,7 @@ function adaptOption(value: unknown, path: Path, context: SiteContext): unknown 
   return Array.isArray(value) ? value.map(adaptOne) : adaptOne(value)
 }
 
-/** undefined if the value is a text or a number for this option. */
+/** Reads the value of an option as on or off. Returns undefined if it is a text or a number for this option. */
 function readSwitch(value: unknown, option: Option | undefined): boolean | undefined {
   const text: string = typedText(value) ?? ''
   if (option?.type === 'flag') return readYesOrNo(text)
@@ -172,7 +174,7 @@ function isProgramName(text: string, { placeholder }: Kind<unknown>): boolean {
   return placeholder === 'PROGRAM' && !text.includes('/')
 }
 
-/** A text stays as it was typed. A number or a time gets its usual spelling: `5.0` and `5s` become `5`. */
+/** Gives a number or a time its usual spelling: `5.0` and `5s` become `5`. A text stays as it was typed. */
 function respell(text: string, value: unknown, kind: Kind<unknown>): string {
   const typed: unknown = kind.parse(text)
   const isTime: boolean = typed === undefined && ['SECONDS', 'TIME'].includes(kind.placeholder)

@@ -1,11 +1,11 @@
-/** The sections of the site file about the two ways to an agent. */
+/** The schema of the sections `ssh` and `nrpe` of the site file: the two transports to an agent. */
 
 import * as z from 'zod'
 import { userName } from '#core/typed-host.ts'
 import { sshOption } from '../options/directors-options.ts'
 import { localPath, port, remoteFolder, text, timeout } from './site-values.ts'
 
-/** ssh expands % and ${…} in a path, and has no way to quote a quotation mark in all versions. */
+/** A path that is passed to ssh. ssh expands % and ${…} in a path, and has no way to quote a quotation mark in all versions. */
 const path = localPath.regex(/^[^"%$\\]+$/, 'expected a path without " % $ and \\')
 
 const ports = z

@@ -1,3 +1,5 @@
+/** Applies the options that the site file sets for checks to a run of the cluster check. */
+
 import { isDeepStrictEqual } from 'node:util'
 import type { State } from '@lvs/plugin'
 import { commonOptions, defaultsOf, type Parsed, parseOptions } from '@lvs/plugin/runner'
@@ -7,7 +9,7 @@ import type { Site } from './site.ts'
 
 const table = { ...commonOptions, ...clusterOptions }
 
-/** Each of the asking options that the site file has, with its value or its mistake. */
+/** Parses each option of `askingOptions` that the site file has, to its value or its error. */
 function parseShared(site: Site): { readonly name: AskingOption; readonly parsed: Parsed<typeof table> }[] {
   const written = dropSwitchedOff(site.options.check_lvs_cluster)
   return askingOptions.flatMap(name => {
@@ -41,7 +43,7 @@ export function describeSkippedOptions(site: Site): string[] {
   )
 }
 
-/** True if a service has a limit for its response time. Starting a program while it answers would distort this time. */
+/** True if a service has a threshold for its response time. Starting a program while it responds would distort this time. */
 export function hasTimedService({ services, options }: Site): boolean {
   const all = [options.check_vip_service, ...Object.values(services).map(each => each.options)]
   return all.some(each => each?.warning !== undefined || each?.critical !== undefined)

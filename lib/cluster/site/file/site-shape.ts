@@ -1,4 +1,4 @@
-/** What the schema shows about a mistake in a site file: how to explain it, and whether the checks may skip it. */
+/** Uses the JSON Schema of the site file to explain a mistake in it, and to decide whether the checks may skip that setting. */
 
 import { fix, type Hint } from '@lvs/checks/core'
 import { advise, count, nearest, quote } from '@lvs/plugin/text'
@@ -84,8 +84,8 @@ function shapeAt(path: Path, whole: Shape): Shape {
 }
 
 /**
- * These settings only name things, or shape the generated files. A mistake in one of them must not end the monitoring, so the
- * checks skip it. `*` stands for each entry.
+ * The settings that only name things, or shape the generated files.
+ * A mistake in one of them must not end the monitoring, so the checks skip it. `*` stands for each entry.
  */
 const withoutVerdict: readonly (readonly string[])[] = [
   ...['cluster', 'real-servers.*', 'vips.*.name', 'directors.*.copy', 'system', 'systems'],
@@ -104,7 +104,7 @@ const withoutVerdict: readonly (readonly string[])[] = [
   ...['monitoring', 'nrpe.user', 'nrpe.plugins', 'nrpe.timeout', 'ssh.timeout'],
 ].map(each => each.split('.'))
 
-/** The settings to skip because of an issue. undefined if a verdict may depend on one of them. */
+/** Returns the settings to skip because of an issue, or undefined if a check result may depend on one of them. */
 export function findSkippable(issue: z.core.$ZodIssue, whole: Shape): Path[] | undefined {
   const found: (Path | undefined)[] =
     issue.code === 'unrecognized_keys'
@@ -120,7 +120,7 @@ function findSetting(path: Path): Path | undefined {
   return setting && path.slice(0, setting.length)
 }
 
-/** Any other unknown key may be a setting with a wrong name or a wrong indentation. */
+/** Unknown keys that are only remarks. Any other unknown key may be a setting with a wrong name or a wrong indentation. */
 const remark = /^(?:comments?|desc|description|notes?|owner|version|x-.*)$/i
 
 function isHarmless(key: string, path: Path, whole: Shape): boolean {
@@ -129,7 +129,7 @@ function isHarmless(key: string, path: Path, whole: Shape): boolean {
   return near !== undefined && findSetting([...path, near]) !== undefined
 }
 
-/** False if the value does not have this setting. */
+/** Removes a setting from the value. Returns false if the value does not have it. */
 export function removeSetting(value: unknown, path: Path): boolean {
   const parent: object = path.slice(0, -1).reduce((inner, key) => Object(inner[key]), Object(value))
   const key: PropertyKey = path.at(-1) ?? ''

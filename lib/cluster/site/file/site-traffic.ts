@@ -1,4 +1,4 @@
-/** The key `traffic` of the cluster, of a website and of a service. */
+/** The schema of the key `traffic`: the thresholds for client traffic of the cluster, a website or a service. */
 import * as z from 'zod'
 import { percent, seconds } from './site-values.ts'
 
@@ -20,12 +20,15 @@ export const traffic = z
 
 export type SiteTraffic = z.output<typeof traffic>
 
-/** By the keys of `websites` and `services`. */
+/** The `traffic` settings, by the keys of `websites` and `services`. */
 export type TrafficEntries = Readonly<Record<'websites' | 'services', ReadonlyMap<string, SiteTraffic>>>
 
 type Section<Entry> = Readonly<Record<string, Entry>>
 
-/** Any other entry causes requests, so one that only has `traffic` leaves its section. */
+/**
+ * Extracts the `traffic` settings of a section.
+ * An entry that only has `traffic` is removed from the section, because any entry there causes test requests.
+ */
 export function separateTraffic<Entry extends { readonly traffic?: SiteTraffic | undefined }>(
   section: Section<Entry> = {},
 ): { readonly rest: Section<Entry>; readonly limits: Map<string, SiteTraffic> } {
@@ -37,7 +40,7 @@ export function separateTraffic<Entry extends { readonly traffic?: SiteTraffic |
   }
 }
 
-/** An empty `traffic:` has no effect. */
+/** True if `traffic` has a setting. An empty `traffic:` has no effect. */
 export function isGiven(setting: SiteTraffic | undefined): setting is SiteTraffic {
   return Object.keys(setting ?? {}).length > 0
 }

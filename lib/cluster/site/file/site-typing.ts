@@ -1,4 +1,4 @@
-/** How people type the values of a site file. */
+/** Handles how people type the values of a site file: units, unquoted texts, and characters pasted from elsewhere. */
 
 import { fix } from '@lvs/checks/core'
 import {
@@ -24,13 +24,13 @@ export class Unquoted {
   }
 }
 
-/** A value as it was typed; undefined for a list, for settings, and for no value. */
+/** Returns a value as it was typed, or undefined for a list, for settings, and for no value. */
 export function typedText(value: unknown): string | undefined {
   if (value instanceof Unquoted) return value.text
   return typeof value === 'string' ? value : undefined
 }
 
-/** `30s`, `1.5 min`, `1h30m`. `M` is missing, because it may mean a month. */
+/** Matches `30s`, `1.5 min`, `1h30m`. `M` is missing, because it may mean a month. */
 export const timeWithUnits =
   /^(?:\d{1,9}(?:\.\d{1,9})? ?(?:ms|s|secs?|seconds?|m|mins?|minutes?|h|hours?|d|days?) ?){1,4}$/
 
@@ -43,7 +43,7 @@ export function readSeconds(text: string): number | undefined {
   return Math.round(total) / 1_000
 }
 
-/** `5%`, `0.5 %` */
+/** Matches `5%` and `0.5 %`. */
 export const percentWithUnit: RegExp = /^\d{1,9}(?:\.\d{1,9})? ?%$/
 
 const quotedOrSpaces = /"[^"\n]*"|'[^'\n]*'|\p{Zs}+/gu
@@ -105,7 +105,7 @@ function explainPasted(pasted: Lookalike, needsSpace?: boolean): SiteMistake {
   }
 }
 
-/** The first lookalike of each line. It only counts if the line has a mistake: it may belong to a text. */
+/** Finds the first lookalike character of each line. It only counts if the line has a mistake, because it may belong to a text. */
 export function findPasted(yaml: string, lineStarts: readonly number[]): PlacedMistake[] {
   return listPastedLines(yaml).map(pasted => ({
     // The colon of a key needs a space after it.
@@ -117,7 +117,7 @@ export function findPasted(yaml: string, lineStarts: readonly number[]): PlacedM
   }))
 }
 
-/** YAML would turn the name `01` into 1, and the text `1.10` into 1.1. */
+/** Preserves how unquoted values were typed. YAML would turn the name `01` into 1, and the text `1.10` into 1.1. */
 export function keepSpelling(document: Document): void {
   visit(document, {
     Scalar(place, node) {

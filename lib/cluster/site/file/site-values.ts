@@ -1,7 +1,7 @@
+/** The kinds of values in a site file. Each may reach a generated file, so each allows only what the writers can escape. */
+
 import { explainLongName, parseAddress, parseHost } from '@lvs/checks/core'
 import * as z from 'zod'
-
-/** The kinds of values in a site file. Each may reach a generated file, so each allows only what the writers can escape. */
 
 export const name = z
   .string()
@@ -14,7 +14,7 @@ export const text = z
   .max(1024)
   .regex(/^[^\x00-\x1f\x7f]*$/, 'expected one line without control characters')
 
-/** An object of the user's own configuration. In a list of Nagios, a comma would make two names of it. */
+/** The name of an object in the user's own configuration. In a list of Nagios, a comma would make two names of it. */
 export const reference = text
   .regex(/^[^,]*$/, 'expected one name, without a comma')
   .trim()
@@ -34,7 +34,7 @@ export const host = hostWord
     error: ({ input }) => explainLongName(`${input}`) ?? notHost,
   })
   .overwrite(removeBrackets)
-/** No check connects to it. */
+/** The address of an Icinga 2 satellite. It is validated less strictly, because no check connects to it. */
 export const satelliteHost = hostWord.overwrite(removeBrackets).meta({ format: 'host' })
 
 const notNetwork = 'expected an address, a network or a host name'
@@ -55,7 +55,7 @@ function isNetwork(each: string): boolean {
 export const link = text.meta({ format: 'link' })
 export const remoteFolder = text.meta({ format: 'folder' })
 
-/** The doubt about a text of these formats. It is used anyway: it may work, and a release has accepted it. */
+/** Returns a note if a text is doubtful for its format. The text is used anyway: it may work, and a release has accepted it. */
 export function doubtText(format: string | undefined, each: string): string | undefined {
   switch (format) {
     case 'reference':
@@ -76,16 +76,19 @@ export function doubtText(format: string | undefined, each: string): string | un
   }
 }
 
-/** A file of the monitoring host. The reader resolves it, because the monitoring system runs in another folder. */
+/**
+ * The path of a file on the monitoring host.
+ * It is resolved when the site file is read, because the monitoring system runs in another directory.
+ */
 export const localPath = text.meta({ format: 'path' })
 /** A file of a director or a real server. */
 export const remotePath = text.regex(/^\//, 'expected a full path')
 
 export const port = z.number().int().min(1).max(65_535)
-/** The reader accepts units too. */
+/** A time in seconds. The site file may give it with a unit. */
 const time = z.number().meta({ format: 'seconds' })
-/** Nagios gets minutes with three decimals, and never runs a check whose interval is 0. */
+/** A time of at least 0.1 s. Nagios gets minutes with three decimals, and never runs a check whose interval is 0. */
 export const seconds = time.min(0.1).max(86_400)
-/** The reader accepts `5 %` too. The agents treat a smaller share as calm. */
+/** A percentage, also written as `5 %`. The agents treat a share below the minimum as normal. */
 export const percent = z.number().meta({ format: 'percent' }).min(0.5).max(100)
 export const timeout = time.int().min(1).max(600)

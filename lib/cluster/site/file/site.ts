@@ -19,10 +19,10 @@ import {
   text,
 } from './site-values.ts'
 
-/** Files, groups and templates are named after the cluster. */
+/** A valid cluster name. Files, groups and templates are named after the cluster. */
 export const clusterName = /^[A-Za-z0-9][A-Za-z0-9_-]{0,39}$/
 
-/** A shell reads it in the command of Nagios. */
+/** A valid e-mail address. The pattern is strict, because a shell reads the address in the command of Nagios. */
 export const mailAddress: RegExp = /^\w[\w.+-]*(?:@[\w.-]+)?$/
 
 const word = z.union([z.string(), z.number().transform(String)])
@@ -361,11 +361,11 @@ export const siteSchema = z.strictObject({
 export type Site = z.output<typeof siteSchema> & {
   /** Advice about doubtful and skipped settings. Each sentence begins with its place in the file. */
   readonly notes?: readonly string[]
-  /** The first mistake in a setting that no verdict needs. The checks skip that setting, but generated files need it. */
+  /** The first mistake in a setting that no check result depends on. The checks skip that setting, but generated files need it. */
   readonly skipped?: Refusal
-  /** `websites` and `services` lack the entries that only have `traffic`. */
+  /** The `traffic` settings of websites and services. `websites` and `services` lack the entries that only have `traffic`. */
   readonly trafficEntries?: TrafficEntries
-  /** Only the option ssh of check_lvs_cluster asks for ssh. `against nrpe`: the file has `transport: nrpe` too. */
+  /** Set if only the option ssh of check_lvs_cluster selects ssh. `against nrpe`: the file has `transport: nrpe` too. */
   readonly transportOfOption?: 'alone' | 'against nrpe'
 }
 export type SiteOptions = z.output<typeof options>

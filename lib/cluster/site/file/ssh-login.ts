@@ -1,23 +1,28 @@
+/** Determines the user, the port and the key files with which the monitoring host logs in to an agent by ssh. */
+
 import type { Site } from './site.ts'
 
 /** `lvs-checks ssh-setup` keeps its files here. In /etc/lvs-checks, a chmod -R would make ssh refuse the key. */
 export const setupFolder = '/var/lib/lvs-checks-ssh'
 export const setupKey = `${setupFolder}/key`
-/** The key belongs to the monitoring system, so it never opens the account of root or of a person. */
+/**
+ * The account that the restricted key opens.
+ * The key belongs to the monitoring system, so it never opens the account of root or of a person.
+ */
 export const setupUser = 'lvs-checks'
 
-/** ssh uses the first value of each option. */
+/** Returns the value of an ssh option of the site. ssh uses the first value of each option. */
 function findOption(name: string, { ssh }: Site): string | undefined {
   const pattern = new RegExp(`^\\s*${name}[\\s=]+(\\S+)`, 'i')
   return ssh.options.map(each => pattern.exec(each)?.[1]).find(value => value !== undefined)
 }
 
-/** undefined if the configuration of ssh decides. */
+/** Returns the ssh user, or undefined if the configuration of ssh decides. */
 export function findSshUser(site: Site): string | undefined {
   return findOption('User', site) ?? site.ssh.user
 }
 
-/** undefined if the configuration of ssh decides. */
+/** Returns the ssh port, or undefined if the configuration of ssh decides. */
 export function findSshPort(site: Site): number | undefined {
   return Number(findOption('Port', site)) || site.ssh.port
 }
@@ -35,12 +40,15 @@ export function narrowToHost(host: string, site: Site, port = findOwnPort(host, 
     : { ...site, nrpe: { ...site.nrpe, port } }
 }
 
-/** False if the site names a key of its own, or if an option of ssh forces another user. */
+/**
+ * True if the key of `lvs-checks ssh-setup` may be used: the site names no key of its own, and no ssh option forces another
+ * user.
+ */
 export function acceptsSetup(site: Site): boolean {
   return site.ssh.key === undefined && (findOption('User', site) ?? setupUser) === setupUser
 }
 
-/** The host keys of one host. This file exists if the host has the restricted key. */
+/** Returns the path of the file with the host keys of one host. This file exists if the host has the restricted key. */
 export function locateHostKeys(address: string): string {
   return `${setupFolder}/${address.replace(/[^\w.:-]/g, '_')}+${setupUser}`
 }

@@ -1,9 +1,10 @@
 import { quoteWords } from '@lvs/plugin/text'
 
 /**
- * `status` runs all checks of a host. `history` adds the log of a director, and `describe` asks for its configuration.
- * `services` checks what a director serves itself, and `requests` asks these services on its loopback.
- * `boot` asks what the host would restore after a reboot, and `readiness` which clients it could serve as a real server.
+ * The names of the commands that an agent offers. `status` runs all checks of a host.
+ * `history` adds the log of a director, and `describe` returns its configuration.
+ * `services` checks what a director serves itself, and `requests` sends requests to these services on its loopback.
+ * `boot` reports what the host would restore after a reboot, and `readiness` which clients it could serve as a real server.
  */
 export const agentCommands = {
   status: 'lvs_status',
@@ -16,8 +17,8 @@ export const agentCommands = {
 } as const
 
 /**
- * The options of check_lvs_cluster on a director or a real server.
- * @param since seconds of the log
+ * Returns the arguments that run check_lvs_cluster as the agent on a director or a real server.
+ * `since` is the number of seconds of the log to send.
  */
 export function agentWords(calls: readonly (readonly string[])[], seconds: number, since?: number): string[] {
   return [

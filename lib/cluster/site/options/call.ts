@@ -1,3 +1,5 @@
+/** Converts between a call of a check, with its options by name, and the words of its command line. */
+
 import type { AnyMode, Check } from '@lvs/checks/runtime'
 import type { Option, Table } from '@lvs/plugin'
 import { commonOptions, textsOf } from '@lvs/plugin/runner'
@@ -30,7 +32,10 @@ export type Checks = ReadonlyMap<string, Check>
 /** The parts of a check that its calls depend on. */
 export type Called = Pick<Check, 'name' | 'modes'>
 
-/** Most functions here throw a RangeError for a mode, an option or a value that the check does not have. */
+/**
+ * Returns the check of a call.
+ * Like most functions here, it throws a RangeError for a check, a mode, an option or a value that does not exist.
+ */
 export function checkOf({ check: name }: Call, checks: Checks): Check {
   const check = checks.get(name)
   if (check === undefined) throw new RangeError(`unknown check ${name}`)
@@ -97,7 +102,7 @@ export function optionOf(check: Called, mode: AnyMode, name: string): Option {
   return option
 }
 
-/** An option as words: the letter if it has one. */
+/** Writes an option as command-line words, with its short form if it has one. */
 export function writeOption(name: string, option: Option, given: Value): string[] {
   const bare = option.short === undefined ? `--${name}` : `-${option.short}`
   if (option.type === 'flag') {

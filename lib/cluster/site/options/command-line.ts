@@ -10,7 +10,7 @@ export function nameCluster(options: NamingOptions): string[] {
   return [...(site === undefined ? [] : ['--site', site]), ...config, ...flags]
 }
 
-/** `lvs-checks status --site shop.yaml` */
+/** Writes a command for the reader to paste, such as `lvs-checks status --site shop.yaml`. */
 export function writeCommandLine(
   verb: 'status' | 'what-if' | 'diff',
   naming: readonly string[] = [],

@@ -1,7 +1,7 @@
 import { configId, noKeepalivedOption } from '@lvs/checks/options'
 import { file, flag, type Kind, many, seconds, single, text, type Values, withDefault } from '@lvs/plugin'
 
-/** `NAME=VALUE` or `NAME VALUE`, in one line. */
+/** Matches an ssh option: `NAME=VALUE` or `NAME VALUE`, in one line. */
 export const sshOption = /^ *[A-Za-z][A-Za-z0-9]*[ =][^\x00-\x1f\x7f]+$/
 
 const sshSetting: Kind<string> = {
@@ -11,7 +11,7 @@ const sshSetting: Kind<string> = {
   parse: value => (sshOption.test(value) ? value : undefined),
 }
 
-/** The options that name the directors of a cluster, and the way to their agents. */
+/** The options that name the directors of a cluster, and the transport to their agents. */
 export const directorsOptions = {
   config: many(
     { ...file, placeholder: 'HOST|FILE' },
@@ -59,7 +59,7 @@ export type DirectorsOptions = Values<typeof directorsOptions>
 export type NamingOptions = Pick<DirectorsOptions, 'site' | 'config' | 'ssh'> &
   Partial<Pick<DirectorsOptions, 'no-keepalived'>>
 
-/** A site file or `ssh://HOST` may choose ssh too. */
+/** Returns an error if --ssh-option is given without ssh. Besides --ssh, a site file or `ssh://HOST` may choose ssh. */
 export function validateSshOptions(options: DirectorsOptions): string | undefined {
   const { config, site, ssh, 'ssh-option': settings } = options
   const mayUseSsh: boolean = ssh || site !== undefined || config.some(word => /^ssh:\/\/|\.ya?ml$/.test(word))

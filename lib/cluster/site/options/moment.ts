@@ -1,4 +1,4 @@
-/** The times that people type for `--at`. */
+/** Parses and formats the times that people type or paste for `--at`. */
 
 import type { Kind } from '@lvs/plugin'
 
@@ -8,7 +8,7 @@ export interface Span {
   readonly to: number
 }
 
-/** Finds the latest such time that is not after `now`. With a date, it may lie in the future. */
+/** A parsed time: returns the latest matching span that is not after `now`. With a date, it may lie in the future. */
 export type Moment = (now: number) => Span
 
 export const moment: Kind<Moment> = {
@@ -28,7 +28,7 @@ export const moment: Kind<Moment> = {
 const day: number = 86_400_000
 const units: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000, d: day }
 
-/** `20 min ago` */
+/** Parses a relative time such as `20 min ago`. */
 function readAge(text: string): Moment | undefined {
   const pattern: RegExp = /^(\d{1,4}) ?([smhd]|(?:sec|second|min|minute|hour|day)s?) ago$/
   const [, number, name = ''] = pattern.exec(text.trim().toLowerCase()) ?? []
@@ -49,7 +49,7 @@ function findSpan({ clock, hasSeconds, offset, day: named }: PastedTime, now: nu
   return { from, to: from + (hasSeconds ? 1000 : 60_000) }
 }
 
-/** The oldest first. */
+/** Lists the midnights of the days that may be meant, the oldest first. */
 function listMidnights(named: PastedTime['day'], today: number): number[] {
   if (named === undefined) return [today - day, today]
   if (typeof named === 'string') return [named === 'today' ? today : today - day]
@@ -63,27 +63,27 @@ function localOffset(time: number): number {
   return -new Date(time).getTimezoneOffset() * 60_000
 }
 
-/** When a clock on the wall shows this time. That happens twice when summer time ends, or never when it begins. */
+/** Lists the instants at which a wall clock shows this time. That happens twice when summer time ends, or never when it begins. */
 function listInstants(wall: number, offsetAt: (time: number) => number): number[] {
   const guesses = [wall - offsetAt(wall - day), wall - offsetAt(wall + day)]
   const right = guesses.filter(each => each + offsetAt(each) === wall)
   return right.length > 0 ? right : guesses.slice(0, 1)
 }
 
-/** `2026-12-29T03:12:10`, as one word for `--at`. It is in UTC if the local time occurs twice. */
+/** Formats a time as one word for `--at`: `2026-12-29T03:12:10`. It is in UTC if the local time occurs twice. */
 export function writeMoment(time: number): string {
   const wall = time + localOffset(time)
   const isUnique = listInstants(wall, localOffset).every(each => each === time)
   return new Date(isUnique ? wall : time).toISOString().slice(0, 19) + (isUnique ? '' : 'Z')
 }
 
-/** `2026-12-29 03:12`, with the seconds if they were typed. */
+/** Formats a span as `2026-12-29 03:12`, with the seconds if they were typed. */
 export function formatSpan({ from, to }: Span): string {
   const local = new Date(from + localOffset(from)).toISOString().replace('T', ' ')
   return local.slice(0, to - from > 1000 ? 16 : 19)
 }
 
-/** People forget the quotes in `--at yesterday 23:50`. The second word would be the name of a director. */
+/** Joins the words of an unquoted time, as in `--at yesterday 23:50`. Otherwise the second word would be the name of a director. */
 export function joinMoment(words: readonly string[], name: string = '--at'): readonly string[] {
   const option = words.findIndex(each => each === name || each.startsWith(`${name}=`))
   if (option < 0) return words
@@ -98,8 +98,10 @@ export function joinMoment(words: readonly string[], name: string = '--at'): rea
   return words
 }
 
-/** Reads a time as mails, logs and `date` write it. Date.parse() would guess the year, the zone, and the order of day and month. */
-
+/**
+ * A time as e-mails, logs and `date` write it.
+ * Date.parse() is not used, because it would guess the year, the zone, and the order of day and month.
+ */
 interface PastedTime {
   /** Milliseconds since midnight. */
   readonly clock: number
@@ -117,7 +119,7 @@ interface CalendarDay {
   readonly date: number
 }
 
-/** The reason if the text has several meanings, and undefined if it has none. */
+/** The parsed time; or the reason if the text has several meanings; or undefined if it is not a time. */
 type Reading = PastedTime | string | undefined
 
 const clockPattern: RegExp =
@@ -173,13 +175,16 @@ function listDays(text: string): PastedTime['day'][] {
   return found[0]?.month === found[1]?.month ? found.slice(0, 1) : found
 }
 
-/** In UTC. undefined if that year lacks the day. */
+/** Returns the midnight of a day in UTC, or undefined if that year lacks the day. */
 function findMidnight({ month, date }: CalendarDay, year: number): number | undefined {
   const time: number = Date.UTC(year, month - 1, date)
   return year >= 1970 && new Date(time).getUTCMonth() === month - 1 ? time : undefined
 }
 
-/** NaN unless it has one meaning, or one that this host has in winter or in summer. */
+/**
+ * Returns the offset of a time zone in milliseconds.
+ * NaN unless the zone has one meaning, or one that this host has in winter or in summer.
+ */
 function readZone(zone: string): number {
   const [, sign, hours, minutes = 0] = /([+-])(\d\d):?(\d\d)?/.exec(zone) ?? []
   if (sign !== undefined) return (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000

@@ -1,3 +1,8 @@
+/**
+ * Writes and compares the value of `--generated`: hashes of the directors, VIPs, services and real servers that the
+ * generated files monitor. They show when the cluster has changed since.
+ */
+
 import { checksum, formatEndpoint } from '@lvs/checks/core'
 import type { Layout } from '#wire/layout.ts'
 
@@ -11,7 +16,7 @@ export interface Generated {
   readonly hashes: string
 }
 
-/** Nagios limits the length of a command line. */
+/** The maximum number of single hashes, because Nagios limits the length of a command line. */
 const maxHashes = 200
 const hashLength = 4
 
@@ -27,7 +32,10 @@ export function readGenerated(text: string): Generated | undefined {
   return format && { format, hashes }
 }
 
-/** How a cluster differs from that of the generated files. Of a large one, it is only known whether it does. */
+/**
+ * Returns how a cluster differs from that of the generated files, or undefined if it does not.
+ * For a large cluster, it is only known whether it differs.
+ */
 export function compareGenerated(
   { format, hashes }: Generated,
   layout: Layout,
@@ -42,7 +50,7 @@ export function compareGenerated(
   }
 }
 
-/** A changed word would make all generated files seem outdated. */
+/** Lists the texts to hash. Keep their wording: a changed word would make all generated files seem outdated. */
 function listParts({ directors, vips, services }: Layout): string[] {
   return [
     ...directors.map(({ addresses }) => `director ${addresses[0]}`),

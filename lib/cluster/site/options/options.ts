@@ -28,10 +28,10 @@ import { moment } from './moment.ts'
 import { type Generated, readGenerated } from './monitored.ts'
 import { sharedOption } from './sharing.ts'
 
-/** Icinga 2 passes an empty text if a function returns nothing. */
+/** The value of `--memory`. It may be empty, because Icinga 2 passes an empty text if a function returns nothing. */
 const memoryName: Kind<string> = { placeholder: 'NAME', expected: 'a name', example: 'shop', parse: String }
 
-/** `0,1 lvs1,lvs2`: Nagios has no macro for the hosts in a downtime, only lists for a whole host group. */
+/** Parses `0,1 lvs1,lvs2` to the hosts in a downtime. Nagios has no macro for these hosts, only lists for a whole host group. */
 const hostsInDowntime: Kind<readonly string[]> = {
   placeholder: "'DEPTHS HOSTS'",
   expected: 'a list of numbers of downtimes and a list of as many hosts, such as 1,0 lvs1,lvs2',
@@ -172,7 +172,7 @@ export function namesCluster({ site, config }: Pick<ClusterOptions, 'site' | 'co
   return site !== undefined || config.length > 0
 }
 
-/** For each check that asks agents. */
+/** Declares --check-nrpe as without effect with --ssh, for each check that queries agents. */
 export const transportIdle: Idle<DirectorsOptions> = {
   options: ['check-nrpe'],
   when: 'with --ssh',
@@ -341,7 +341,10 @@ export const statusOptions = {
 
 export type StatusOptions = Values<typeof statusOptions>
 
-/** They decide what is asked, and how. The others only have an effect on the process of a generated service. */
+/**
+ * The options that decide which hosts and checks are queried, and how.
+ * The others only have an effect on the process of a generated service.
+ */
 export const askingOptions = [
   'ssh',
   'ssh-option',
@@ -358,7 +361,7 @@ export const askingOptions = [
 ] as const
 export type AskingOption = (typeof askingOptions)[number]
 
-/** A monitoring system repeats this call. */
+/** True if the options are those of a generated service, which a monitoring system runs repeatedly. */
 export function isService({ shared, generated, previous }: ClusterOptions): boolean {
   return (shared ?? generated ?? previous) !== undefined
 }

@@ -2,7 +2,7 @@ import { fix, type Hint, unique } from '@lvs/checks/core'
 import { explainSystemError } from '@lvs/checks/probe'
 import { listSome, nearest, quote } from '@lvs/plugin/text'
 
-/** Thrown if nothing can be written. Its message says why, in one sentence without a full stop. */
+/** An error for the user, thrown if a command cannot continue. Its message says why, in one sentence without a full stop. */
 export class Refusal extends Error {
   /** What to do about it. */
   readonly hint: Hint | undefined
@@ -16,7 +16,7 @@ export class Refusal extends Error {
   }
 }
 
-/** The refusal after a failed system call: `cannot write '/etc/x': permission denied`. */
+/** Returns the error for a failed system call: `cannot write '/etc/x': permission denied`. */
 export function refuseAfter(action: string, path: string, error: unknown): Refusal {
   if (error instanceof Refusal) return error
   const { text, hint } = explainSystemError(`cannot ${action} ${quotePath(path)}`, error, () => [
@@ -29,7 +29,7 @@ export function quotePath(path: string): string {
   return quote(path, 300)
 }
 
-/** Refuses names in a setting of the site file that do not exist in the cluster. */
+/** Throws if a setting of the site file has a name that does not exist in the cluster. */
 export function refuseUnknown(
   setting: string,
   names: Iterable<string>,

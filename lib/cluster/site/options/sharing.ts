@@ -1,16 +1,18 @@
+/** The option `--shared`, with which the generated services of a cluster share one snapshot. */
+
 import { describeAge } from '@lvs/checks/core'
 import { type Kind, type State, single } from '@lvs/plugin'
 import { parseState } from '@lvs/plugin/runner'
 
-/** How a service uses the look that the services of its cluster share. */
+/** How a service uses the snapshot that the services of its cluster share. */
 export interface Sharing {
-  /** The greatest age of a look. */
+  /** The maximum age of a snapshot. */
   readonly seconds: number
-  /** This run needs a new look. */
+  /** True if this run needs a new snapshot. */
   readonly isNew: boolean
 }
 
-/** In `70,HARD,OK`, the macros of the monitoring system add the last result of the service. */
+/** Parses the value of `--shared`. In `70,HARD,OK`, the macros of the monitoring system add the last result of the service. */
 const sharing: Kind<Sharing> = {
   placeholder: 'SECONDS[,WHEN]',
   expected: 'whole seconds, and perhaps new or the last result, such as 70,new or 70,HARD,OK',
@@ -32,8 +34,8 @@ export const sharedOption = single(sharing, {
 })
 
 /**
- * Only a problem gets this note: somebody may have fixed it since.
- * @param seconds undefined for a look of its own
+ * Returns a note about the age of a shared snapshot. Only a problem gets it, because somebody may have fixed it since.
+ * `seconds` is undefined if the run took its own snapshot.
  */
 export function noteAge(seconds: number | undefined, state: State): string[] {
   if (seconds === undefined || state === 'OK') return []
@@ -42,7 +44,10 @@ export function noteAge(seconds: number | undefined, state: State): string[] {
   ]
 }
 
-/** @param lastResult the macros for the state type and the state of the service, with a comma between them */
+/**
+ * Writes the value of `--shared`.
+ * `lastResult` holds the macros for the state type and the state of the service, with a comma between them.
+ */
 export function writeSharing({ seconds, isNew }: Sharing, lastResult: string): string {
   return `${seconds},${isNew ? 'new' : lastResult}`
 }

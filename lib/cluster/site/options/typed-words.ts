@@ -1,14 +1,16 @@
-/** The words without an option that stand for more than one director. A file of that name always stays a file. */
-
 import type { Probes } from '@lvs/checks/probe'
 import { parseTypedHost } from '#core/typed-host.ts'
 import type { NamingOptions } from './directors-options.ts'
 
+/** The file name extension by which an argument without an option is recognized as a site file. */
 export const siteEnding: RegExp = /\.ya?ml$/
-/** Bytes. */
+/** How many bytes of a file are read to recognize its kind. */
 const sampleSize: number = 65_536
 
-/** Splits `lvs1,lvs2`, and adds the options that `shop.yaml` and `ssh://lvs1` imply. */
+/**
+ * Splits `lvs1,lvs2`, and adds the options that `shop.yaml` and `ssh://lvs1` imply.
+ * The name of an existing file is never split.
+ */
 export async function expandWords<Given extends NamingOptions>(given: Given, probes: Probes): Promise<Given> {
   const config: string[] = []
   let { site, ssh } = given
@@ -24,7 +26,7 @@ export async function expandWords<Given extends NamingOptions>(given: Given, pro
   return config.length === 0 && site === given.site ? given : { ...given, config, site, ssh }
 }
 
-/** `FILE` or `NAME=FILE` */
+/** Parses `FILE` or `NAME=FILE`. */
 export function locateCopy(word: string): { readonly name: string | undefined; readonly config: string } {
   const [, name, config = word] = /^([A-Za-z0-9][\w.:-]{0,63})=(.+)$/.exec(word) ?? []
   return { name, config }
@@ -35,7 +37,7 @@ export async function isFile(path: string, probes: Probes): Promise<boolean> {
   return about.ok && about.value.type !== 'directory'
 }
 
-/** A copy of keepalived.conf may have any name. */
+/** True if the word names a site file. The content counts too, because a copy of keepalived.conf may have any name. */
 export async function isSiteFile(word: string, probes: Probes): Promise<boolean> {
   if (!siteEnding.test(word) || locateCopy(word).name !== undefined) return false
   const start = await probes.readFileStart(word, sampleSize)

@@ -20,7 +20,7 @@ type AskedEndpoint = Pick<Report, 'host' | 'port' | 'protocol'>
 export class AddressIndex<Service extends VirtualService = VirtualService> {
   readonly #names: ReadonlyMap<string, string>
   readonly #vips: ReadonlySet<string>
-  /** By the name of a real server and its port: `web1 80`, `web1 53/udp`. */
+  /** The services by the name of a real server and its port: `web1 80`, `web1 53/udp`. */
   readonly #served = new Map<string, Service[]>()
   readonly #services = new Map<string, Service[]>()
 
@@ -51,7 +51,7 @@ export class AddressIndex<Service extends VirtualService = VirtualService> {
     return this.#vips.has(address)
   }
 
-  /** The names of its real servers, without the sorry server. */
+  /** Lists the names of the real servers of a service, without the sorry server. */
   serversOf({ servers }: VirtualService): string[] {
     return servers.flatMap(({ address, isSorry }) => (isSorry ? [] : this.nameOf(address)))
   }
@@ -60,7 +60,10 @@ export class AddressIndex<Service extends VirtualService = VirtualService> {
     return this.#services.get(key) ?? []
   }
 
-  /** A real server behind NAT knows its ports, but not the services that lead there. */
+  /**
+   * Finds the services that lead to these ports of a real server.
+   * A real server behind NAT knows its ports, but not the services.
+   */
   findServed(server: string, { port, ports = port }: Values): Set<Service> | undefined {
     const own: string[] = String(ports).split(' ')
     return setOf(own.flatMap(each => this.#served.get(`${server} ${each}`) ?? []))
@@ -72,7 +75,10 @@ export class AddressIndex<Service extends VirtualService = VirtualService> {
     return this.findServices(`${protocol ?? 'TCP'} ${formatEndpoint(host, port)}`)[0]
   }
 
-  /** Agents before 0.10.0 only send the addresses in their sentences. */
+  /**
+   * Finds the VIPs, services and real servers among the addresses that a finding mentions.
+   * Agents before 0.10.0 only send the addresses in their sentences.
+   */
   readMentions(mentions: readonly string[]): About {
     const endpoints = mentions.map(each => each.split(' '))
     const addresses = endpoints.map(([address = '']) => address)
@@ -108,7 +114,10 @@ export class AddressIndex<Service extends VirtualService = VirtualService> {
   }
 }
 
-/** Clients and real servers know a firewall mark only by its address and port: `UDP 192.0.2.11:53`. */
+/**
+ * Returns the key of a service as clients and real servers know it. For a firewall mark, that is its address and port:
+ * `UDP 192.0.2.11:53`.
+ */
 export function keyForClients({ key, vip, port, isUdpMark }: VirtualService): string {
   if (!key.startsWith('FWM') || vip === undefined) return key
   return `${isUdpMark ? 'UDP' : 'TCP'} ${formatEndpoint(vip, port)}`

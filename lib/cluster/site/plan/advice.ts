@@ -1,3 +1,5 @@
+/** Suggests lines for the site file where it lacks something that the checks need. */
+
 import { addressesOf, familyOf, formatEndpoint, unique } from '@lvs/checks/core'
 import { stringify } from 'yaml'
 import {
@@ -14,8 +16,8 @@ import type { Advice } from './plan.ts'
 import { findWhyUnasked, suggestQuestion, whyUnasked } from './questions.ts'
 
 /**
- * Asks for what the site file must say so that the monitoring host can check each service.
- * @param unchecked virtual servers whose address, port or question is unknown
+ * Suggests what the site file must say so that the monitoring host can check each service.
+ * `unchecked` holds the virtual servers whose address, port or test request is unknown.
  */
 export function adviseServices(
   unchecked: readonly VirtualService[],
@@ -34,7 +36,10 @@ export function adviseServices(
     : [...advice, ...idle.map(adviseVip)]
 }
 
-/** With NAT, the VIPs on an interface of their own are the gateways of the real servers, and need no service. */
+/**
+ * Lists the VIPs without a service.
+ * With NAT, the VIPs on an interface of their own are the gateways of the real servers, and need none.
+ */
 function listIdleVips(
   services: readonly VirtualService[],
   directors: readonly Director[],
@@ -93,8 +98,8 @@ function adviseUnchecked(virtual: VirtualService, vips: readonly string[]): Advi
 }
 
 /**
- * Asks for options of a service, all in one line.
- * @param lacks `name`: its host name, for TLS; `query`: the part of its URL that was removed
+ * Suggests options for a service, all in one line.
+ * `lacks.name` stands for its host name for TLS, and `lacks.query` for the part of its URL that was removed.
  */
 export function adviseOptions(
   key: string,
@@ -118,7 +123,7 @@ export function adviseOptions(
   return [{ section: 'services', why, lines: [`${yamlString(key)}: ${flow({ ...given, options })}`] }]
 }
 
-/** Asks whether hosts with one address each are the same. */
+/** Suggests joining an IPv4 and an IPv6 real server that may be the same host. */
 export function adviseJoins(
   services: readonly VirtualService[],
   realServers: readonly RealServerHost[],
@@ -144,7 +149,10 @@ function yamlString(text: string): string {
   return JSON.stringify(text)
 }
 
-/** `lvs-checks objects` keeps the names of an earlier run, but check_lvs_cluster does not know them. */
+/**
+ * Suggests writing the names of the directors into the site file.
+ * `lvs-checks objects` keeps the names of an earlier run, but check_lvs_cluster does not know them.
+ */
 export function adviseNames(sources: readonly DirectorSource[], directors: readonly Director[]): Advice[] {
   const usual = nameDirectors(sources)
   if (directors.every(({ name }, at) => name === usual[at]?.name)) return []

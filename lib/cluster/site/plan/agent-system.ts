@@ -3,7 +3,7 @@ import type { Site } from '../file/site.ts'
 import { findSshUser, setupUser } from '../file/ssh-login.ts'
 import type { Plan } from './plan.ts'
 
-/** The family of a director or a real server; undefined if the site file does not name it. */
+/** Returns the distribution family of a director or a real server, or undefined if the site file does not name it. */
 export function systemOf(host: string, { system, systems }: Site): Family | undefined {
   return Object.hasOwn(systems, host) ? systems[host] : system
 }

@@ -1,3 +1,5 @@
+/** Builds the options of the checks that run on a director, from the site file and the director's description. */
+
 import type { directorOptions } from '@lvs/checks/options'
 import { defaultConfigs } from '@lvs/checks/parsers'
 import type { Director } from '../file/directors.ts'
@@ -26,9 +28,10 @@ export function optionsOfFile(
 }
 
 /**
- * The options with which check_lvs_director accepts a standby. Agents before 0.11.0 refuse --leader-script. They can only
- * ignore all failed scripts, which is the same if they track no other.
- * @param isForRun the model of the cluster knows the scripts too, so a run needs no option
+ * Returns the options with which check_lvs_director accepts a standby that fails its leader script.
+ * Agents before 0.11.0 refuse --leader-script.
+ * They can only ignore all failed scripts, which is the same if they track no other.
+ * With `isForRun`, the option is not needed, because the model of the cluster knows the scripts too.
  */
 export function optionsOfLeader(
   { model, description }: Director,
@@ -60,7 +63,7 @@ export function callOfDescription(given: SiteDirector, site: Site): string[] {
   return words.length === 0 ? [] : [check, ...words]
 }
 
-/** The option that switches some rules off. The states of the site file stay. */
+/** Returns the option `state` that switches some rules off. The states of the site file stay. */
 export function excuse(check: string, rules: readonly string[], site: Site): Call['options'] {
   return {
     state: [...rules.map(rule => `${rule}=ok`), ...valuesOf(dropSwitchedOff(site.options[check]).state)],

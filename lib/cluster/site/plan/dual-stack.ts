@@ -1,3 +1,5 @@
+/** Finds the IPv4 and IPv6 addresses that belong to the same real server. */
+
 import { familyOf, groupAlike } from '@lvs/checks/core'
 import type { VirtualService } from '../file/directors.ts'
 
@@ -57,7 +59,7 @@ function vipOf({ service }: VirtualService): string {
   return service.kind === 'address' ? service.address : ''
 }
 
-/** The last digits, which administrators often choose alike in both families. */
+/** Returns the last part of an address, which administrators often choose alike in both families. */
 function endOf(address: string): string {
   return address.split(/[.:]/).at(-1) ?? ''
 }

@@ -5,7 +5,10 @@ import { type Call, valuesOf } from '../options/call.ts'
 export const firewallReaders: readonly string[] = ['check_lvs_director', 'check_lvs_realserver']
 const excuse = 'firewall-unreadable=ok'
 
-/** Lets an agent read the packet filter. A missing permission is only a problem if the options of the site file demand --firewall. */
+/**
+ * Adds --firewall to a call, so that the agent reads the firewall.
+ * A missing permission is only a problem if the options of the site file demand --firewall.
+ */
 export function withFirewall(call: Call, site: Pick<Site, 'firewall' | 'options'>): Call {
   const { check, options } = call
   const firewall: boolean = site.firewall && site.options[check]?.firewall !== false

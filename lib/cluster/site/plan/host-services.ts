@@ -1,4 +1,4 @@
-/** The services that Nagios or Icinga gets for each director and each real server. */
+/** Plans the services that Nagios or Icinga gets for each director and each real server. */
 
 import { type DescribedModel, defaultConfigs } from '@lvs/checks/parsers'
 import type { Director } from '../file/directors.ts'
@@ -9,7 +9,7 @@ import type { RealServerHost } from './hosts.ts'
 import type { PlanService } from './plan.ts'
 import { callsOf } from './real-server-calls.ts'
 
-/** Many hosts have a service SSH already. */
+/** The name of the service that checks the agent. It is not `SSH`, because many hosts have such a service already. */
 export const agentServices = { nrpe: 'NRPE', ssh: 'Agent' } as const
 
 const checkAgent = (host: string, groups: readonly string[] = []): PlanService => ({
@@ -34,7 +34,7 @@ function checkOnDirector(
   }
 }
 
-/** What the agent of a director checks. Without virtual servers, keepalived only moves VIPs. */
+/** Plans the checks that the agent of a director runs. Without virtual servers, keepalived only moves VIPs. */
 export function servicesOfDirector(
   director: Director,
   hasVirtualServers: boolean,
@@ -56,7 +56,10 @@ export function servicesOfDirector(
   ]
 }
 
-/** @param mayBeStandby a program such as Pacemaker may keep the VIPs and the IPVS table on another director */
+/**
+ * Plans the checks of a director without keepalived.
+ * `mayBeStandby` means that a program such as Pacemaker may keep the VIPs and the IPVS table on another director.
+ */
 export function servicesWithoutKeepalived(
   director: Director,
   mayBeStandby: boolean,
@@ -73,7 +76,7 @@ export function servicesWithoutKeepalived(
   ]
 }
 
-/** Compares the copies on the monitoring host: each director with each later one. */
+/** Plans the services that compare the copies on the monitoring host: that of this director with that of each later one. */
 export function compareCopies(
   { name: host, given, copy }: Director,
   later: readonly Director[],
@@ -119,8 +122,8 @@ export function servicesOfRealServer(
 }
 
 /**
- * A director that serves only its own clients has the VIP only as MASTER. The check sees that in its
- * keepalived.conf, but older agents also need the state.
+ * Lets the real server check of a director accept a missing VIP: a director that serves only its own clients has the VIP
+ * only as MASTER. The check sees that in its keepalived.conf, but older agents also need the option `state`.
  */
 export function allowStandby(service: PlanService, director: Director, site: Site): PlanService {
   const { call } = service
@@ -130,7 +133,7 @@ export function allowStandby(service: PlanService, director: Director, site: Sit
   return { ...service, call: { ...call, options } }
 }
 
-/** A director that is a real server too may find the VIPs of its firewall marks itself. */
+/** Plans the real server check for a director that is a real server too. It may find the VIPs of its firewall marks itself. */
 export function checkMarks(director: Director, site: Site): PlanService {
   const call = { check: 'check_lvs_realserver', options: readOwnFile(director, 'mark-without-vip', site) }
   return { host: director.name, name: 'Real server', groups: [], call, command: 'lvs_realserver' }

@@ -1,3 +1,5 @@
+/** Plans the hosts to monitor (directors, real servers and VIPs), with their names, parents and host checks. */
+
 import { familyOf, fix, groupAlike, isOfLoopback, parseAddress } from '@lvs/checks/core'
 import { proxyOptions } from '@lvs/checks/options'
 import { findOwnServers } from '@lvs/checks/parsers'
@@ -18,7 +20,7 @@ import { callService, endpointOf } from './virtual-services.ts'
 export interface RealServerHost {
   readonly name: string
   readonly addresses: readonly string[]
-  /** A director that is its own real server has a host and an agent already. */
+  /** True for a director that is its own real server. It has a host and an agent already. */
   readonly isDirector: boolean
   /** According to the site file, only the directors reach it. */
   readonly isUnreachable?: boolean
@@ -94,7 +96,7 @@ export function listVips(
   return [...addresses].filter(address => !address.startsWith('fe80:'))
 }
 
-/** A host needs a check. But if ping cannot reach it, that must not make it DOWN. */
+/** The states for a host that ping cannot reach. Each host needs a check, but that must not make it DOWN. */
 const acceptSilence: string[] = ['no-reply=ok', 'unreachable=ok', 'own-network=ok']
 
 /**
@@ -116,12 +118,15 @@ export function listInnerGateways(
   return new Set(inner.filter(each => settings.get(each)?.ping === undefined))
 }
 
-/** The ping of a VIP that the monitoring host need not reach. */
+/** Changes the ping of a VIP that the monitoring host need not reach, so that no reply is OK. */
 export function acceptUnreached(call: Call): Call {
   return { ...call, options: { ...call.options, state: [...valuesOf(call.options.state), ...acceptSilence] } }
 }
 
-/** Connects to the first TCP port of a VIP. Without one, it asks the first UDP service whose question is known. */
+/**
+ * Returns the host check of a VIP without ping: a connection to its first TCP port, or else a request to the first UDP
+ * service whose query is known.
+ */
 function callWithoutPing(vip: string, services: readonly VirtualService[], site: Site): Call {
   const calls = services.flatMap((service): Call[] => {
     const given: SiteService = { ...site.services[service.key], 'ask-real-servers': false }
@@ -138,13 +143,13 @@ function callWithoutPing(vip: string, services: readonly VirtualService[], site:
   return calls.find(call => protocolOf(call) === 'TCP') ?? calls[0] ?? silent
 }
 
-/** If ping gets no answer, the host check of a director connects to the port of its agent. */
+/** Returns the options for the port of the agent. The host check of a director connects to it if ping gets no reply. */
 function chooseAgentPort(site: Site): Call['options'] {
   if (site.transport === 'ssh') return { port: `${findSshPort(site) ?? 22}` }
   return { port: `${site.nrpe.port}`, ...(site.nrpe.port === 5666 ? {} : { nrpe: true }) }
 }
 
-/** @throws Refusal if two hosts have the same name */
+/** Plans a host for each director, real server and VIP. Throws a `Refusal` if two hosts have the same name. */
 export function planHosts(
   directors: readonly Director[],
   realServers: readonly RealServerHost[],
@@ -222,7 +227,7 @@ export function planHosts(
   return hosts
 }
 
-/** The VIP at which the checks ask a service. For a firewall mark, the site file names it. */
+/** Returns the VIP to which the checks send the requests for a service. For a firewall mark, the site file names it. */
 function findAskedVip(service: VirtualService, { services }: Site): string | undefined {
   return endpointOf(service, services[service.key])?.vip
 }

@@ -1,3 +1,5 @@
+/** Extracts the virtual servers and the instances of a cluster layout from the configurations of its directors. */
+
 import { formatService, unique } from '@lvs/checks/core'
 import { type DescribedModel, type DescribedVirtualServer, servicesOf } from '@lvs/checks/parsers'
 import { listAllServers } from '#parsers/keepalived/all-servers.ts'

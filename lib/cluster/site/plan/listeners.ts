@@ -1,3 +1,5 @@
+/** Finds the ports of VIPs that programs on the directors serve, from their listening sockets. */
+
 import { familyOf, formatEndpoint, isOfLoopback, unique } from '@lvs/checks/core'
 import { isWildcard } from '@lvs/checks/parsers'
 
@@ -11,7 +13,7 @@ interface Listener {
 export interface LocalPort {
   readonly vip: string
   readonly port: number
-  /** The program listens on the VIP itself, not on all addresses. */
+  /** True if the program listens on the VIP itself, not on all addresses. */
   readonly isBound: boolean
 }
 
@@ -23,12 +25,12 @@ const hostPorts: ReadonlySet<number> = new Set([
   22, 111, 179, 199, 631, 2224, 2379, 2380, 4949, 5355, 5665, 5666, 6556, 9090, 9100, 9101, 9165, 10000,
   10050, 10250, 10256, 19999,
 ])
-/** From here on, the kernel chooses ports, for example for rpc.statd. They change with each start. */
+/** The first port that the kernel chooses itself, for example for rpc.statd. Such ports change with each start. */
 const firstEphemeral: number = 32_768
 
 /**
- * The ports at which the directors themselves may serve a VIP.
- * @param balanced VIPs with virtual servers: a program on all addresses is not meant for them
+ * Lists the ports at which the directors themselves may serve a VIP.
+ * `balanced` holds the VIPs with virtual servers: a program on all addresses is not meant for them.
  */
 export function listLocalPorts(
   vips: readonly string[],
@@ -54,9 +56,9 @@ function mayServeClients(port: number): boolean {
 }
 
 /**
- * The services that certainly belong to a VIP, each as `192.0.2.10:80`: a program listens on the VIP, and on no other single address.
- * Name servers, and programs that listen on each address, open their sockets when the VIP arrives.
- * @param proxied these ports count on each address too, because a proxy leads them to back ends
+ * Lists the services that certainly belong to a VIP, each as `192.0.2.10:80`: a program listens on the VIP, and on no other
+ * single address. Name servers, and programs that listen on each address, open their sockets when the VIP arrives.
+ * The ports in `proxied` also count for a socket on all addresses, because a proxy leads them to backends.
  */
 export function listBoundServices(
   vips: readonly string[],

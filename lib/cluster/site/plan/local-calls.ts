@@ -1,3 +1,8 @@
+/**
+ * Plans the checks for services that the directors serve themselves, such as HAProxy, including the test requests to each
+ * standby.
+ */
+
 import { familyOf } from '@lvs/checks/core'
 import {
   type Director,
@@ -17,7 +22,10 @@ import type { DirectRequest, Plan, PlanHost, PlanService } from './plan.ts'
 import { isQuestion, keyOfCall } from './questions.ts'
 import { callService, endpointOf, type VipEndpoint } from './virtual-services.ts'
 
-/** A director is its own real server for each service without a virtual server. */
+/**
+ * Adds the checks of local services to the hosts of the directors.
+ * A director is its own real server for each service without a virtual server.
+ */
 export function addLocalCalls(
   hosts: readonly PlanHost[],
   directors: readonly Director[],
@@ -53,7 +61,10 @@ export function addLocalCalls(
   })
 }
 
-/** With `alarms: cluster`, the question about redundancy notifies about a standby. Otherwise no single check would. */
+/**
+ * Plans the service Standby, because no single check notifies about a standby.
+ * With `alarms: cluster`, the service Redundancy does that instead.
+ */
 export function planStandby(
   whole: PlanService,
   hosts: readonly PlanHost[],
@@ -65,7 +76,7 @@ export function planStandby(
   return { ...whole, name: 'Standby', call }
 }
 
-/** Only the part of a plan that shows whether the standbys could serve. */
+/** Reduces a plan to the part that shows whether the standbys could serve. */
 export function narrowToStandbys(plan: Plan): Plan {
   const hosts = plan.hosts.filter(({ local }) => local !== undefined)
   const keys = new Set(hosts.flatMap(({ local }) => local?.keys ?? []))
@@ -79,7 +90,10 @@ export function narrowToStandbys(plan: Plan): Plan {
   return { ...plan, services, hosts: plan.hosts.filter(isAsked) }
 }
 
-/** For each director, the services that the present sockets of all directors show. Until a director answers, its last ones count. */
+/**
+ * Lists for each director the services that the present sockets of all directors show.
+ * Until a director responds, its last known sockets count.
+ */
 export function listBoundPorts(sources: readonly DirectorSource[]): string[][] {
   const listeners = sources.flatMap(
     ({ description, age, isAwaited }) => ((age === undefined || isAwaited) && description?.listening) || [],
@@ -91,7 +105,7 @@ export function listBoundPorts(sources: readonly DirectorSource[]): string[][] {
   return sources.map(each => listBoundServices(listOwnVips(each), listeners, proxied))
 }
 
-/** Lets the agents check these services. No request is sent, because its form is unknown. */
+/** Lets the agents check the services that the sockets of the directors show. No request is sent, because its form is unknown. */
 export function addBoundServices(plan: Plan, sources: readonly DirectorSource[], site: Site): Plan {
   const balanced = listVirtualServices(nameDirectors(sources))
   const bound = listBoundPorts(sources)
@@ -104,7 +118,7 @@ export function addBoundServices(plan: Plan, sources: readonly DirectorSource[],
   return { ...plan, hosts }
 }
 
-/** @param keys each as `192.0.2.10:80` */
+/** Returns the call of check_lvs_realserver for the local services of a director. Each key is like `192.0.2.10:80`. */
 function callLocalServices(
   keys: readonly string[],
   director: Pick<Director, 'given' | 'description'>,
@@ -133,7 +147,7 @@ function planRequest(call: Call, { vip, port }: VipEndpoint, address: string): D
   }
 }
 
-/** The same request at another address. A standby is idle and cold, so its time does not count. */
+/** Returns the same request for another address, without its time thresholds: a standby is idle and cold. */
 function redirect(call: Call, vip: string, address: string): Call {
   const { warning: _w, critical: _c, realserver: _r, config: _f, 'config-id': _i, ...kept } = call.options
   const {
@@ -154,7 +168,7 @@ function redirect(call: Call, vip: string, address: string): Call {
   return { ...call, options: { ...options, ...place, ...role, connections: '1' } }
 }
 
-/** These options name no file of the monitoring host, and send nothing that may be a secret. */
+/** The options that may be passed to an agent: they name no file of the monitoring host, and send nothing that may be a secret. */
 const publicOptions: ReadonlySet<string> = new Set(
   `IP-address hostname port url method connections timeout state expect string not-string header-string regex eregi linespan
   invert-regex pagesize max-age no-body max-body ssl sni server-name no-verify certificate continue-after-certificate all

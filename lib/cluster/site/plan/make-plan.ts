@@ -1,3 +1,8 @@
+/**
+ * Builds the monitoring plan of a cluster (hosts, services and groups) from the site file and the configurations of the
+ * directors.
+ */
+
 import { fix } from '@lvs/checks/core'
 import { findOwnServers } from '@lvs/checks/parsers'
 import { namesOf } from '#core/lists.ts'
@@ -42,10 +47,10 @@ import { callService, endpointOf, findPath } from './virtual-services.ts'
 
 /**
  * Decides what to monitor in a cluster.
- * @param files the options with which check_lvs_cluster finds the cluster; without them, it gets no service
- * @param earlier the hosts of an earlier run. Their names stay, because history and the user's own objects refer to them
- * @param isForRun the plan may leave the real servers to planLater()
- * @throws Refusal if two hosts have the same name, or the site file names something that the copies do not have
+ * `files` are the options with which check_lvs_cluster finds the cluster; without them, it gets no service.
+ * The hosts in `earlier`, from an earlier run, keep their names, because history and the user's own objects refer to them.
+ * With `isForRun`, the plan may leave the real servers to planLater().
+ * Throws a `Refusal` if two hosts have the same name, or the site file names something that the copies do not have.
  */
 export function makePlan(
   sources: readonly DirectorSource[],
@@ -249,7 +254,7 @@ function refuseDuplicates(services: readonly PlanService[]): void {
 
 const names = { clients: 'Clients', redundancy: 'Redundancy' } as const
 
-/** @param services those of the single checks */
+/** Plans the services that notify about the whole cluster and about certificates. `services` are those of the single checks. */
 function planAlarms(
   whole: PlanService | undefined,
   services: readonly PlanService[],
@@ -267,8 +272,8 @@ function planAlarms(
 }
 
 /**
- * The services that notify about the whole cluster. Those about clients always do: the single checks depend on hosts and
- * acknowledgements that may hide an outage.
+ * Plans the services that notify about the whole cluster.
+ * Those about clients always do, because the single checks depend on hosts and acknowledgements that may hide an outage.
  */
 function planQuestions(whole: PlanService, options: Call['options'], site: Site): PlanQuestion[] {
   const asked = site.alarms === 'cluster' ? (['clients', 'redundancy'] as const) : (['clients'] as const)
@@ -296,10 +301,16 @@ function planQuestions(whole: PlanService, options: Call['options'], site: Site)
   })
 }
 
-/** Each run asks all agents, but a weakness comes with a change and lasts. So does an old certificate. */
+/**
+ * The factor by which the services Failover and Certificates run less often.
+ * Each run queries all agents, but a failover risk comes with a change and lasts. So does an old certificate.
+ */
 const slowdown = 10
 
-/** Its name is in the subject of a mail. Nobody is hurt yet, so it notifies the contacts of `Redundancy`. */
+/**
+ * Plans the service Certificates, whose name is in the subject of a notification.
+ * No client is affected yet, so it notifies the contacts of `Redundancy`.
+ */
 function planCertificates(
   whole: PlanService,
   options: Call['options'],
@@ -319,8 +330,8 @@ function planCertificates(
 }
 
 /**
- * The service that plays every single failure. One director has no failover.
- * @param files the options with which a check finds the cluster
+ * Plans the service that simulates every single failure. One director has no failover.
+ * `files` are the options with which a check finds the cluster.
  */
 function planFailover(
   files: Call['options'],
@@ -328,7 +339,7 @@ function planFailover(
   { check, options }: Site,
 ): Omit<PlanService, 'host'> | undefined {
   if (hosts.filter(({ kind }) => kind === 'director').length < 2) return undefined
-  // It asks the same hosts. It finds the other options of check_lvs_cluster in the site file.
+  // The check queries the same hosts. It finds the other options of check_lvs_cluster in the site file.
   const { timeout } = dropSwitchedOff({ ...options.check_lvs_cluster, ...options.check_lvs_failover })
   return {
     name: 'Failover',

@@ -64,7 +64,10 @@ export function findMismatches(
   ]
 }
 
-/** Without a file, a failed real server and a removed one look the same. */
+/**
+ * Throws if the site file names a real server that no director has.
+ * Without a configuration file, a failed real server and a removed one look the same.
+ */
 function refuseUnknownServers(named: readonly string[], blocks: readonly VirtualService['block'][]): void {
   const known = new Set(blocks.flatMap(serversOf).map(({ address }) => address))
   const missing: string[] = named.filter(each => !known.has(each))
@@ -120,7 +123,10 @@ function refuseUnclearFloating(directors: readonly Director[], site: Site): void
   }
 }
 
-/** For an unknown address of the site file. An instance without VIPs only exists to run a script that moves one. */
+/**
+ * Suggests `floating: true` for an unknown address of the site file, if an instance has no VIPs.
+ * Such an instance only exists to run a script that moves one.
+ */
 function adviseFloating(address: string | undefined, directors: readonly Director[]): Hint | undefined {
   const isScripted = directors.some(({ model }) => model.instances.some(each => each.vips.length === 0))
   if (address === undefined || !isScripted) return undefined
@@ -129,7 +135,7 @@ function adviseFloating(address: string | undefined, directors: readonly Directo
   ]
 }
 
-/** For the trackers that the command line names. */
+/** Throws if --preference or --leader-script names a tracker that no director has. */
 export function refuseUnknownTrackers(directors: readonly Director[], options: ClusterOptions): void {
   refuseUnknownPreferences(directors, options.preference, '--preference')
   refuseUnknownScripts(directors, options['leader-script'], '--leader-script')

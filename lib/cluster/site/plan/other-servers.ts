@@ -1,4 +1,4 @@
-/** A director describes all that it has seen in its IPVS table. This file selects what belongs to the cluster. */
+/** Selects the virtual servers that belong to the cluster, from all that a director has seen in its IPVS table. */
 
 import { formatService, parseAddress } from '@lvs/checks/core'
 import { isSelected, serviceFilter } from '@lvs/checks/options'
@@ -9,7 +9,7 @@ import { dropSwitchedOff, valuesOf } from '../options/call.ts'
 
 /**
  * Returns the models with the selected virtual servers, in the same order.
- * @param hasSiteFile then the site file decides about all that has left the table. Otherwise that stays for an hour
+ * With `hasSiteFile`, the site file decides about all that has left the table. Otherwise that stays for an hour.
  */
 export function selectOtherServers(
   models: readonly DescribedModel[],

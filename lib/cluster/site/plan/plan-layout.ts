@@ -1,3 +1,5 @@
+/** Derives the `Layout` of a cluster (its hosts, VIPs, services and instances) from the monitoring plan. */
+
 import { addressesOf, formatEndpoint, formatService } from '@lvs/checks/core'
 import { proxyOptions } from '@lvs/checks/options'
 import {
@@ -26,7 +28,10 @@ import type { Plan, PlanHost } from './plan.ts'
 import { isQuestion, keyOfCall, usesUdp } from './questions.ts'
 import { findHostName } from './virtual-services.ts'
 
-/** People know a VIP by its address, and also a real server that has no name in the site file. */
+/**
+ * Returns the name of a host in the output.
+ * People know a VIP by its address, and also a real server that has no name in the site file.
+ */
 export function nameOf({ kind, name, address }: PlanHost): string {
   return kind === 'VIP' || name.endsWith(`-rs-${address}`) ? address : name
 }
@@ -69,7 +74,7 @@ function markKubernetes(service: VirtualService, { services }: Site): VirtualSer
   return isKubernetes ? { ...service, isKubernetes: true } : service
 }
 
-/** A floating address depends on all that its instance depends on. */
+/** Adds each floating address to the VIPs of its instance, because it depends on all that the instance depends on. */
 function addFloating(
   instances: readonly ConfiguredInstance[],
   floating: readonly FloatingAddress[],
@@ -90,7 +95,7 @@ function listPrograms(plan: Plan, balanced: readonly VirtualService[]): VirtualS
   })
 }
 
-/** The call that asks each service through its VIP, by the key that clients know. */
+/** Returns the call that tests each service through its VIP, by the key that clients know. */
 export function indexCalls({ hosts, services }: Plan): Map<string, Call> {
   const addresses = new Map(hosts.map(({ name, address }) => [name, address]))
   return new Map(
@@ -100,7 +105,7 @@ export function indexCalls({ hosts, services }: Plan): Map<string, Call> {
   )
 }
 
-/** Adds what the health checks ask the real servers, and what the monitoring host asks as a client. */
+/** Adds to each service the health checks of its real servers, and the test request of the monitoring host. */
 function addRequests(
   services: readonly VirtualService[],
   models: readonly DescribedModel[],
@@ -126,7 +131,10 @@ function addRequests(
   })
 }
 
-/** The plan has refused a cluster with too many services. */
+/**
+ * Maps each service key to its virtual_server blocks.
+ * No limit is needed, because the plan has refused a cluster with too many services.
+ */
 function indexBlocks(models: readonly DescribedModel[]): Map<string, DescribedVirtualServer[]> {
   const blocks = new Map<string, DescribedVirtualServer[]>()
   for (const block of models.flatMap(({ virtualServers }) => virtualServers))
@@ -134,7 +142,7 @@ function indexBlocks(models: readonly DescribedModel[]): Map<string, DescribedVi
   return blocks
 }
 
-/** By address. A host that a virtual server uses on two ports has no entry. */
+/** Maps the address of each real server to its health checks. A host that a virtual server uses on two ports has no entry. */
 function listChecks({ realServers }: DescribedVirtualServer): Map<string, readonly HealthCheck[]> {
   const hosts = [...Map.groupBy(realServers, ({ address }) => address)]
   return new Map(
@@ -159,7 +167,7 @@ function describeQuestion({ mode, options }: Call): VirtualService['question'] {
   return options['no-reply-needed'] === undefined ? 'datagram' : 'one-way'
 }
 
-/** The query may contain a token. */
+/** Describes the HTTP request of a call, without the query, which may contain a token. */
 function describeCall({ mode, options: { url = '/', hostname, ssl } }: Call): PageRequest | undefined {
   if (mode === 'tcp') return undefined
   const path = String(url).replace(/[?#;&\s\\].*/s, '')

@@ -11,20 +11,20 @@ export interface Plan {
   readonly hosts: readonly PlanHost[]
   readonly groups: readonly PlanGroup[]
   readonly services: readonly PlanService[]
-  /** A run asks only a few real servers of a large cluster. This plans the services of one that `services` lacks. */
+  /** Plans the services of a real server that `services` lacks. A run queries only a few real servers of a large cluster. */
   readonly planLater?: (host: string) => readonly PlanService[] | undefined
   readonly advice: readonly Advice[]
   /** The UDP services that get no request, by their keys in the site file. */
   readonly unasked: Readonly<Record<string, WhyUnasked>>
   /** The service for the whole cluster, on a host of its own that is always up. */
   readonly whole?: PlanService
-  /** They belong to the same host. */
+  /** The services Clients and Redundancy, on the same host. */
   readonly questions: readonly PlanQuestion[]
   /** The service on that host that compares the directors with each other, and with the generated files. */
   readonly configuration?: PlanService
-  /** The service on that host that asks the standbys, unless a question notifies about them. */
+  /** The service on that host that tests the standbys, unless the service Redundancy notifies about them. */
   readonly standby?: PlanService
-  /** The service on that host that plays every single failure. */
+  /** The service on that host that simulates every single failure. */
   readonly failover?: PlanService
   /** The service on that host that reminds of the certificates that are about to expire. */
   readonly certificates?: PlanReminder
@@ -38,9 +38,9 @@ export interface Mismatch {
   readonly refusal: Refusal
   /** Services and VIPs of the site file that no director has. They are checked anyway. */
   readonly lost?: readonly KeyParts[]
-  /** A script may move their address: the hint of the refusal says how to name it. */
+  /** True if a script may move the lost address. The hint of the refusal says how to declare it. */
   readonly mayFloat?: true
-  /** The setting only names hosts, so it never ends the monitoring. */
+  /** True if the setting only names hosts, so it never ends the monitoring. */
   readonly isAboutNames?: true
 }
 
@@ -79,7 +79,7 @@ export interface PlanHost {
   readonly parents: readonly string[]
   /** The host check, which the monitoring host runs. */
   readonly call: Call
-  /** A VIP that ignores ping, or an unreachable real server: its host check shows no more than other checks do. */
+  /** True for a VIP that ignores ping, or an unreachable real server: its host check shows no more than other checks do. */
   readonly isRedundant?: boolean
   /** For a director: the command line that tells its agent which keepalived to describe. */
   readonly description?: readonly string[]
@@ -131,7 +131,7 @@ export interface PlanService {
   /** Seconds. Default: those of the site file. */
   readonly interval?: number
   readonly retry?: number
-  /** Without it, the service asks for itself, and shares nothing. */
+  /** How the service shares a snapshot. Without it, the service takes its own. */
   readonly shared?: Sharing
   /** Where to read about an alarm. */
   readonly notes?: string

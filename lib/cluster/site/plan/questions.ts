@@ -1,4 +1,7 @@
-/** What to ask a name server or another UDP service. A connection alone shows nothing about them. */
+/**
+ * Builds the test request for a name server or another UDP service, from the site file or the health checks.
+ * A connection alone shows nothing about such a service.
+ */
 
 import { fix, formatEndpoint } from '@lvs/checks/core'
 import {
@@ -29,9 +32,9 @@ export const whyUnasked: Readonly<Record<WhyUnasked, string>> = {
 }
 
 /**
- * The call with --dns or --udp, without its port and its real servers. The site file comes before the health checks.
- * @param general the options of the site file for every call of this check
- * @returns undefined if another mode fits, or if the question is unknown
+ * Returns the call with --dns or --udp, without its port and its real servers, or undefined if another mode fits or the
+ * request is unknown. The site file takes precedence over the health checks.
+ * `general` holds the options of the site file for every call of this check.
  */
 export function callQuestion(
   virtual: VirtualService,
@@ -62,7 +65,7 @@ export function callQuestion(
   return udp && { check, mode, options: { ...formatDatagram(udp, own), ...own } }
 }
 
-/** A TCP service keeps its plain connection if the site file has options for that. */
+/** Chooses between the modes dns and udp. A TCP service keeps its plain connection if the site file has options for that. */
 function chooseMode(
   own: Options,
   general: Options,
@@ -78,7 +81,7 @@ function hasPayload(options: Options): boolean {
   return (options.send ?? options['send-hex']) !== undefined
 }
 
-/** The option belongs to HTTP or to a plain connection. */
+/** True if the option belongs to HTTP or to a plain connection. */
 function needsTcp(name: string): boolean {
   return (
     !Object.hasOwn(serviceOptions, name) &&
@@ -86,7 +89,10 @@ function needsTcp(name: string): boolean {
   )
 }
 
-/** @param port that of the VIP. With it, only health checks at the port of the service count */
+/**
+ * Lists the requests of the DNS and UDP health checks.
+ * With `port`, that of the VIP, only health checks at the port of the service count.
+ */
 function listQuestions({ block }: VirtualService, port?: number): PublicQuestion[] {
   return block.realServers.flatMap(server =>
     server.checkers.flatMap((checker: KnownChecker) => {
@@ -97,7 +103,10 @@ function listQuestions({ block }: VirtualService, port?: number): PublicQuestion
   )
 }
 
-/** keepalived accepts more than the options of the check do. Such a line must not end the monitoring of the cluster. */
+/**
+ * True if the options of the check can express the request.
+ * keepalived accepts more, and such a line must not end the monitoring of the cluster.
+ */
 function isValid(question: PublicQuestion): boolean {
   if (question.kind === 'dns')
     return queryName.parse(question.name) !== undefined && recordType.parse(question.type) !== undefined
@@ -110,7 +119,7 @@ function isValid(question: PublicQuestion): boolean {
   )
 }
 
-/** Each name server answers a question about the root, if only with a refusal. */
+/** Returns the options for a DNS query. The default asks about the root, which each name server answers, if only with a refusal. */
 function formatQuery(dns: Extract<PublicQuestion, { kind: 'dns' }> | undefined, own: Options): Options {
   if (own.query !== undefined) return {}
   const asked: Options = { query: dns?.name ?? '.', type: dns?.type ?? 'SOA' }
@@ -131,7 +140,7 @@ function formatDatagram({ payload, reply }: Extract<PublicQuestion, { kind: 'udp
   }
 }
 
-/** For a firewall mark, only the site file knows the protocol. */
+/** True if the site file declares a UDP check. For a firewall mark, only the site file knows the protocol. */
 export function usesUdp({ check, options }: SiteService): boolean {
   return check === 'udp' || (check === 'dns' && options?.transport !== 'tcp')
 }
@@ -144,7 +153,7 @@ export function protocolOf(call: Call): 'TCP' | 'UDP' {
   return isQuestion(call) && call.options.transport !== 'tcp' ? 'UDP' : 'TCP'
 }
 
-/** The service that a call asks, as formatService() writes it. */
+/** Returns the key of the service that a call tests, as formatService() writes it. */
 export function keyOfCall(vip: string, call: Call): string {
   return `${protocolOf(call)} ${formatEndpoint(vip, Number(call.options.port))}`
 }
@@ -154,7 +163,7 @@ export function findWhyUnasked(virtual: VirtualService): WhyUnasked {
   return listQuestions(virtual).some(({ kind }) => kind === 'secret') ? 'secret' : 'no question'
 }
 
-/** A line for the section `services` of the site file. */
+/** Returns an example line for the section `services` of the site file that names a request for a UDP service. */
 export function suggestQuestion(key: string): string {
   const settings: string = /:(?:53|0)\/udp$/.test(key)
     ? 'check: dns, options: { query: example.com }'
@@ -162,7 +171,10 @@ export function suggestQuestion(key: string): string {
   return `${JSON.stringify(key)}: { ${key.endsWith(':0/udp') ? 'port: 53, ' : ''}${settings} }`
 }
 
-/** TCP and UDP on one port are two services, so only the key selects the protocol. */
+/**
+ * Throws if the settings of a service select another protocol than its key.
+ * TCP and UDP on one port are two services, so only the key selects the protocol.
+ */
 export function refuseOtherProtocol({ services }: Site): void {
   for (const [key, { check, options }] of Object.entries(services)) {
     const parts = parseSiteKey(key)

@@ -64,7 +64,7 @@ export function callsOf(
   })
 }
 
-/** They stand for the clients, whose answers must find their way back. */
+/** Returns the first IPv4 and the first IPv6 VIP. They stand for the clients, whose responses need a return path. */
 function firstOfEachFamily(vips: readonly string[]): string[] {
   return [4, 6].flatMap(family => vips.find(vip => familyOf(vip) === family) ?? [])
 }

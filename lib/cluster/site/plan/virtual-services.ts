@@ -1,3 +1,5 @@
+/** Builds the call of check_vip_service for each service, from its health checks and the site file. */
+
 import { formatEndpoint, isOfLoopback, parseAddress, parseEndpoint } from '@lvs/checks/core'
 import { type DescribedRealServer, protocols } from '@lvs/checks/parsers'
 import { mayBePlainHttp } from '@lvs/checks/probe'
@@ -7,7 +9,7 @@ import type { SiteOptions, SiteService } from '../file/site.ts'
 import { type Call, dropSwitchedOff } from '../options/call.ts'
 import { callQuestion } from './questions.ts'
 
-/** `expect` replaces the rule that each status below 400 is valid. */
+/** The HTTP statuses to keep accepting if `expect` is set, which replaces the rule that each status below 400 is valid. */
 const usualStatuses: readonly number[] = [200, 204, 301, 302, 303, 307, 308]
 
 export interface VipEndpoint {
@@ -23,9 +25,9 @@ export function endpointOf({ service }: VirtualService, given: SiteService = {})
 }
 
 /**
- * The call of check_vip_service that does what the health checks of the directors do, but from outside.
- * @param general the options of the site file for every call of this check
- * @returns undefined if the service does not use TCP, and nobody knows what to ask it
+ * Returns the call of check_vip_service that does what the health checks of the directors do, but from outside.
+ * Returns undefined if the service does not use TCP, and its test request is unknown.
+ * `general` holds the options of the site file for every call of this check.
  */
 export function callService(
   service: VirtualService,
@@ -61,7 +63,7 @@ function chooseTargets(
   }
 }
 
-/** The call that asks for a page, begins a session, or only connects. */
+/** Returns the call that requests a page, does a protocol handshake, or only connects. */
 export function callOverTcp(
   service: VirtualService,
   endpoint: VipEndpoint,
@@ -116,13 +118,16 @@ export function callOverTcp(
   }
 }
 
-/** An API server may refuse all strangers. Without credentials, its 401 is not a fault. */
+/**
+ * Returns the options for /readyz of a Kubernetes API server.
+ * It may refuse all anonymous requests, so without credentials its 401 is not a fault.
+ */
 function askForReadiness(own: SiteOptions): Call['options'] {
   const hasLogin: boolean = ['bearer-file', 'bearer-env', 'client-cert'].some(name => name in own)
   return { url: '/readyz', ...(!hasLogin && { expect: '200,401' }) }
 }
 
-/** A status that the health check expects for the same page is not an error. */
+/** Returns the option `expect` if the health check accepts an error status for the same page, which is then not an error. */
 function acceptErrors(block: VirtualService['block'], own: SiteOptions): Call['options'] {
   const checker: KnownChecker | undefined = findPageCheck(block)
   const errors: readonly number[] = (checker && hideInChecker(checker).acceptedErrors) ?? []
@@ -154,8 +159,9 @@ export function findHostName(header: string | undefined): string | undefined {
 }
 
 /**
- * Watches the certificates of the VIP and of each real server. Their issuers renew them a month before they expire, or
- * when a third of their time is left. Health checks accept every certificate: without a name, this check does so too.
+ * Returns the options that watch the certificates of the VIP and of each real server.
+ * Their issuers renew them a month before they expire, or when a third of their time is left.
+ * Health checks accept every certificate: without a name, this check does so too.
  */
 function tlsOptions(isNamed: boolean): Call['options'] {
   const watch = { ssl: true, certificate: '14,7', 'continue-after-certificate': true } as const

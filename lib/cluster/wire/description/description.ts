@@ -4,7 +4,7 @@ import type { Outline } from '#simulation/reload/outline.ts'
 import { actions, flag, lenient, managerSchema, text } from '../fields.ts'
 import { maxListed } from './max-listed.ts'
 
-/** A later agent may add keys. Any other change needs a new number. */
+/** The format number of a description. A later agent may add keys. Any other change needs a new number. */
 export const descriptionFormat = 1
 
 /** check_nrpe cuts an answer shortly before 64 KiB. */
@@ -18,11 +18,11 @@ const mistake = z.object({
   /** `/etc/keepalived/keepalived.conf:14` */
   place: z.string().max(5_000).optional(),
   actions,
-  /** keepalived ends if it reads the file. */
+  /** True if keepalived exits when it reads the file. */
   isFatal: flag,
 })
 
-/** What a director tells the monitoring host about itself. It contains no secret. */
+/** The configuration that a director sends to the monitoring host. It contains no secret. */
 export const sentSchema = z.object({
   /** The path of keepalived.conf on the director. */
   file: path.regex(/^\/[^\x00-\x1f\x7f]+$/),
@@ -42,11 +42,11 @@ export const sentSchema = z.object({
   /** The director describes only its IPVS table. `no trace`: it has no process, enabled unit or configuration of keepalived. */
   withoutKeepalived: z.enum(['as declared', 'no trace']).optional().catch('as declared'),
   hostName: word,
-  /** Without its VIPs, and without those of the loopback and of a single link. */
+  /** The addresses of the director, without its VIPs, and without those of the loopback and of a single link. */
   addresses: list(address, maxListed.addresses),
   /** Its open TCP ports, except those of the loopback. `0.0.0.0` and `::` stand for all addresses. */
   listening: list(z.object({ address, port }), maxListed.listening),
-  /** Those ports on each address that HAProxy or nginx leads to back ends. Absent before 0.11.0. */
+  /** The ports on all addresses that HAProxy or nginx leads to backends. Absent before 0.11.0. */
   proxied: list(port, maxListed.listening).optional(),
   /**
    * The ports at which its proxy has no website for a request without a name, each with the name or the path of one that it has.
@@ -58,13 +58,13 @@ export const sentSchema = z.object({
       maxListed.listening,
     ),
   ),
-  /** As withoutSecrets() returns it. `global.version` is the version of its keepalived. */
+  /** The parsed configuration, as withoutSecrets() returns it. `global.version` is the version of its keepalived. */
   model: configurationSchema,
-  /** Those in the network namespace of its keepalived. Absent if they are unknown or too many, and before 0.10.0. */
+  /** The interfaces in the network namespace of its keepalived. Absent if they are unknown or too many, and before 0.10.0. */
   interfaces: list(word, maxListed.interfaces).optional(),
-  /** Those of its files. Absent before 0.10.0, and if the description would be too long. */
+  /** The mistakes in its files. Absent before 0.10.0, and if the description would be too long. */
   mistakes: list(mistake, maxListed.mistakes).optional(),
-  /** As packOutline() writes it. Absent before 0.10.0, and if the description would be too long. */
+  /** The outline of its files, as packOutline() writes it. Absent before 0.10.0, and if the description would be too long. */
   outline: z.string().optional(),
 })
 

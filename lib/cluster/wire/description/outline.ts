@@ -3,13 +3,13 @@ import * as z from 'zod'
 import type { Outline, Outlined } from '#simulation/reload/outline.ts'
 import { pack, unpack } from './pack.ts'
 
-/** All of it, and without the virtual servers, which need most of the space. */
+/** Packs an outline twice: complete, and without the virtual servers, which need most of the space. */
 export function packOutline(entries: Outline): readonly [whole: string, short: string] {
   const short = entries.filter(([keyword]) => keyword !== 'virtual_server')
   return [pack(JSON.stringify({ entries })), pack(JSON.stringify({ entries: short, lacksServers: true }))]
 }
 
-/** virtual_server, real_server, HTTP_GET, url, path */
+/** The maximum nesting of an outline, as in virtual_server, real_server, HTTP_GET, url, path. */
 const deepest = 6
 
 function makeSchema(depth: number): z.ZodType<Outline> {
@@ -17,7 +17,7 @@ function makeSchema(depth: number): z.ZodType<Outline> {
   return list(z.tuple([word, word, z.string().max(3), block.optional()]), 200_000)
 }
 
-/** Only a prediction of a reload needs it. Returns undefined if it is damaged. */
+/** Unpacks an outline, which only the prediction of a reload needs. Returns undefined if it is damaged. */
 export function unpackOutline(packed: string): Outlined | undefined {
   const schema = z.object({ entries: makeSchema(deepest), lacksServers: z.boolean().optional() })
   try {

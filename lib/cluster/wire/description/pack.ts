@@ -1,9 +1,11 @@
+/** Compresses the parts of a description with Brotli, so that it fits into the 64 KiB of NRPE. */
+
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
 import type { Mark } from '@lvs/checks/core'
 import { list, path } from '@lvs/checks/parsers'
 import { formatCount, formatSize } from '@lvs/plugin/text'
 
-/** Enough for 20,000 real servers with a health check each. */
+/** Limits on an unpacked description. They are enough for 20,000 real servers with a health check each. */
 const limits = { bytes: 8_000_000, objects: 200_000 }
 
 export class TooLarge extends RangeError {}
@@ -15,7 +17,7 @@ export function pack(text: string): string {
   return brotliCompressSync(text, { params }).toString('base64')
 }
 
-/** @throws if it is damaged, or too large to parse */
+/** Decompresses what `pack` has written. Throws if it is damaged, or too large to parse. */
 export function unpack(packed: string): string {
   try {
     const bytes = Buffer.from(packed, 'base64')
@@ -36,16 +38,16 @@ function countCharacter(character: string, text: string): number {
   return count
 }
 
-/** The line of a mark counts from the mark before it, or from that of the last tracker of the same kind. */
+/** How the line number of a mark is encoded: relative to the mark before it, or to that of the last tracker of the same kind. */
 type Counting = 'in order' | 'by kind'
 
 const isMark = (key: string): boolean => key === 'mark' || key === 'nopreempt' || key === 'delayMark'
-/** A health check or a real server often has these values of its enclosing block. */
+/** The keys whose value a health check or a real server often shares with its enclosing block. */
 const repeated: ReadonlySet<string> = new Set(['address', 'port', 'subject', 'virtualHost'])
 
 /**
- * NRPE carries 64 KiB, so blocks must look alike to the compression. A mark is `[file, line, column]`, and `null` repeats
- * the last value of its key.
+ * Compresses configuration blocks. NRPE carries 64 KiB, so they are encoded to look alike to the compression: a mark is
+ * `[file, line, column]`, and `null` repeats the last value of its key.
  */
 export function packBlocks(blocks: object, counting: Counting, skipped?: ReadonlySet<string>): string {
   const files = new Map<string, number>()
@@ -68,7 +70,7 @@ export function packBlocks(blocks: object, counting: Counting, skipped?: Readonl
   return pack(`${JSON.stringify([...files.keys()])}\n${json}`)
 }
 
-/** @throws if it is damaged, or too large to parse */
+/** Restores what `packBlocks` has written. Throws if it is damaged, or too large to parse. */
 export function unpackBlocks(packed: string, counting: Counting): unknown {
   const text = unpack(packed)
   const end = text.indexOf('\n')

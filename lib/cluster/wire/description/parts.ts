@@ -1,4 +1,4 @@
-/** A configuration travels in three packed parts, so that a large one can go without the two that only predictions need. */
+/** A configuration is sent in three packed parts, so that a large one can go without the two that only predictions need. */
 
 import {
   balancing,
@@ -21,7 +21,7 @@ export const packedParts = z.object({
 })
 type Parts = TypeOf<typeof packedParts>
 
-/** The reader computes the other keys of a candidate. */
+/** A candidate as it is sent. The receiver computes its other keys. */
 const sentCandidate = candidate.omit({ priority: true, nopreempt: true, trackers: true })
 const candidatesSchema = elections.global.extend({
   instances: list(elections.instance.extend({ candidate: sentCandidate.optional() }), 5_000),
@@ -35,14 +35,17 @@ const setting = z.object({
   ...checker.shape,
 })
 type BlockSetting = TypeOf<typeof setting>
-/** Most blocks have the same settings. So each is sent once, and the blocks have its number, in the order of the model. */
+/**
+ * The distinct settings of the blocks, and for each block the number of its settings, in the order of the model.
+ * Most blocks have the same settings, so each is sent once.
+ */
 const balancingSchema = z.tuple([list(setting, 200_000), list(z.int().min(0), 400_000)])
 
 const ofAdditions: ReadonlySet<string> = new Set(
   [elections.global, elections.instance, setting].flatMap(({ shape }) => Object.keys(shape)),
 )
 
-/** @param model it has only declared keys */
+/** Packs a model into its three parts. The model must have only declared keys. */
 export function packParts(model: DescribedModel): Parts {
   const { global, instances, virtualServers } = model
   const settings = virtualServers.flatMap((block): BlockSetting[] => [
@@ -59,7 +62,7 @@ export function packParts(model: DescribedModel): Parts {
   }
 }
 
-/** @throws if a part is damaged, or belongs to another model */
+/** Restores a model from its parts. Throws if a part is damaged, or belongs to another model. */
 export function unpackParts(parts: Parts): DescribedModel {
   const plain = configurationSchema.parse(unpackBlocks(parts.model, 'in order'))
   const model = parts.candidates === undefined ? plain : addCandidates(plain, parts.candidates)

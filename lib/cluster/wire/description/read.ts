@@ -9,7 +9,10 @@ import { packedParts, unpackParts } from './parts.ts'
 
 const content = sentSchema.extend(packedParts.shape)
 
-/** The same text gives the same object, so that a caller sees at once that a model is unchanged. */
+/**
+ * The unpacked models by their packed text.
+ * The same text gives the same object, so that a caller sees at once that a model is unchanged.
+ */
 export type ModelCache = Map<string, DescribedModel>
 
 /** Reads what writeDescription() has written on another host. Returns undefined for anything else. */

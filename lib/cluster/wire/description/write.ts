@@ -5,7 +5,7 @@ import { descriptionFormat as format, nrpeBytes, type OwnDescription, sentSchema
 import { packOutline } from './outline.ts'
 import { packParts } from './parts.ts'
 
-/** The answer of `--describe`: one line of JSON. read.ts reads it. */
+/** Writes the response of `--describe`: one line of JSON. read.ts reads it. */
 export function writeDescription(described: Outcome<OwnDescription>): string {
   const content = described.ok
     ? packDescription(described.value)
@@ -16,7 +16,10 @@ export function writeDescription(described: Outcome<OwnDescription>): string {
 /** Bytes for the format, the version and the names of further keys. */
 const frame = 200
 
-/** Only predictions need the additions. So they are dropped, the least useful first, if NRPE would cut the answer. */
+/**
+ * Packs a description.
+ * Only predictions need the additions, so they are dropped, the least useful first, if NRPE would cut the response.
+ */
 function packDescription({ lines, ...own }: OwnDescription): object {
   const { model: configuration, interfaces, mistakes, ...rest } = keepDeclared(sentSchema, own)
   const { model, candidates, balancing } = packParts(configuration)

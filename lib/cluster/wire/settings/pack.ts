@@ -1,4 +1,7 @@
-/** Settings and changes as compressed rows of text. Each text is a valid row, so they need no schema. A later version may add columns. */
+/**
+ * Packs settings and changes as compressed rows of text. Each text is a valid row, so they need no schema.
+ * A later version may add columns.
+ */
 
 import { omission, type Setting, type SettingKind, settingKinds, withChecksum } from '@lvs/checks/core'
 import { clusterLimits } from '#core/limits.ts'
@@ -10,9 +13,9 @@ export interface SectionDifference extends SettingDifference {
   readonly kind: SettingKind
 }
 
-/** Times are milliseconds since the epoch, on the clock of the monitoring host. */
+/** A change of one setting. Times are milliseconds since the epoch, on the clock of the monitoring host. */
 export interface Change extends SectionDifference {
-  /** The last look with the old value, and the first one with the new value. */
+  /** The times of the last snapshot with the old value, and of the first one with the new value. */
   readonly from: number
   readonly until: number
   /** When its program has loaded it. */
@@ -25,7 +28,10 @@ const flags = ['isOwn', 'isItem', 'isOrdered', 'isOptional'] as const
 const deepest: number = 12
 const maxCellLength: number = 500
 
-/** undefined above the limit. The distances of the lines repeat, unlike their numbers. */
+/**
+ * Packs a tree of settings. Returns undefined above the size limit.
+ * Line numbers are stored as distances, which repeat and so compress better.
+ */
 export function packSettings(settings: readonly Setting[]): string | undefined {
   const rows: Row[] = []
   let lastFile: string | undefined
@@ -70,7 +76,10 @@ function packRows(rows: readonly Row[]): string | undefined {
   return brotliCompressSync(bytes, { params }).toString('base64')
 }
 
-/** Reads the packed texts of one look. Each result is undefined if its text is damaged, or beyond the limits. */
+/**
+ * Unpacks the settings and changes of one snapshot, within a total size limit.
+ * Each result is undefined if its text is damaged, or beyond the limits.
+ */
 export class Unpacker {
   #rows: number = clusterLimits.settingsOfLook
   #bytes: number = 8 * clusterLimits.unpackedSettings
@@ -100,7 +109,7 @@ export class Unpacker {
 }
 
 function decompress(packed: string): string | undefined {
-  // Not imported: a healthy look unpacks nothing.
+  // Not imported: a snapshot of a healthy cluster unpacks nothing.
   const { brotliDecompressSync } = process.getBuiltinModule('node:zlib')
   try {
     return brotliDecompressSync(Buffer.from(packed, 'base64'), {

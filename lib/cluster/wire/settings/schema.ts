@@ -1,4 +1,7 @@
-/** The settings of a host, and their past. Most looks only need to know that they are the same, so they stay packed. */
+/**
+ * The schema of the settings of a host, and of their history.
+ * Most runs only need to know that they are the same, so they stay packed.
+ */
 
 import { settingKinds } from '@lvs/checks/core'
 import type { TypeOf } from '@lvs/checks/parsers'
@@ -8,12 +11,12 @@ import { name, text, time } from '../fields.ts'
 const packed = z.string().max(1_000_000)
 
 const section = z.object({
-  /** `keepalived.conf`, `routes` */
+  /** For example `keepalived.conf` or `routes`. */
   name,
   kind: z.enum(settingKinds).catch('program'),
   /** What the host uses, as packSettings() writes it. */
   used: packed.optional(),
-  /** Why that is absent. */
+  /** Why `used` is absent. */
   gap: text.optional(),
   /** What a reload would load, if that may differ. */
   pending: packed.optional(),
@@ -21,11 +24,11 @@ const section = z.object({
   loaded: time.optional(),
   /** With `pending`: the command for a reload, unless it is that of keepalived. */
   reload: name.optional(),
-  /** Its proxy does not run, so `used` is what a start would load. */
+  /** True if the proxy does not run, so `used` is what a start would load. */
   isStopped: z.boolean().optional(),
   /** Of keepalived.conf: the result of sumScripts(). Absent if a script is unreadable, and from agents before 0.13.0. */
   scripts: z.int().min(0).optional(),
-  /** Only for a section that the monitoring host remembers: when a look has last had it. */
+  /** Only for a section that the monitoring host has saved: when a snapshot has last had it. */
   seen: time.optional(),
 })
 /** The settings from one source. */
@@ -43,9 +46,9 @@ export const hostPastSchema = z.object({
     .array(z.object({ name, since: time }))
     .max(maxSections)
     .optional(),
-  /** As packChanges() writes it. */
+  /** The changes, as packChanges() writes them. */
   journal: packed.optional(),
-  /** In a look, only those of a silent director. */
+  /** The saved sections. In a snapshot, only those of a director that does not respond. */
   sections: sectionsSchema.optional(),
 })
 export type HostPast = TypeOf<typeof hostPastSchema>
@@ -63,7 +66,10 @@ export const onsetsSchema = z
 
 export const pastSchema = z.object({
   hosts: z.array(hostPastSchema),
-  /** Only 0.12.0 and the JSON of `status` fill this list. 0.12.0 refuses a snapshot without it. */
+  /**
+   * Each problem, with the last snapshot before it.
+   * Only 0.12.0 and the JSON of `status` fill this list. 0.12.0 refuses a snapshot without it.
+   */
   onsets: onsetsSchema,
 })
 export type SettingsPast = TypeOf<typeof pastSchema>

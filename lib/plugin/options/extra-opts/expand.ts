@@ -1,3 +1,5 @@
+/** Turns the INI sections of --extra-opts into command-line words. */
+
 import { blameLookalike, hasTypographicQuotes, toAscii } from '../../text/lookalike.ts'
 import { undecodable } from '../../text/saved-text.ts'
 import { quote } from '../../text/text.ts'
@@ -22,9 +24,9 @@ const maxEntries = 1_000
 const otherFamily: Readonly<Record<string, string>> = { 'use-ipv4': 'use-ipv6', 'use-ipv6': 'use-ipv4' }
 
 /**
- * The words for the options in the sections of --extra-opts, without those that a later section or the command line replaces.
- * They belong before the command line, and they parse without a mistake: no later message quotes them.
- * @param check its name, which is the default section
+ * Returns the words for the options in the sections of --extra-opts, without those that a later section or the command line
+ * replaces. They belong before the command line, and they parse without a mistake, so no later message quotes them.
+ * `check` is the name of the check, which is the default section.
  */
 export async function readFileWords(
   check: string,
@@ -70,7 +72,10 @@ async function readEntries(
   return success(entries)
 }
 
-/** The command line replaces an option of the file with the same name, and -4 replaces -6. Lists only grow. */
+/**
+ * Converts the entries to words. The command line replaces an option of the file with the same name, and -4 replaces -6.
+ * Lists only grow.
+ */
 function writeWords(
   table: Table,
   entries: readonly FileEntry[],

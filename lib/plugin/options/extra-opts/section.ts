@@ -1,3 +1,5 @@
+/** Finds the INI file of --extra-opts, and reads one of its sections. */
+
 import { blameLookalike, toAscii } from '../../text/lookalike.ts'
 import { decodeSavedText } from '../../text/saved-text.ts'
 import { quote } from '../../text/text.ts'
@@ -6,13 +8,13 @@ import { failure, type IniFailure, type IniFiles, type IniResult, success } from
 
 export interface FileEntry extends IniEntry {
   readonly file: string
-  /** Names a lookalike in the syntax of the line. */
+  /** A message about a lookalike character in the syntax of the line, if it has one. */
   readonly pasted: string | undefined
 }
 
 const sizeLimit = 1_048_576
 
-/** The Monitoring Plugins search for these names in each folder of NAGIOS_CONFIG_PATH, and then for these paths. */
+/** The Monitoring Plugins search for these names in each directory of NAGIOS_CONFIG_PATH, and then for `usualPaths`. */
 const usualNames = ['monitoring-plugins.ini', 'plugins.ini', 'nagios-plugins.ini']
 export const usualPaths: readonly string[] = [
   '/usr/local/etc/monitoring-plugins/monitoring-plugins.ini',
@@ -29,8 +31,8 @@ export const usualPaths: readonly string[] = [
 ]
 
 /**
- * Reads the section that a value of --extra-opts names. A failure never repeats a part of the file.
- * @param defaults the sections to try if the value names none
+ * Reads the section that a value of --extra-opts names. `defaults` are the sections to try if the value names none.
+ * A failure never repeats a part of the file.
  */
 export async function readSection(
   locator: Locator,
@@ -115,7 +117,10 @@ function parseIni(text: string): Ini {
   return { ok: true, sections }
 }
 
-/** Names a lookalike in a section name, in a key with its `=`, or as a comment sign. The rest of a line may be secret. */
+/**
+ * Names a lookalike character in a section name, in a key with its `=`, or as a comment sign.
+ * It ignores the rest of the line, which may be secret.
+ */
 function explainPastedSyntax(line: string = ''): string | undefined {
   const content: string = line.trim().slice(0, 200)
   const [syntax = ''] = /^(?:[#;]|\[[^\]]*.?|[^=:]*[=:])/.exec(toAscii(content, 'visible')) ?? []

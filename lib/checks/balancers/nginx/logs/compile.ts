@@ -10,9 +10,9 @@ export interface FormatProblem {
 }
 
 export const maxFormat = { characters: 8_000, variables: 200, lines: 100 } as const
-/** Other fields show nearly the same, so their loss is not worth a remark. */
+/** The fields whose loss is not worth a remark, because others show nearly the same. */
 const minor: ReadonlySet<Field> = new Set(['bytes', 'proxyHost', 'headerTime'])
-/** These are empty in many requests. */
+/** The variables that are empty in many requests. */
 const optional: RegExp = /^(?:upstream_|http_(?!host|user_agent)|cookie_|ssl_|remote_user|gzip_ratio)/
 
 export function compileFormat(written: LogFormat): LineFormat | FormatProblem {
@@ -45,7 +45,10 @@ export function compileFormat(written: LogFormat): LineFormat | FormatProblem {
   return { pattern: layout.pattern, runs, height, groups, ambiguous }
 }
 
-/** A field must be clear in each kind of request. Otherwise the check could count the successes, but skip the failures. */
+/**
+ * Selects the fields that can be parsed unambiguously in each kind of request.
+ * Otherwise the check could count the successes, but skip the failures.
+ */
 function selectClear({ text, escaping }: LogFormat, { pattern, parts, runs }: Layout): Part[] {
   const empty: string = escaping === 'default' ? '-' : ''
   const redirected = joinServers(' : ')

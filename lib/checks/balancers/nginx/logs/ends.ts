@@ -29,7 +29,7 @@ export interface EndsRequest {
 export interface LogEnd {
   readonly log: UsableLog
   readonly lines: readonly AccessLine[]
-  /** Since then, it has all requests. */
+  /** The time since which `lines` has all requests. */
   readonly since: number
   /** The bytes that were read, if the log has more lines of the last minutes. */
   readonly cutAt: number | undefined
@@ -44,12 +44,15 @@ interface Span {
 const maxLogs: number = 500
 const maxDescriptors: number = 5_000
 const minBytes: number = 4_096
-/** Seconds that a look sees of the busiest log, and of one with failures. */
+/** The seconds that a run reads of the busiest log (`least`), and of one with failures (`most`). */
 const reach = { least: 2, most: 65 }
-/** With less free space, nginx may have lost lines. */
+/** The minimum of free bytes on the disk of a log. With less, nginx may have lost lines. */
 const leastSpace: number = 65_536
 
-/** A request may be in several logs, but must only count once. The logs that have most locations win, and then those that show most. */
+/**
+ * Chooses the logs to read. A request may be in several logs, but must only count once.
+ * The logs that have most locations win, and then those that show most.
+ */
 export function chooseLogs(sites: readonly Site[], isNeeded: (site: Site) => boolean): UsableLog[] {
   const formats = new Map<LogFormat, LineFormat | FormatProblem>()
   const uses = sites.flatMap(site =>
@@ -76,7 +79,10 @@ export function chooseLogs(sites: readonly Site[], isNeeded: (site: Site) => boo
     .slice(0, maxLogs)
 }
 
-/** A log without a line of the last minutes proves nothing, because nginx may be unable to write it. */
+/**
+ * Reads the recent lines of each log that has some.
+ * A log without a line of the last minutes proves nothing, because nginx may be unable to write it.
+ */
 export async function readLogEnds(request: EndsRequest, probes: Probes, span: Span): Promise<LogEnd[]> {
   const { noteSource } = request
   const live: UsableLog[] = await selectLive(request, probes, span)
@@ -131,7 +137,10 @@ async function selectLive(
   return live
 }
 
-/** Returns the test whether nginx is proven to have neither a log nor its previous file open. Only that tells a stopped log from an idle one. */
+/**
+ * Returns a function that tests whether nginx is proven to have neither a log nor its previous file open.
+ * Only that distinguishes a stopped log from an idle one.
+ */
 function prepareOpenFiles(worker: number, probes: Probes): (path: string) => Promise<boolean> {
   const folder: string = `/proc/${worker}/fd`
   const open = new Set<number>()
@@ -153,7 +162,10 @@ function prepareOpenFiles(worker: number, probes: Probes): (path: string) => Pro
   }
 }
 
-/** The bytes to read of each log. All of them reach back equally far, but one with failures shows the whole last minute. */
+/**
+ * Computes the bytes to read of each log.
+ * All of them reach back equally far, but one with failures shows the whole last minute.
+ */
 function planMore(ends: readonly LogEnd[], now: number): number[] {
   const sum = (all: readonly number[]): number => all.reduce((total, each) => total + each, 0)
   const rates: number[] = ends.map(({ cutAt = 0, since, lines }) => {
@@ -169,7 +181,7 @@ function planMore(ends: readonly LogEnd[], now: number): number[] {
   return wishes.map(each => Math.floor(each * part))
 }
 
-/** Empty if no line has the format of the log. */
+/** Reads the last `bytes` of a log, continuing in its previous file. The result is empty if no line has the format of the log. */
 async function readEnd(
   log: UsableLog,
   bytes: number,
@@ -200,7 +212,7 @@ async function readEnd(
     return [{ log, lines, since: isComplete ? start : oldest, cutAt: undefined }]
   // A part of the oldest second is missing.
   const next: number = oldest % 1000 === 0 ? oldest + 1000 : oldest
-  // After a flood, the later seconds may only have our own requests.
+  // After a flood, the later seconds may only have test requests.
   const isUsable: boolean = next < now - 200 && Number(lines[Math.floor(lines.length / 20)]?.time) >= next
   return [{ log, lines, since: isUsable ? next : oldest, cutAt: bytes }]
 }
@@ -216,7 +228,7 @@ async function readOwnFile(path: string, bytes: number, probes: Probes): Promise
   return end.ok && !end.value.isOpenToAll ? end.value : undefined
 }
 
-/** logrotate adds a number, or with `dateext` the day. */
+/** Reads the end of the rotated log, if it is recent. logrotate adds a number to its name, or with `dateext` the day. */
 async function readPrevious(
   path: string,
   bytes: number,

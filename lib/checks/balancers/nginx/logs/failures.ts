@@ -4,6 +4,7 @@ import type { RequestFailure } from '../../traffic/traffic.ts'
 import type { AccessLine } from './format.ts'
 import type { RequestPath } from './request-paths.ts'
 
+/** Why a request has ended with an error. */
 export type Ending =
   | RequestFailure['kind']
   | 'deliberate' // the configuration asks for this answer
@@ -31,7 +32,7 @@ const causes: readonly (readonly [status: number, ending: Ending, words: RegExp]
   [500, 'proxy', /^.{20}\[(?:crit|alert)\](?![^,]*SSL)[^,]*, client: /],
 ]
 
-/** A busy host may read the access log so much later than the error log. */
+/** The milliseconds by which a busy host may read the access log later than the error log. */
 const readingMs: number = 5_000
 
 export function isServerError({ status }: AccessLine): boolean {
@@ -39,7 +40,7 @@ export function isServerError({ status }: AccessLine): boolean {
   return status >= 500 && status <= 599 && status !== 501 && status !== 505
 }
 
-/** Returns the search for the reason of a 5xx. @param errors the oldest first */
+/** Returns a function that finds the reason of a 5xx. `errors` are the lines of the error log, oldest first. */
 export function prepareEndings(
   errors: readonly ErrorLine[],
 ): (line: AccessLine, paths: readonly RequestPath[]) => Ending {
@@ -57,7 +58,7 @@ export function prepareEndings(
     const cause: Ending | undefined =
       logged.get(`${status} ${second}`) ?? logged.get(`${status} ${second - 1}`)
     const isOwn: boolean = upstream === ''
-    // Its server only runs while a certificate is renewed.
+    // The server for ACME only runs while a certificate is renewed.
     if (isForAcme(path, '')) return 'deliberate'
     if (!upstream) {
       if (paths.some(({ place }) => place.returns === status || (isOwn && place.mayReturn.includes(status))))
@@ -72,7 +73,10 @@ export function prepareEndings(
   }
 }
 
-/** Returns the search for the answers that have ended early, after a good status. A stream of events may end with a timeout. */
+/**
+ * Returns a function that finds whether a response has broken off after a good status.
+ * A timeout does not count, because a stream of events may end with one.
+ */
 export function prepareBreaks(errors: readonly ErrorLine[]): (line: AccessLine) => Ending | undefined {
   const pattern: RegExp =
     /^.{20}\[(error|crit|alert)\](?![^,]*timed out)[^,]* while reading upstream, client: ([^, ]+), server: [^,]*, request: "\S+ ([^ ?]+)/

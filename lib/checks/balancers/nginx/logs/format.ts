@@ -1,15 +1,18 @@
-/** Reads lines by their `log_format`. A status, a time or a server only counts if no text of a client can take its place. */
+/**
+ * Parses the lines of an access log by their `log_format`.
+ * A status, a time or a server only counts if no text of a client can take its place.
+ */
 import type { Run } from './layout.ts'
 import { prepareRun, readLast, type Values } from './readings.ts'
 import type { Field } from './variables.ts'
 
-/** A field is absent if the format lacks it. */
+/** One parsed line of an access log. A field is undefined if the format lacks it. */
 export interface AccessLine {
   /** Milliseconds since the epoch. Most formats only have whole seconds. */
   readonly time: number
   readonly status: number
   readonly client: string | undefined
-  /** Without its query. Empty if the request was invalid. */
+  /** The path without its query. Empty if the request was invalid. */
   readonly path: string | undefined
   readonly agent: string | undefined
   readonly host: string | undefined
@@ -18,7 +21,7 @@ export interface AccessLine {
   /** The last server that nginx has tried, or the pool if that had none left. Empty if nginx has answered itself. */
   readonly upstream: string | undefined
   readonly proxyHost: string | undefined
-  /** Until the answer began, as far as the format shows that. */
+  /** The milliseconds until the response began, as far as the format shows that. */
   readonly ms: number | undefined
 }
 
@@ -27,17 +30,20 @@ export interface LineFormat {
   /** The group of each field in the pattern. */
   readonly groups: Readonly<Partial<Record<Field, number>>>
   readonly runs: readonly Run[]
-  /** The lines that one request takes. */
+  /** The number of lines that one request takes. */
   readonly height: number
-  /** The variables of the fields that it has, but does not separate from their neighbours. */
+  /** The variables of the fields that the format has, but does not separate from their neighbours. */
   readonly ambiguous: readonly string[]
 }
 
 const maxLineLength: number = 32_768
-/** Bytes. The time of a longer answer mostly shows the line of its client. */
+/** The maximum size of a response whose total time counts. The time of a longer one mostly shows the bandwidth of its client. */
 const maxTimedBytes: number = 1_000_000
 
-/** The complete lines that have this format, the newest first. It skips a line in which a client has imitated its status or its time. */
+/**
+ * Parses the complete lines that have this format, the newest first.
+ * Skips a line in which a client has imitated the status or the time.
+ */
 export function* readLines(
   text: string,
   { pattern, groups, runs, height }: LineFormat,
@@ -87,7 +93,7 @@ export function* readLines(
   }
 }
 
-/** `1798744808.123`, `2026-12-31T19:20:08+00:00`, `31/Dec/2026:19:20:08 +0000` */
+/** Parses a logged time: `1798744808.123`, `2026-12-31T19:20:08+00:00`, `31/Dec/2026:19:20:08 +0000`. */
 function readTime(text: string): number {
   if (text[2] === '/') return Date.parse(`${text.slice(0, 11).replaceAll('/', ' ')} ${text.slice(12)}`)
   return text.includes('T') ? Date.parse(text) : Number(text) * 1000

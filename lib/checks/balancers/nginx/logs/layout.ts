@@ -17,7 +17,7 @@ export interface Part extends Variable {
   readonly group: number
 }
 
-/** Neighbours whose borders depend on the line. The group of the first one gets the text of all. */
+/** Adjacent variables whose borders depend on the line. The group of the first one gets the text of all. */
 export type Run = readonly Part[]
 
 export interface Layout {
@@ -54,7 +54,7 @@ export function compileLayout({ text, escaping }: LogFormat): Layout {
   return { pattern: new RegExp(`^${patterns.join('')}$`), parts, runs }
 }
 
-/** @param pieces each variable, and the text after it */
+/** Builds the parts of a format. `pieces` alternates between a variable and the text after it. */
 function listParts(pieces: readonly string[], firstGroup: number): Part[] {
   return pieces.flatMap((piece, at) => {
     if (at % 2 === 1) return []
@@ -69,7 +69,10 @@ function listParts(pieces: readonly string[], firstGroup: number): Part[] {
   })
 }
 
-/** Removes from both ends the values that cannot contain their separator. */
+/**
+ * Returns the variables that a pattern cannot separate.
+ * It removes from both ends those whose values cannot contain their separator.
+ */
 function findRun(parts: readonly Part[]): Run {
   const endsAt = ({ shape }: Part, separator: string = ''): boolean =>
     shape !== undefined && (!shape.letter || [...separator].some(each => !shape.letter?.test(each)))

@@ -1,4 +1,4 @@
-/** Explains why the check cannot use an `access_log`, with the way out. */
+/** Explains why the check cannot use an `access_log`, and how to fix that. */
 
 import { formatCount, joinWords, shorten } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
@@ -30,7 +30,7 @@ export function explainObstacle(obstacle: Obstacle): Failure {
   return describe(reason, remedy)
 }
 
-/** undefined if the check can read this format. */
+/** Explains why the check cannot read a format. Returns undefined if it can. */
 export function explainFormat(format: LogFormat): Failure | undefined {
   const problem = compileFormat(format)
   if (!('cause' in problem)) return undefined

@@ -1,6 +1,6 @@
 /**
- * Splits a text in which a client may have written the separators. The true reading is among those that fit the format.
- * So a value is true if all readings agree on it.
+ * Splits a part of a log line in which a client may have written the separators.
+ * The true split is among those that fit the format. So a value is true if all splits agree on it.
  */
 import type { Part, Run } from './layout.ts'
 
@@ -14,7 +14,7 @@ interface Spans {
   readonly ends: number[]
 }
 
-/** The search gets one step for each character, and these. So its cost stays linear. */
+/** The search gets one step for each character, and so many more. So its cost stays linear. */
 const extraSteps: number = 1_000
 const maxKnown: number = 1_000
 
@@ -46,7 +46,7 @@ export function prepareRun(run: Run): (values: Values) => void {
   }
 }
 
-/** Goes from left to right. Empty if no reading fits, or if there are too many. */
+/** Lists the possible spans of each variable, from left to right. Empty if no split fits, or if there are too many. */
 function listSpans(run: Run, text: string): Spans[] {
   const all: Spans[] = []
   let steps: number = text.length + extraSteps
@@ -97,7 +97,7 @@ function removeDeadEnds(all: readonly Spans[], length: number): void {
   }
 }
 
-/** Of several readings, it chooses that of an ordinary request. */
+/** Chooses where a value ends. Of several splits, it takes that of an ordinary request. */
 function chooseEnd({ part: { shape, usual }, starts, ends }: Spans, text: string, start: number): number {
   if (ends.length === 1) return ends[0] ?? start
   if (shape) return ends[starts.lastIndexOf(start)] ?? start
@@ -117,7 +117,7 @@ function matchAt(sticky: RegExp, text: string, start: number): number {
   return sticky.test(text) ? sticky.lastIndex : -1
 }
 
-/** The item of the last server that nginx has tried. */
+/** Returns the last item of a list in an upstream variable: that of the last server that nginx has tried. */
 export function readLast(list: string | undefined): string | undefined {
   const last: string | undefined = list?.slice(list.lastIndexOf(' ') + 1)
   return last === '-' ? '' : last

@@ -1,4 +1,4 @@
-/** Finds the ways that a request may have taken through nginx, as exactly as its line allows. */
+/** Finds the websites, locations and pools that a logged request may have passed in nginx, as exactly as its line allows. */
 import { posix } from 'node:path'
 import type { AccessLine } from './format.ts'
 import type { Place, Site } from './sites.ts'
@@ -6,7 +6,7 @@ import type { Place, Site } from './sites.ts'
 export interface RequestPath {
   readonly site: Site
   readonly place: Place
-  /** undefined if the place passes nothing on. */
+  /** The pool. undefined if the location passes nothing on. */
   readonly pool: string | undefined
 }
 
@@ -17,20 +17,20 @@ export type PoolNames = ReadonlyMap<string, ReadonlySet<string>>
 interface Scope<Result> {
   readonly sites: readonly Site[]
   readonly beginnings: ReadonlySet<string>
-  /** Those of the beginnings, the longest first. */
+  /** The lengths of `beginnings`, the longest first. */
   readonly lengths: readonly number[]
   readonly exact: ReadonlySet<string>
   readonly ways: Map<string, RequestPath[]>
   readonly results: Map<string, Result>
 }
 
-/** Beyond so many combinations of a website and a line, the ways are not narrowed any further. */
+/** The limit on combinations of a website and a line. Beyond it, the paths are not narrowed any further. */
 const maxWork: number = 2_000_000
 
 /**
- * Returns the search for the ways of a line. A busy log has few different ones, so each is only found once.
- * @param sites those of one log
- * @param conclude gets the ways, and may only use the status, the port and the upstream of the line
+ * Returns a function that finds the possible paths of a line, and passes them to `conclude`. `sites` are those of one log. A
+ * busy log has few different paths, so the results are cached, and `conclude` may only use the status, the port and the
+ * upstream of the line.
  */
 export function preparePaths<Result>(
   sites: readonly Site[],
@@ -75,7 +75,10 @@ function groupSites(
   return groups
 }
 
-/** nginx prefers the name itself, then the longest wildcard at the beginning, then that at the end. */
+/**
+ * Finds the websites for a host name.
+ * nginx prefers the name itself, then the longest wildcard at the beginning, then that at the end.
+ */
 function findByName(written: string, byName: ReadonlyMap<string, Site[]>): Site[] | undefined {
   const exact: Site[] | undefined = byName.get(written)
   if (exact !== undefined) return exact
@@ -97,7 +100,7 @@ export function listensOn({ listens }: Site, port: string | undefined): boolean 
   return listens.some(({ ports: [from, to] }) => from <= Number(port) && Number(port) <= to)
 }
 
-/** A condition that nothing meets shows that the files tell less than nginx does. */
+/** Filters a list, but returns all of it if nothing fits. That would only show that the files say less than nginx does. */
 function narrow<Each>(all: readonly Each[], fits: (each: Each) => boolean): readonly Each[] {
   const some: Each[] = all.filter(fits)
   return some.length > 0 ? some : all
@@ -119,7 +122,7 @@ function makeScope<Result>(sites: readonly Site[]): Scope<Result> {
   }
 }
 
-/** A path that matches the same locations. */
+/** Reduces the path of a request to a short one that matches the same locations. */
 function shortenPath(written: string, { exact, beginnings, lengths }: Scope<unknown>): string {
   const decode = (code: string): string => String.fromCharCode(Number.parseInt(code.slice(1), 16))
   const path: string = /%|\/[/.]/.test(written)
@@ -130,7 +133,7 @@ function shortenPath(written: string, { exact, beginnings, lengths }: Scope<unkn
   return `${path.slice(0, length ?? 0)}\0`
 }
 
-/** @param path undefined for any */
+/** Lists the locations and pools of a website that a request for `path` may reach, or all if it is undefined. */
 function listRequestPaths(site: Site, path: string | undefined): RequestPath[] {
   return (path === undefined ? site.places : listPlaces(site, path)).flatMap(place => {
     const pools: readonly (string | undefined)[] = site.pools.get(place.location) ?? [undefined]

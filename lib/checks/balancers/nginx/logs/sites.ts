@@ -14,11 +14,11 @@ export interface NginxConfig extends ProxyConfig {
 export interface AccessLog {
   readonly path: string
   readonly format: LogFormat
-  /** Its lines are not in the order of their times. */
+  /** True if the log is buffered, so its lines are not in the order of their times. */
   readonly isBuffered: boolean
-  /** Its lines may wait in the buffer for more than a few seconds. */
+  /** True if its lines may wait in the buffer for more than a few seconds. */
   readonly isDelayed: boolean
-  /** nginx only opens such a path for a request. */
+  /** True if the path has a variable. nginx only opens such a path for a request. */
   readonly hasVariable: boolean
 }
 
@@ -28,48 +28,51 @@ export interface Site {
   /** The value of `$server_name`. */
   readonly serverName: string
   readonly listens: readonly Pick<Entrance, 'address' | 'ports'>[]
-  /** It may get the requests for names that no website has. */
+  /** True if the website may get the requests for names that no website has. */
   readonly takesOthers: boolean
-  /** The server block itself comes first. */
+  /** The locations. The server block itself comes first. */
   readonly places: readonly Place[]
-  /** By the `location` of a place. An unknown pool has an empty name. */
+  /** The names of the pools, by the `location` of a place. An unknown pool has an empty name. */
   readonly pools: ReadonlyMap<string, readonly string[]>
 }
 
 /** A location, or a server block for the requests that match none. */
 export interface Place {
-  /** Its words, with spaces. */
+  /** The words after `location`, joined with spaces. */
   readonly location: string
-  /** `final`: no regular expression takes its requests. */
+  /** How the location matches. `final`: no regular expression takes its requests. */
   readonly match: 'exact' | 'final' | 'prefix' | 'pattern' | 'name'
   /** The beginning of all its paths. */
   readonly path: string
-  /** Those that a check can use. */
+  /** The access logs that a check can use. */
   readonly logs: readonly AccessLog[]
   /** Why a check cannot use the first of its other logs. */
   readonly obstacle: Obstacle | undefined
-  /** It answers each request with this status. */
+  /** The status with which the location answers each request, if it has a `return`. */
   readonly returns: number | undefined
-  /** Those of `return` under a condition. */
+  /** The statuses of `return` under a condition. */
   readonly mayReturn: readonly number[]
-  /** It answers 503 if one client sends too many requests, or if all together do. */
+  /** The rate limit: the location answers 503 if one client sends too many requests, or if all together do. */
   readonly limit: 'each client' | 'all' | undefined
-  /** The error log does not show whom it has rejected. */
+  /** True if the error log does not show whom the limit has rejected. */
   readonly limitsQuietly: boolean
 }
 
 const combined: string =
   '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent"'
 const inherited: RegExp = /^(?:access_log|limit_(?:req|conn)(?:_status|_log_level)?)$/
-/** Such a condition skips health checks or images. Any other one may only let the errors through. */
+/**
+ * The variables of a harmless `if=` condition, which skips health checks or images.
+ * Any other one may only let the errors through.
+ */
 const ofRequest: RegExp = /^\$(?:request|request_uri|uri|http_user_agent|remote_addr)$/
 
 /** The directives that apply to a block, by their names. */
 type Settings = ReadonlyMap<string | undefined, readonly Directive[]>
 
 /**
- * Returns the reader for the server blocks of `http`.
- * @param prefix the folder of an nginx that was built from its source
+ * Returns a function that lists the locations of a server block of `http`.
+ * `prefix` is the directory of an nginx that was built from its source.
  */
 export function preparePlaces(
   http: readonly Directive[],
@@ -116,7 +119,7 @@ function inherit(outer: Settings, block: readonly Directive[]): Settings {
   return own.length === 0 ? outer : new Map([...outer, ...Map.groupBy(own, ({ words }) => words[0])])
 }
 
-/** Returns the search for the log of a line `access_log`. It gives the same object for the same log. */
+/** Returns a function that finds the log of an `access_log` line. It gives the same object for the same log. */
 function prepareLogs(
   http: readonly Directive[],
   prefix: string,
@@ -188,7 +191,7 @@ function readLocation(
   return { location, match, path }
 }
 
-/** The check evaluates no regular expression, but `^/api/` needs none. */
+/** Returns the fixed beginning of a location pattern. The check evaluates no regular expression, but `^/api/` needs none. */
 function findBeginning(pattern: string): string {
   const [, plain = '', rest = ''] = /^\^(\/[\w/-]*)(.*)/s.exec(pattern) ?? []
   if (rest.replace(/\([^()]*\)/g, '').includes('|')) return ''

@@ -71,7 +71,7 @@ export function reportUnlogged(
   ]
 }
 
-/** A location for images often has no log on purpose, so any other cause comes first. */
+/** Returns why a website has no usable log. A location for images often has no log on purpose, so any other cause comes first. */
 function findCause({ places }: Site): LogFormat | Obstacle {
   const causes = places.map(({ logs, obstacle }) => logs[0]?.format ?? obstacle)
   return causes.find(each => each !== 'off') ?? 'off'

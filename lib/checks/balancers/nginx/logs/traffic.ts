@@ -1,4 +1,7 @@
-/** The traffic of nginx: for each part of the tree on a director, and for each port on a real server. */
+/**
+ * Measures the traffic of nginx from its access logs: for each website, pool and server on a director, and for each port on
+ * a real server.
+ */
 
 import type { Deadline } from '@lvs/plugin'
 import { noteGap } from '#probe/gaps.ts'
@@ -31,7 +34,10 @@ import { type PoolNames, preparePaths, type RequestPath } from './request-paths.
 import type { AccessLog, NginxConfig, Site } from './sites.ts'
 import { reportUnlogged } from './sources.ts'
 
-/** A block for port 80 that only redirects has the same name as its website. */
+/**
+ * Returns the key of a website, which includes its pools.
+ * A block for port 80 that only redirects has the same name as its website.
+ */
 function keyOfWebsite(website: Pick<Website, 'names' | 'routes'>): string {
   return `website ${website.names[0]} ${listPoolNames([website])}`
 }
@@ -61,7 +67,10 @@ function noteAmbiguous(logs: readonly UsableLog[], probes: Probes): void {
     noteGap('some fields of the access log', explainAmbiguous(log.format, log.lineFormat.ambiguous), probes)
 }
 
-/** @param inLog the address to which nginx has resolved the name of a server */
+/**
+ * Measures the traffic of the websites, pools and servers.
+ * `inLog` returns the address to which nginx has resolved the name of a server.
+ */
 export async function addTraffic(
   { proxy, services, config, pools, entrances = [], noteSource = () => {} }: WatchRequest,
   inLog: (server: ListedServer) => string,
@@ -152,8 +161,7 @@ export async function readPortsTraffic(
   })
 }
 
-/** Turns the access logs into the traffic of some subjects. */
-
+/** What `followLogs` needs to turn the access logs into the traffic of some subjects, such as pools or ports. */
 interface LogRequest extends EndsRequest, Pick<ReadLog, 'name' | 'config' | 'isOfRealServer'> {
   readonly poolNames: PoolNames
   readErrors(): Promise<readonly ErrorLine[]>
@@ -163,10 +171,10 @@ interface LogRequest extends EndsRequest, Pick<ReadLog, 'name' | 'config' | 'isO
   listSiblings(key: string): readonly string[]
 }
 
-/** The User-Agent of our own checks, and of the usual health checks. */
+/** The User-Agent of the test requests, and of the usual health checks. */
 const ofCheck: RegExp =
   /^(?:KeepAliveClient|check_\w+[ /]|lvs-checks\/|kube-probe\/|ELB-HealthChecker\/|GoogleHC\/|Consul Health Check|Blackbox.Exporter\/)/
-/** A limit that rejects more clients than these, and most of all, is too tight. */
+/** A rate limit is too tight if it rejects more than so many clients, and more than half of all. */
 const maxLimited: number = 2
 
 interface Assigned {
@@ -201,7 +209,7 @@ async function followLogs(
   const bySubject = new Map<string, LogEnd[]>()
   const entries: Entry[] = ends.flatMap(end => listEntries(end, read, bySubject, request))
   const since = new Map<string, number>([...bySubject].map(([key, own]) => [key, findStart(own)]))
-  // An outage causes silence, so harm stays visible in an idle log.
+  // An outage causes silence, so earlier failures stay visible in an idle log.
   const harmed = new Set(isReadable ? earlier.visits.filter(isHarmed).flatMap(({ keys }) => keys) : [])
   const ofIdle: number = Math.max(earlier.start, ...ends.map(each => each.since))
   for (const key of harmed)
@@ -247,13 +255,16 @@ async function followLogs(
   return isIdle && !all.values().some(({ past }) => past?.some(hasHarm)) ? new Map() : all
 }
 
-/** A log that was read in whole lacks nothing before its first line, so it must not shorten the others. */
+/**
+ * Returns the time since which these logs have all requests.
+ * A log that was read completely lacks nothing before its first line, so it must not shorten the others.
+ */
 function findStart(ends: readonly LogEnd[]): number {
   const ofCut: number[] = ends.flatMap(({ cutAt, since }) => (cutAt === undefined ? [] : since))
   return ofCut.length > 0 ? Math.max(...ofCut) : Math.min(...ends.map(({ since }) => since))
 }
 
-/** @param bySubject gets this log for each subject that it shows */
+/** Assigns the lines of a log to their subjects, and adds the log to `bySubject` for each subject that it shows. */
 function listEntries(
   end: LogEnd,
   read: ReadonlySet<AccessLog>,
@@ -287,7 +298,7 @@ function isLimitTight(entries: readonly Entry[], endings: readonly (Ending | und
   return limited > maxLimited && limited > countClients(entries) / 2
 }
 
-/** Only answers that show how long the servers need. */
+/** Returns the response time of a request, only if it shows how long the servers need. */
 function findTime({ line: { status, upstream, ms = Number.NaN }, hasPool }: Entry): number | undefined {
   // A client that gives up late has waited at least so long.
   if (status === 499) return ms >= slowMs ? ms : undefined

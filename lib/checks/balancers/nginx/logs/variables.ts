@@ -19,23 +19,26 @@ export const fields = {
 } as const
 export type Field = keyof typeof fields
 
-/** All readings of a line must agree on these. The other values only describe the client and its request. */
+/** True if all possible splits of a line must agree on this variable. The other values only describe the client and its request. */
 export function needsProof(name: string): boolean {
   return /^(?:status|msec|time_\w+|request_time|upstream_(?:addr|header_time|response_time))$/.test(name)
 }
 
-/** A Shape must admit each value that nginx can write. Otherwise a forged reading of a line could be the only one. */
+/**
+ * The patterns for the values of a variable. They must admit each value that nginx can write.
+ * Otherwise a forged split of a line could be the only one.
+ */
 export interface Shape {
   /** Matches one of its characters. undefined if all values have the same length. */
   readonly letter: RegExp | undefined
   readonly longest: RegExp
   readonly whole: RegExp
-  /** It has one item for each server that nginx has tried. */
+  /** True if the value has one item for each server that nginx has tried. */
   readonly isList?: true
 }
 
 export interface Variable {
-  /** undefined if a client may choose any text. */
+  /** The patterns for its values. undefined if a client may choose any text. */
   readonly shape?: Shape
   /** An ordinary text of a client is at least as long as this match. */
   readonly usual?: RegExp
@@ -57,7 +60,7 @@ const capitals: Shape = makeShape(/[A-Z_-]*/, /[A-Z_-]/)
 const address: Shape = makeShape(/\d+\.\d+\.\d+\.\d+|[\da-f]*:[\da-f.]*:[\da-f.:]*|unix:[\w./-]*/, /[\w.:/-]/)
 const servers: Shape = makeList(/[\w[-][\w.:/@~+[\]-]*/, /[\w.:/@~+[\], -]/)
 
-/** nginx before 1.21.1 accepts spaces in a host and in a URI, so these have no shape. */
+/** The known variables. nginx before 1.21.1 accepts spaces in a host and in a URI, so these have no shape. */
 const variables: readonly (readonly [names: RegExp, variable: Variable])[] = [
   [
     /^time_local$/,
@@ -108,7 +111,10 @@ export function findVariable(name: string): Variable {
   return variables.find(([names]) => names.test(name))?.[1] ?? { example: 'text' }
 }
 
-/** A request line or a header ends at a line break, but a body or a decoded text does not. */
+/**
+ * True if a client can put a line break into this variable.
+ * A request line or a header ends at a line break, but a body or a decoded text does not.
+ */
 export function mayBreakLine(name: string): boolean {
   const isRaw: boolean = /^(?:request|request_uri|host|(?:http|cookie)_\w+)$/.test(name)
   return !isRaw && findVariable(name).shape === undefined

@@ -1,17 +1,20 @@
-/** The pages that have failed or were slow again and again. Only their success shows a repair. */
+/** Tracks the pages that have failed or were slow repeatedly. Only their success shows a repair. */
 import { checksum } from '#core/checksum.ts'
 import type { LoggedRequest } from '../logged-request.ts'
 import { maxHarmAge } from '../traffic.ts'
 import { namePage } from './page.ts'
 
-/** The time is that of its last harm, in milliseconds since the epoch. */
+/**
+ * A page with failed or slow requests: the checksum of its name, the time of the last one in milliseconds since the epoch,
+ * and their number.
+ */
 export type HarmedPage = readonly [checksum: number, time: number, harms: number]
 
-/** Nobody may ever ask again for a page with fewer harms. */
+/** The number of failed or slow requests that makes a page broken. Nobody may ever again request a page with fewer. */
 const minHarms: number = 3
 const maxPages: number = 100
 
-/** Adds the harms that no earlier run has counted. The pages of an earlier fault drop out. */
+/** Adds the failed or slow requests that no earlier run has counted. The pages of an earlier fault drop out. */
 export function countHarms(earlier: readonly HarmedPage[], harmed: readonly LoggedRequest[]): HarmedPage[] {
   const all = new Map<number, HarmedPage>(earlier.map(each => [each[0], each]))
   const pages = [...Map.groupBy(harmed, namePage)].sort(([, one], [, other]) => other.length - one.length)

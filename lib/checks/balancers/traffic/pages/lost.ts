@@ -1,4 +1,8 @@
-/** A 4xx is usually a mistake of its client. But it has failed if the page has worked before, and nobody gets it there any more. */
+/**
+ * Finds lost pages in an access log. A 4xx is usually a mistake of the client.
+ * But it counts as a failure if the page has worked before, and nobody gets it any more.
+ * A "place" is the server, or else the smallest subject that the log shows.
+ */
 
 import { groupAlike } from '#core/group-alike.ts'
 import type { LoggedRequest } from '../logged-request.ts'
@@ -14,29 +18,29 @@ import {
   scopeOf,
 } from './page.ts'
 
-/** Finds the requests that a page has rejected since its last success. lost.ts decides whether they prove a fault. */
-
+/** A request that a page has rejected since its last success. */
 interface Loss {
   readonly page: Page
   readonly request: LoggedRequest
 }
 
+/** A rejected request, with the evidence for whether its page is lost. */
 interface Denial extends Loss {
-  /** Another server gives the same page to the same client. */
+  /** True if another server gives the same page to the same client. */
   readonly worksElsewhere: boolean
-  /** The usual clients of this page would have got it by now. */
+  /** True if the usual clients of this page would have got it by now. */
   readonly isOverdue: boolean
-  /** This place has hardly ever rejected the page before. */
+  /** True if this place has hardly ever rejected the page before. */
   readonly isSudden: boolean
-  /** Its client gets other pages, unlike most scanners. */
+  /** True if the client gets other pages, unlike most scanners. */
   readonly isOfRegular: boolean
 }
 
-/** A client in a loop asks for the same path so often within so many milliseconds. */
+/** A client is in a redirect loop if it requests the same path so often within so many milliseconds. */
 const loop = { requests: 3, ms: 2_000 }
 /** Milliseconds by which the lines of a log may be out of order. */
 const blur: number = 2_000
-/** Browsers and bots ask each website for these paths, so their success on one means nothing for another. */
+/** The paths that browsers and bots request from each website. Their success on one website means nothing for another. */
 const universal: RegExp = /^\/(?:favicon\.|apple-touch-icon|robots\.txt|sitemap|\.well-known\/)|^$/
 
 function findDenials(pages: readonly Page[], served: readonly LoggedRequest[], now: number): Denial[] {
@@ -54,23 +58,29 @@ function findHome({ page: { scopes }, request }: Loss): string | undefined {
   return scopes.includes(scopeOf(request)) || !mayBeMisled(request) ? undefined : scopes[0]
 }
 
-/** The proxy may have lost the way to the page. But another website may have the same path, and want a password. */
+/** True if the proxy may have lost the route to the page. Another website may have the same path, and want a password. */
 function mayBeMisled({ keys, status = 0, isOfProxy }: LoggedRequest): boolean {
   const isOfRule: boolean = isOfProxy === true && status !== 401 && status !== 429 && !tooLarge.has(status)
   return keys.length === 0 || isOfRule || status === 404 || status < 400
 }
 
-/** A 503 without a failure is an answer of the proxy itself. 499 stands for a client that gave up, and 410 is always meant. */
+/**
+ * True for a status that may show a lost page.
+ * A 503 without a failure comes from the proxy itself. 499 stands for a client that gave up, and 410 is always intended.
+ */
 function isRejected({ status = 0 }: LoggedRequest): boolean {
   return status === 503 || (status >= 400 && status < 500 && status !== 410 && status !== 429)
 }
 
-/** Its server, or else the smallest subject that the log shows. */
+/** Returns the server of a request, or else the smallest subject that the log shows. */
 function placeOf({ keys }: LoggedRequest): string | undefined {
   return keys.at(-1)
 }
 
-/** Many clients behind one address repeat a redirect too, but then they also repeat the page to which it leads. */
+/**
+ * Returns the requests that are in a redirect loop.
+ * Many clients behind one address repeat a redirect too, but then they also repeat the page to which it leads.
+ */
 function findLooping(pages: readonly Page[], served: readonly LoggedRequest[]): Set<LoggedRequest> {
   const listRepeated = (some: readonly LoggedRequest[]): LoggedRequest[] => {
     const bursts = groupAlike(some, each => `${each.client} ${each.path} ${Math.floor(each.time / loop.ms)}`)
@@ -84,7 +94,10 @@ function findLooping(pages: readonly Page[], served: readonly LoggedRequest[]): 
   return new Set(repeated.length > 0 && repeated.length > 4 * listRepeated(served).length ? repeated : [])
 }
 
-/** @param rejected those of one place */
+/**
+ * Returns the rejections of a page since its last success, unless they are normal for it.
+ * @param rejected the rejected requests of one place
+ */
 function listDenials(
   page: Page,
   rejected: readonly LoggedRequest[],
@@ -95,7 +108,7 @@ function listDenials(
   const newest = rejected.at(-1) as LoggedRequest
   const scope: string = scopeOf(newest)
   const isAtHome: boolean = scopes.includes(scope)
-  // A limit of the size needs no past. A standby has none when it takes over.
+  // A size limit needs no history. A standby has none when it takes over.
   if (!isAtHome && findHome({ page, request: newest }) === undefined && !tooLarge.has(newest.status))
     return []
   const here = isAtHome ? served.filter(each => placeOf(each) === placeOf(newest)) : served
@@ -130,7 +143,10 @@ function beganAfter(rejected: readonly LoggedRequest[], success: number): boolea
   return before <= rejected.filter(({ time }) => time > success).length / 5
 }
 
-/** @param served its answers in one place */
+/**
+ * True if a page was busy enough that it should have been served again by now.
+ * @param served its successful requests in one place
+ */
 function isMissed({ known }: Page, served: readonly LoggedRequest[], now: number): boolean {
   const [first, last] = [served[0]?.time ?? 0, served.at(-1)?.time ?? 0]
   const begin: number = last - (now - blur - last)
@@ -140,7 +156,7 @@ function isMissed({ known }: Page, served: readonly LoggedRequest[], now: number
 
 export type { Loss }
 
-/** The end of so many paths is more than a removed article, or a closed door for bots. */
+/** The number of lost paths that is more than a removed article, or a ban of bots. */
 const minPaths: number = 5
 const minNumbers: number = 3
 /** A main page has so many clients, and so many requests for each of another page. */
@@ -148,6 +164,7 @@ const main = { clients: 8, share: 0.2 }
 const script: RegExp = /\.(?:m?js|css)$/
 const asset: RegExp = /\.(?:m?js|css|png|jpe?g|gif|svg|webp|avif|woff2?|ttf)$/
 
+/** Returns the rejected requests that count as failures, because their page is lost or a rate limit is too tight. */
 export function findLosses(pages: readonly Page[], now: number): Loss[] {
   const served: LoggedRequest[] = pages.flatMap(page => page.served)
   const denials: Denial[] = findDenials(pages, served, now)
@@ -158,7 +175,10 @@ export function findLosses(pages: readonly Page[], now: number): Loss[] {
   return [...proven, ...listThrottled(pages, served)]
 }
 
-/** A request that has missed its pool counts for that pool, because the repair will show there. */
+/**
+ * Returns the request of a lost page as a failed one.
+ * A request that has missed its pool counts for that pool, because the repair will show there.
+ */
 export function markFailed(loss: Loss): LoggedRequest {
   const { request, page } = loss
   const home: string | undefined = findHome(loss)
@@ -179,7 +199,10 @@ function describeLoss({ status, isOfProxy }: LoggedRequest): RequestFailure {
   return { kind: isOfProxy || status === 503 ? 'proxy' : 'status', code: status }
 }
 
-/** A deployment gives the assets new names, and pages in caches still ask for the old ones. */
+/**
+ * Removes the 404s of assets that were replaced.
+ * A deployment gives the assets new names, and cached pages still request the old ones.
+ */
 function withoutRenamed(all: readonly Denial[], pages: readonly Page[]): readonly Denial[] {
   const { missing = [], others = [] } = Object.groupBy(all, each =>
     each.request.status === 404 && asset.test(each.page.name) && !each.worksElsewhere && !findHome(each)
@@ -203,7 +226,7 @@ function withoutRenamed(all: readonly Denial[], pages: readonly Page[]): readonl
   return [...others, ...unreplaced]
 }
 
-/** Both lists are about the place in which these pages have worked. */
+/** Returns the rejections that prove a fault. Both lists are about the place in which these pages have worked. */
 function selectProven(denials: readonly Denial[], served: readonly LoggedRequest[]): readonly Denial[] {
   if (isOutage(denials, served) || lacksManyPages(denials, served)) return denials
   // Another website may never have had a rare page.
@@ -221,14 +244,14 @@ function selectProven(denials: readonly Denial[], served: readonly LoggedRequest
   return isWide ? all : all.filter(each => each.worksElsewhere || wasLost(each))
 }
 
-/** The place hardly serves anything any more. Its clients then get no page, so they look like scanners. */
+/** True if the place hardly serves anything any more. Its clients then get no page, so they look like scanners. */
 function isOutage(denials: readonly Denial[], served: readonly LoggedRequest[]): boolean {
   const isMost: boolean = denials.length > 2 * countSince(denials, served)
   // A proven outage needs no new proof when the traffic becomes thin.
   if (denials.some(each => wasLost(each) && (isMost || findHome(each)))) return true
   const sudden: Denial[] = denials.filter(({ isSudden }) => isSudden)
   const isAway: boolean = sudden.every(findHome)
-  // Our own requests may still reach a pool that has lost its route.
+  // Test requests may still reach a pool that has lost its route.
   const factor: number = isAway ? 2 : 10
   if (sudden.length < minIfBusy || sudden.length <= factor * countSince(sudden, served)) return false
   const overdue: Denial[] = sudden.filter(({ isOverdue }) => isOverdue)
@@ -237,7 +260,10 @@ function isOutage(denials: readonly Denial[], served: readonly LoggedRequest[]):
   return countClients([...overdue, ...withoutScanners(sudden)]) >= minClients || isSpread(sudden)
 }
 
-/** Several websites may share a place, if the log does not name them. The loss of one then leaves the place busy. */
+/**
+ * True if many pages are missing while the place is still busy.
+ * Several websites may share a place if the log does not name them, and only one may be lost.
+ */
 function lacksManyPages(denials: readonly Denial[], served: readonly LoggedRequest[]): boolean {
   const missing: Denial[] = denials.filter(({ request, isSudden }) => isSudden && request.status === 404)
   if (countPaths(missing.filter(wasLost)) > 1) return true
@@ -245,7 +271,7 @@ function lacksManyPages(denials: readonly Denial[], served: readonly LoggedReque
   return isLarge && countPaths(missing) >= 2 * minPaths && isSpread(missing)
 }
 
-/** Many paths are affected, and not only for one crawler. */
+/** True if many paths are affected, and not only for one crawler. */
 function isSpread(denials: readonly Denial[]): boolean {
   const clients: Denial[][] = groupAlike(denials, ({ request }) => request.client)
   const others: Denial[] = clients
@@ -259,7 +285,10 @@ function wasLost({ page }: Loss): boolean {
   return page.known?.isLost === true && findLastSuccess(page) <= page.known.time
 }
 
-/** People remove a page, or put it behind a login. But a client only asks for a script because a page needs it. */
+/**
+ * True if the rejection may be intended: people remove a page, or put it behind a login.
+ * But a client only requests a script because a page needs it.
+ */
 function mayBeIntended({ page, request, worksElsewhere }: Denial, isMain: boolean): boolean {
   if (worksElsewhere || script.test(page.name)) return false
   const needsLogin: boolean = request.status === 401 || (request.status === 403 && !request.isOfProxy)
@@ -273,7 +302,7 @@ function withoutScanners(all: readonly Denial[]): readonly Denial[] {
   return isCommon ? all : ofRegulars
 }
 
-/** Counts the answers since the first of these losses. */
+/** Counts the successful requests since the first of these rejections. */
 function countSince(some: readonly Loss[], served: readonly LoggedRequest[]): number {
   const first: number = findFirst(some)
   return served.filter(({ time }) => time >= first).length
@@ -291,7 +320,10 @@ function findFirst(some: readonly Loss[]): number {
   return some.reduce((least, { request }) => Math.min(least, request.time), Number.POSITIVE_INFINITY)
 }
 
-/** A limit of the rate is too tight if it meets most of the clients that get pages, or if hardly anybody else gets one. */
+/**
+ * Returns the 429s of a rate limit that is too tight: it hits most of the clients that get pages, or hardly anybody else
+ * gets one.
+ */
 function listThrottled(pages: readonly Page[], served: readonly LoggedRequest[]): Loss[] {
   const throttled: Loss[] = pages.flatMap(page =>
     page.unserved.flatMap(request => (request.status === 429 ? { page, request } : [])),

@@ -1,4 +1,7 @@
-/** The pages of a log, each with its past. A status or a time may be normal for one page, but a fault for another. */
+/**
+ * Groups the requests of an access log by page, and adds what earlier runs have saved about each.
+ * A status or a time may be normal for one page, but a fault for another.
+ */
 
 import { checksum } from '#core/checksum.ts'
 import { groupAlike } from '#core/group-alike.ts'
@@ -6,18 +9,18 @@ import type { LoggedRequest } from '../logged-request.ts'
 import { poolOf } from '../memory.ts'
 import { presentSeconds } from '../traffic.ts'
 
-/** What a host keeps about a page that has worked. Its times are milliseconds since the epoch. */
+/** What a host saves about a page that has worked. Its times are milliseconds since the epoch. */
 export interface KnownPage {
-  /** Of its path. */
+  /** The checksum of the path. */
   readonly checksum: number
   readonly scopes: readonly string[]
-  /** Of its last success, and of its first. */
+  /** `time` is that of the last success, and `first` that of the first. */
   readonly time: number
   readonly first?: number | undefined
   readonly isLost?: true | undefined
-  /** Of the configuration with which it has worked. */
+  /** The size of the configuration with which the page has worked. */
   readonly size?: LoadedConfig['size'] | undefined
-  /** When it has last had many clients. */
+  /** The time at which the page last had many clients. */
   readonly busy?: number | undefined
   readonly isQuick?: boolean | undefined
   readonly isSlowByDesign?: boolean | undefined
@@ -31,20 +34,20 @@ export interface LoadedConfig {
 
 export interface Page {
   readonly name: string
-  /** Both have the oldest first, and no request that has failed for another reason. */
+  /** The successful requests and the others, each the oldest first. Neither has a request that has failed for another reason. */
   readonly served: readonly LoggedRequest[]
   readonly unserved: readonly LoggedRequest[]
-  /** Those in which it has worked. */
+  /** The scopes (see `scopeOf`) in which the page has worked. */
   readonly scopes: readonly string[]
   readonly known: KnownPage | undefined
 }
 
-/** Fewer clients may have habits of their own, or a ban. */
+/** The minimum number of clients that proves anything. Fewer may have habits of their own, or be banned. */
 export const minClients: number = 3
 /** A busy page has so many requests in a minute. */
 export const minIfBusy: number = 10
 const max = { pages: 300, scopes: 20 }
-/** After so many milliseconds, a page counts as changed on purpose. */
+/** How long a page is saved. After that, it counts as changed on purpose. */
 const keptMs: number = 86_400_000
 
 export function selectKnown(stored: readonly KnownPage[] | undefined, now: number): KnownPage[] {
@@ -77,7 +80,7 @@ export function listPages(
   })
 }
 
-/** `/orders/17` and `/orders/18` are one page. */
+/** Returns the path of a request with its ids replaced, so that `/orders/17` and `/orders/18` are one page. */
 export function namePage({ path = '' }: LoggedRequest): string {
   return path.replace(/\/(?:\d+|[\da-f-]{16,})(?=\/|$)/g, '/0')
 }
@@ -86,7 +89,7 @@ function isServed({ status = 0, keys }: LoggedRequest): boolean {
   return keys.length > 0 && (status === 304 || (status >= 200 && status < 300))
 }
 
-/** Its pool, or else the smallest subject that the log shows. */
+/** Returns the pool of a request, or else the smallest subject that the log shows. */
 export function scopeOf({ keys }: Pick<LoggedRequest, 'keys'>): string {
   return poolOf(keys.at(-1) ?? '')
 }
@@ -103,7 +106,10 @@ export function findLastSuccess({ known, served }: Page): number {
   return served.at(-1)?.time ?? known?.time ?? 0
 }
 
-/** For the next look. A harmed page keeps its place and its age, and the pages with the most requests follow. */
+/**
+ * Returns the pages to save for the next run. An affected page comes first and keeps its age.
+ * The pages with the most requests follow.
+ */
 export function selectPagesToSave(
   pages: readonly Page[],
   harmed: ReadonlySet<Page>,

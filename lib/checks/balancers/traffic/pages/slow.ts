@@ -1,4 +1,7 @@
-/** Decides which long waits are a fault. Long polls, downloads and reports take long by design, so each page has its own past. */
+/**
+ * Decides which slow responses are a fault.
+ * Long polls, downloads and reports take long by design, so each page is compared with its own history.
+ */
 
 import type { LoggedRequest } from '../logged-request.ts'
 import { slowMs } from '../traffic.ts'
@@ -6,13 +9,13 @@ import { collectClients, minIfBusy, type Page } from './page.ts'
 
 export interface Waits {
   readonly slow: ReadonlySet<LoggedRequest>
-  /** Those of them whose page used to be quick. */
+  /** The requests of `slow` whose page was fast before. */
   readonly slowed: ReadonlySet<LoggedRequest>
-  /** For the next run. A page is absent while nothing shows its usual time. */
+  /** Whether each page is usually fast, for the next run. A page is absent while nothing shows its usual time. */
   readonly isQuick: ReadonlyMap<Page, boolean>
 }
 
-/** The answers of one server for one page, the oldest first. */
+/** The responses of one server for one page, the oldest first. */
 interface Series {
   readonly page: Page
   readonly place: string | undefined
@@ -20,7 +23,7 @@ interface Series {
   readonly late: readonly LoggedRequest[]
 }
 
-/** The time of a download depends on the line of its client. */
+/** Matches downloads. Their time depends on the connection of the client. */
 const download: RegExp =
   /\.(?:zip|t?gz|xz|bz2|zst|7z|rar|tar|iso|img|bin|exe|msi|dmg|apk|deb|rpm|pdf|mp[34]|mkv|mov|webm)$/i
 const poll: RegExp = /[/_-](?:(?:long-?)?poll(?:ing)?|sse|cometd?|signalr|sockjs|socket\.io)(?:\/|$)/i
@@ -28,12 +31,15 @@ const neighbours = { count: 9, maxMs: 60_000, minShare: 0.6 }
 const minInRow: number = 4
 /** No healthy website lets several of its quick pages take so many milliseconds now and then. */
 const stallMs: number = 5_000
-/** More slow pages than these are not a design. */
+/** The maximum number of pages that can be slow by design. */
 const maxSlowByDesign: number = 3
-/** Milliseconds within which a worker asks again. */
+/** The milliseconds within which a polling worker sends its next request. */
 const maxWorkerPause: number = 1_500
 
-/** @param hasQuickPast other pages of this log were quick in earlier runs */
+/**
+ * Returns the responses that are slow, and not by design.
+ * @param hasQuickPast other pages of this log were fast in earlier runs
+ */
 export function rateWaits(pages: readonly Page[], hasQuickPast: boolean): Waits {
   if (!pages.some(({ served, unserved }) => served.some(isLate) || unserved.some(isLate)))
     return rateQuick(pages)
@@ -65,7 +71,7 @@ export function rateWaits(pages: readonly Page[], hasQuickPast: boolean): Waits 
   return { slow: slow.union(stalls), slowed: slowed.union(stalls), isQuick }
 }
 
-/** Most logs have no late answer, and a busy one must stay cheap. */
+/** The fast path for a log without slow responses. Most logs have none, and a busy one must stay cheap. */
 function rateQuick(pages: readonly Page[]): Waits {
   const timed: Page[] = pages.filter(({ served }) => served.some(({ ms }) => ms !== undefined))
   const isQuick = new Map(
@@ -74,7 +80,7 @@ function rateQuick(pages: readonly Page[]): Waits {
   return { slow: new Set(), slowed: new Set(), isQuick }
 }
 
-/** Returns the very long waits, also between quick answers, if many pages have them. */
+/** Returns the very slow responses, also between fast ones, if many pages have them. */
 function listStalls(all: readonly Series[]): LoggedRequest[] {
   const isStall = ({ ms = 0 }: LoggedRequest): boolean => ms >= stallMs
   const stalled: Series[] = all.filter(({ answers }) => answers.some(isStall))
@@ -99,7 +105,10 @@ function listSeries(page: Page): Series[] {
   })
 }
 
-/** Each page is late now and then. So an answer only counts if most around it are late too, or if all since it are. */
+/**
+ * Returns the slow responses that count.
+ * Each page is slow now and then, so one only counts if most around it are slow too, or if all since it are.
+ */
 function selectLate(answers: readonly LoggedRequest[]): LoggedRequest[] {
   const lastQuick: number = answers.findLastIndex(each => !isLate(each))
   return answers.filter((answer, at) => {
@@ -116,7 +125,10 @@ function selectLate(answers: readonly LoggedRequest[]): LoggedRequest[] {
   })
 }
 
-/** A page was quick if it was so before its late answers, or is so on another server. A long poll has quick answers between slow ones. */
+/**
+ * True if a page was fast before its slow responses, or is fast on another server. undefined if that is unclear: a long poll
+ * has fast responses between slow ones.
+ */
 function recallSpeed({ known }: Page, own: readonly Series[]): boolean | undefined {
   const earlier: LoggedRequest[] = own.flatMap(({ answers, late: [first] }) =>
     first ? answers.slice(0, answers.indexOf(first)) : answers,
@@ -146,7 +158,7 @@ function countKinds(own: readonly Series[]): { readonly late: number; readonly q
   return { late: count(late), quick: count(quick.filter(isMeanwhile)) }
 }
 
-/** Returns the clients that only ask for one page. */
+/** Returns the clients that only request one page. */
 function findWorkers(pages: readonly Page[]): Set<string | undefined> {
   const counts = new Map<string | undefined, number>()
   for (const { served } of pages)
@@ -154,7 +166,10 @@ function findWorkers(pages: readonly Page[]): Set<string | undefined> {
   return new Set(counts.keys().filter(client => counts.get(client) === 1))
 }
 
-/** The long poll of a worker is quick until its queue is empty. But the worker asks again as soon as it has an answer. */
+/**
+ * True if workers use the page for long polling. Such a poll is fast until the queue is empty.
+ * But the worker sends its next request as soon as it has a response.
+ */
 function isPolled({ served }: Page, workers: ReadonlySet<string | undefined>): boolean {
   const lastEnds = new Map<string | undefined, number>()
   let balance: number = 0

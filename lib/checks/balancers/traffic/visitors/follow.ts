@@ -1,4 +1,7 @@
-/** Adds the lines of one run to the visits of the earlier ones, and counts the visitors of each subject. */
+/**
+ * Adds the log lines of one run to the visits of the earlier runs, and counts the affected visitors of each subject.
+ * Each visitor has one vote, however many requests it sends.
+ */
 
 import { checksum } from '#core/checksum.ts'
 import type { LoggedRequest } from '../logged-request.ts'
@@ -40,7 +43,7 @@ import {
 
 export interface RatedLog {
   readonly earlier: EarlierVisits
-  /** With the failures of lost pages. */
+  /** The requests, in which those for lost pages are marked as failed. */
   readonly requests: readonly LoggedRequest[]
   readonly pages: readonly Page[]
   readonly known: readonly KnownPage[]
@@ -49,7 +52,7 @@ export interface RatedLog {
   readonly hasOwn: boolean
 }
 
-/** Returns the past of each subject of `since`. */
+/** Returns the history of each subject in `since`, and saves the visits for the next run. */
 export async function followVisitors(log: RatedLog, now: number): Promise<Map<string, PastBucket[]>> {
   const { earlier, requests, slow, since, hasOwn } = log
   // The lines replace the visits of their time, because a later line may change what they mean.
@@ -81,7 +84,10 @@ export async function followVisitors(log: RatedLog, now: number): Promise<Map<st
   )
 }
 
-/** A 4xx for a page that has worked shows neither harm nor a repair, until the page is proven to be lost. */
+/**
+ * Converts requests to visits.
+ * A 4xx for a page that has worked is omitted: it shows neither an impact nor a repair, until the page is proven to be lost.
+ */
 function listVisits(
   { requests, pages, known, slow }: RatedLog,
   isBroken: (name: string) => boolean,
@@ -127,33 +133,33 @@ function rateAnswer({ status = 0, ms = slowMs }: LoggedRequest): Outcome {
   return ms < slowMs ? 'quick' : 'served'
 }
 
-/** Turns the visits of one subject into its past. Each visitor has one vote, however much it asks. */
-
+/** What `countVisits` needs besides the visits of a subject. */
 interface CountContext {
   readonly main: MainShares
-  /** The host still knows broken pages, although their visits may have left a busy past. */
+  /** True if the host still knows broken pages, although their visits may have dropped out of a busy history. */
   readonly hasBrokenPages: boolean
 }
 
+/** The requests of one visitor. Each visitor has one vote, however many requests it sends. */
 interface Vote {
   requests: number
   harmed: number
-  /** A visitor that only gets 4xx shows nothing. */
+  /** False for a visitor that only gets 4xx, because it shows nothing. */
   counts: boolean
 }
 
 /** So many of the worst visitors only count as much as the next one. */
 const maxLone: number = 2
-/** Older harms than so many may belong to another fault. */
+/** The number of most recent impacts that count. Older ones may belong to another fault. */
 const lastHarms: number = 40
 
-/** A Tally counts one kind of harm, from the newest visit backwards. */
+/** Counts the visitors with one kind of impact, from the newest visit backwards. */
 class Tally {
   readonly #harm: Outcome
   readonly #context: CountContext
   readonly #votes = new Map<number, Vote>()
   readonly #hurt: Vote[] = []
-  /** The visitors of the last harms, each with the number of its buckets, and the sum of those. */
+  /** The most recently affected visitors, each with the number of its buckets. `#allHarms` is the sum of those. */
   readonly #harms = new Map<number, number>()
   #allHarms: number = 0
   readonly #everHurt = new Set<number>()
@@ -209,7 +215,7 @@ class Tally {
     if (this.#allHarms === 0)
       return { count, hurt, brokenPages: this.#context.hasBrokenPages ? { ...this.#brokenPages } : undefined }
     const { requests, failed, harms, regulars } = this.#returned
-    // Most hurt visitors may never come again. Several that were hurt repeatedly show as much.
+    // Most affected visitors may never come again. Several that were affected repeatedly show as much.
     const areBack: boolean = harms > this.#allHarms / 2 || regulars > maxLone
     const returned = areBack ? { requests, failed } : { requests: 0, failed: 0 }
     const rejected: number | undefined = this.#votes.size - count || undefined
@@ -248,13 +254,16 @@ class Tally {
   }
 }
 
-/** A weighted mean proves as much as so many independent requests (the effective size of Kish). */
+/** Converts a weighted mean to the number of independent requests that proves as much (Kish's effective sample size). */
 function toSample(harm: number, weight: number, variance: number): Sample {
   const requests: number = Math.max(1, Math.round(weight ** 2 / variance))
   return { requests, failed: Math.round((100 * requests * harm) / weight) / 100 }
 }
 
-/** @param visits the newest first */
+/**
+ * Converts the visits of one subject to its history buckets.
+ * @param visits the newest first
+ */
 function countVisits(visits: readonly Visit[], context: CountContext, now: number): PastBucket[] {
   const slots: Visit[][] = [...splitIntoSlots(visits, now, time => findBorder(time, now))]
   const ofFailures = new Tally('failed', slots, context)
@@ -277,7 +286,10 @@ function isTimed({ outcome }: Visit): boolean {
   return outcome === 'quick' || outcome === 'slow'
 }
 
-/** The last minutes have shorter buckets than the file has, so that a change shows soon. */
+/**
+ * Returns the start of the bucket for a time in the last minutes.
+ * These have shorter buckets than the state file, so that a change shows soon.
+ */
 function findBorder(time: number, now: number): number | undefined {
   const age: number | undefined = borders.find(each => each > Math.max(0, now - time) / 1000)
   return age && now - 1000 * age + 1

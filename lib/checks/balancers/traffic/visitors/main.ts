@@ -1,4 +1,7 @@
-/** Behind a CDN, a NAT or a proxy, one address stands for everybody. Unlike a crawler, such a main address has brought most of the healthy past. */
+/**
+ * Finds the main addresses of a pool. Behind a CDN, a NAT or a proxy, one address stands for all clients.
+ * Unlike a crawler, such an address has brought most of the healthy traffic.
+ */
 
 import { groupAlike } from '#core/group-alike.ts'
 import { scopeOf } from '../pages/page.ts'
@@ -8,22 +11,22 @@ import { anybody, countRequests, isHarmed, minSlotMs, type Visit } from './visit
 /** The shares of the main addresses in the usual traffic. */
 export type MainShares = ReadonlyMap<number, number>
 
-/** The hurt visitors that ask like a crawler, or that only repeat a request that has never worked. */
+/** The affected visitors that behave like a crawler, or that only repeat a request that has never worked. */
 export type Strangers = ReadonlySet<number>
 
-/** A FreshVisit is one line of this run. */
+/** A visit from one log line of this run. */
 export interface FreshVisit extends Visit {
   readonly path: string | undefined
-  /** Its page works, and gets more than this request. A crawler asks for most pages only once. */
+  /** True if the page works, and gets more than this request. A crawler requests most pages only once. */
   readonly isUsual: boolean
 }
 
-/** Hurt addresses stand for everybody if they usually bring this share of the traffic. */
+/** Affected addresses stand for all clients if they usually bring this share of the traffic. */
 export const minMainShare: number = 0.4
 const minShare: number = 0.1
-/** Each of so few regular clients stands for everybody. */
+/** With at most so many regular clients, each of them stands for all. */
 const maxRegulars: number = 2
-/** The habits of single visitors do not matter if more are hurt. */
+/** The maximum number of affected visitors that are tested for crawling. If more are affected, single visitors do not matter. */
 const maxJudged: number = 100
 /** A request for an unusual page earns this part of the time. */
 const unusualPart: number = 0.2
@@ -33,16 +36,19 @@ const maxMinutes: number = 240
 const minutesOfVisitor: number = 1
 /** Addresses that have brought this share for so many minutes are main ones, however many visitors bypass them. */
 const established = { minShare: 0.9, minMinutes: 30 }
-/** So many visitors before a move, and so few afterwards. */
+/** A move behind a proxy has at least so many visitors before it, and at most so many afterwards. */
 const move = { minBefore: 18, maxAfter: 3, minMs: 10_000 }
-/** Monitors are few, and they ask rarely. */
+/** The bounds for visitors that may be monitoring systems. They are few, and send requests rarely. */
 const monitors = { maxCount: 5, maxPerMinute: 3 * ownRequests, maxShare: 0.15 }
 
 function isServed({ outcome }: Visit): boolean {
   return outcome === 'quick' || outcome === 'served'
 }
 
-/** Divides the time of each slot among its requests. A visitor earns none while it is hurt. */
+/**
+ * Sets `minutes` of each visit, by dividing the time of each slot among its requests.
+ * A visitor earns none while it is affected.
+ */
 export function addMinutes(visits: readonly FreshVisit[]): Visit[] {
   const hurtSince = new Map<number, number>()
   const hurt = collectHarmed(visits)
@@ -82,7 +88,10 @@ export function findStrangers(visits: readonly FreshVisit[]): Strangers {
   return strangers
 }
 
-/** @param all of one subject, the newest first */
+/**
+ * Returns the main addresses with their shares of the usual traffic.
+ * @param all the visits of one subject, the newest first
+ */
 export function findMain(all: readonly Visit[], strangers: Strangers, hasOwn: boolean): MainShares {
   const visits: readonly Visit[] = selectSinceMove(all)
   const weights = new Map<number, number>()
@@ -121,7 +130,10 @@ function isEstablished(minutes: ReadonlyMap<number, number>, total: number): boo
   return ofLarge >= Math.max(established.minMinutes, established.minShare * total)
 }
 
-/** If a website moves behind a proxy, a few new addresses suddenly take the place of many. Its earlier past then says nothing. */
+/**
+ * Returns the visits since a website moved behind a proxy, or else all.
+ * After a move, a few new addresses suddenly replace many, and the earlier history says nothing.
+ */
 function selectSinceMove(visits: readonly Visit[]): readonly Visit[] {
   const newest = new Set<number>()
   const end: number = visits.findIndex(({ visitor }) => newest.add(visitor).size > move.maxAfter)
@@ -137,7 +149,10 @@ function selectSinceMove(visits: readonly Visit[]): readonly Visit[] {
   return before.size >= move.minBefore && span >= move.minMs && after.some(isHarmed) ? after : visits
 }
 
-/** Returns the shares of the hurt visitors in the last minutes, if all others may be monitors. They need no healthy past. */
+/**
+ * Returns the shares of the affected visitors in the last minutes, if all others may be monitoring systems.
+ * They need no healthy history.
+ */
 function findSole(
   visits: readonly Visit[],
   strangers: Strangers,
@@ -160,7 +175,7 @@ function findSole(
       monitors.maxPerMinute &&
     countRequests(others) <= monitors.maxShare * requests + (hasOwn ? ownRequests : 0)
   if (!isSole) return []
-  // A CDN only asks for the pages that its cache lacks, and an API may have one path. So both may look like strangers.
+  // A CDN only requests the pages that its cache lacks, and an API may have one path. So both may look like crawlers.
   return [...Map.groupBy(ofHurt, each => each.visitor)]
     .filter(([visitor]) => !strangers.has(visitor) || (isAlone && isBusy))
     .map(([visitor, own]) => [visitor, countRequests(own) / requests])

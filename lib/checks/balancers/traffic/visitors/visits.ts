@@ -1,4 +1,7 @@
-/** Thin traffic needs hours to show enough visitors. So a host keeps what each of the last ones has got. This never leaves the host. */
+/**
+ * Saves and loads the outcomes of the last visitors' requests, because thin traffic needs hours to show enough visitors.
+ * This data never leaves the host.
+ */
 
 import type { Deadline } from '@lvs/plugin'
 import { groupAlike } from '#core/group-alike.ts'
@@ -17,20 +20,20 @@ export type Outcome =
   | 'served' // in an unknown time, or slowly by design
   | 'rejected' // with a 4xx for a page that has never worked
 
-/** A Visit stands for requests of one visitor with the same outcome. */
+/** The requests of one visitor that have the same outcome. */
 export interface Visit {
   readonly keys: readonly string[]
   readonly outcome: Outcome
   readonly failure?: RequestFailure | undefined
-  /** Its page has been harmed again and again. */
+  /** True if the page has failed or was slow repeatedly. */
   readonly isOfBrokenPage?: boolean | undefined
-  /** Of the last request, in milliseconds since the epoch. */
+  /** The time of the last request, in milliseconds since the epoch. */
   readonly time: number
   /** From identifyVisitor(). */
   readonly visitor: number
   readonly requests: number
   readonly ms: number
-  /** For so many minutes, it has brought all healthy traffic of its pool. */
+  /** The weight of the visit: it equals so many minutes of all healthy traffic of its pool. */
   readonly minutes: number
 }
 
@@ -52,20 +55,20 @@ export interface EarlierVisits {
   readonly file: StoredFile<Saved> | undefined
   readonly visits: readonly Visit[]
   readonly pages: readonly HarmedPage[]
-  /** This run needs the lines since then, in milliseconds since the epoch. */
+  /** The time from which this run needs the log lines, in milliseconds since the epoch. */
   readonly start: number
 }
 
-/** The visitor of a line without an address. */
+/** The visitor id for a log line without an address. */
 export const anybody: number = 0
 export const minSlotMs: number = 30_000
 
 const dayMs: number = 86_400_000
 const maxRows = { ofPool: 500, ofLog: 4_000 }
-/** A pool with harm gets so many times the rows of another one. */
+/** A pool with failed or slow requests gets so many times the rows of another one. */
 const weightOfHarm: number = 10
 
-/** Returns 20 bits of a hash (FNV-1a). Thousands of addresses have the same. */
+/** Returns a visitor id: 20 bits of the FNV-1a hash of the address. Thousands of addresses have the same id. */
 export function identifyVisitor(address: string | undefined): number {
   if (address === undefined) return anybody
   let hash: number = 0x811c9dc5
@@ -81,7 +84,7 @@ export function isHarmed({ outcome }: Pick<Visit, 'outcome'>): boolean {
   return outcome === 'failed' || outcome === 'slow'
 }
 
-/** Returns the begin of the slot to which a time belongs. Slots double with their age, so two old ones always make a new one. */
+/** Returns the start of the slot to which a time belongs. Slots double with their age, so two old ones always make a new one. */
 function findSlot(time: number, now: number): number {
   const findBegin = (size: number): number => Math.floor(time / size) * size
   const isOld = (size: number): boolean =>
@@ -92,9 +95,9 @@ function findSlot(time: number, now: number): number {
 }
 
 /**
- * Splits visits into their slots. The last harm splits its slot, because a repair begins there.
+ * Splits visits into their time slots. The last failed or slow visit splits its slot, because a repair begins there.
  * @param visits the newest first
- * @param findBegin may choose another begin for the slot of a time
+ * @param findBegin may choose another start for the slot of a time
  */
 export function* splitIntoSlots(
   visits: readonly Visit[],
@@ -112,7 +115,10 @@ export function* splitIntoSlots(
   }
 }
 
-/** @param isDelayed old lines may still appear in the log, because they have waited in a buffer */
+/**
+ * Loads the visits of earlier runs.
+ * @param isDelayed old lines may still appear in the log, because they have waited in a buffer
+ */
 export async function loadVisits(
   { name, isDelayed }: { readonly name: string; readonly isDelayed?: boolean },
   probes: Probes,
@@ -143,7 +149,10 @@ export async function loadVisits(
   return { file, visits, pages: saved?.pages ?? [], start: Math.floor(start / minSlotMs) * minSlotMs }
 }
 
-/** @param visits the newest first */
+/**
+ * Saves the visits, reduced to a bounded number of rows.
+ * @param visits the newest first
+ */
 export async function saveVisits(
   { file, pages }: EarlierVisits,
   visits: readonly Visit[],

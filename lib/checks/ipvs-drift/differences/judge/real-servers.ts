@@ -89,7 +89,7 @@ function explainDown(drift: ServiceDrift, pairs: readonly ServerPair[], threshol
   return say`${contrast}: ${describeShare(drift, thresholds)}`
 }
 
-/** It is missing or has weight 0, and so counts for the thresholds. */
+/** True if the real server is missing or has weight 0, and so counts for the thresholds. */
 function isDown({ difference }: DifferingServer): boolean {
   return difference.expected === undefined
 }

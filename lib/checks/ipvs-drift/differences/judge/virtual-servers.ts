@@ -132,13 +132,16 @@ export function setAside(
 
 const maxNamed = 20
 
-/** These options keep a program from deleting the virtual servers that it does not know. */
+/** For each program, the option that keeps it from deleting the virtual servers that it does not know. */
 const excluding: Readonly<Record<string, string>> = {
   'kube-proxy': '--ipvs-exclude-cidrs',
   'kube-router': '--excluded-cidrs',
 }
 
-/** A restart of keepalived alone would restore a missing virtual server only until the other program deletes it again. */
+/**
+ * Blames a missing virtual server on another program that manages the table.
+ * A restart of keepalived alone would only restore it until that program deletes it again.
+ */
 export function blameOwner(
   finding: Finding,
   owner: OtherOwner | undefined,
@@ -191,7 +194,10 @@ function hasConnections({ servers }: TableService): boolean {
   return servers.some(({ active = 0, inactive = 0 }) => active + inactive > 0)
 }
 
-/** The notify scripts of a health check can keep a second virtual server in step, such as UDP beside TCP for DNS. */
+/**
+ * True if the notify scripts of a health check may maintain this virtual server.
+ * They can keep a second one in step, such as UDP beside TCP for DNS.
+ */
 function mayFollowScript({ service, servers }: TableService, configured: readonly ServiceDrift[]): boolean {
   return configured.some(({ expected }) => {
     const own = expected.service

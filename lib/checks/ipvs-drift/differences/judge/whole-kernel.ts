@@ -7,7 +7,10 @@ import type { ExpectedFacts, TableFacts } from '../../facts.ts'
 import { report } from '../../rules.ts'
 import { adviseUndo } from '../../undo.ts'
 
-/** Judges what keepalived sets for the whole of IPVS. check_lvs_director judges the role of the sync daemon. */
+/**
+ * Judges the global IPVS settings that keepalived sets: timeouts and sync daemon options. check_lvs_director judges the role
+ * of the sync daemon.
+ */
 export function judgeGlobals(expected: ExpectedFacts, table: TableFacts): Finding[] {
   const { syncDaemon } = expected
   const daemons = syncDaemon && table.daemons?.flatMap(each => judgeDaemon(syncDaemon, each))

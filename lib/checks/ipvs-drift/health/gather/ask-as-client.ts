@@ -1,3 +1,8 @@
+/**
+ * Tests whether a real server that fails its health check would still serve a client, to find mistakes in the health check
+ * itself.
+ */
+
 import { type Deadline, remaining } from '@lvs/plugin'
 import type { Checker, Page } from '#parsers/keepalived/model.ts'
 import type { FailedVerdict } from '#probe/host/health/verdict.ts'
@@ -9,7 +14,7 @@ import type { CheckAnswer } from './contradiction.ts'
 /** Makes a health check more like the request of a client, in one respect. */
 type CheckChange = readonly [difference: CheckDifference, apply: (checker: Checker) => Checker]
 
-/** If more health checks fail, they mostly have the same mistake. */
+/** The maximum number of failed health checks to examine. If more fail, they mostly have the same mistake. */
 const limit = 8
 /** Seconds for a request, unless it tests a longer timeout. */
 const patience = 2
@@ -27,7 +32,7 @@ export async function askAsClient(
   probes: Probes,
   deadline: Deadline,
 ): Promise<ReadonlyMap<string, ClientFact | undefined>> {
-  // A replica also serves clients, but that is no reason to suspect a health check that asks for the primary.
+  // A replica also serves clients, but that is no reason to suspect a health check that tests for the primary.
   const failed = answers.filter(
     each => !each.candidate.isUp && !each.candidate.asksRole && listTrials(each).length > 0,
   )
@@ -52,7 +57,10 @@ export function keyOfClient(candidate: CheckCandidate): string {
   return `${keyOf(candidate)} ${candidate.served?.address} ${candidate.served?.port}`
 }
 
-/** Each request goes to the address and the port that clients use. Fewer changes come first. */
+/**
+ * Lists the combinations of changes to try, fewer changes first.
+ * Each request goes to the address and the port that clients use.
+ */
 function listTrials({ candidate: { checker, served }, verdict }: CheckAnswer): CheckChange[][] {
   if (verdict.result !== 'failed' || served === undefined) return []
   if (!['TCP_CHECK', 'PING_CHECK', 'HTTP_GET', 'SSL_GET', 'SMTP_CHECK'].includes(checker.type)) return []
@@ -136,8 +144,8 @@ function describeClient({ type, port = 0 }: Checker, differences: readonly Check
 }
 
 /**
- * Another program may answer the question for the role, also while the service is dead. So this connects to the service of
- * a standby. A failed connection replaces the answer.
+ * Connects to the service port of a standby, because another program may answer the role check even while the service is
+ * dead. A failed connection replaces the result of the health check.
  */
 export async function examineStandby(
   answer: CheckAnswer,

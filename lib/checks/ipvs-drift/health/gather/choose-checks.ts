@@ -1,3 +1,5 @@
+/** Chooses which of keepalived's health checks check_ipvs_drift repeats in one run. */
+
 import { formatEndpoint } from '#core/endpoint.ts'
 import { formatService } from '#core/service.ts'
 import type { Checker } from '#parsers/keepalived/model.ts'
@@ -8,22 +10,22 @@ import type { HealthFact } from '../../facts.ts'
 /** A health check to repeat, and the real server that it decides about. */
 export interface CheckCandidate
   extends Pick<HealthFact, 'service' | 'server' | 'check' | 'port' | 'elsewhere' | 'asksRole'> {
-  /** With one page at most. */
+  /** The health check, with one page at most. */
   readonly checker: Checker
   /** Where the connections of clients arrive. Absent unless the service has a TCP port. */
   readonly served?: { readonly address: string; readonly port: number }
-  /** keepalived uses the real server. */
+  /** True if keepalived uses the real server. */
   readonly isUp: boolean
-  /** The real server has no other checks: if this one passes, all do. */
+  /** True if the real server has no other checks: if this one passes, all do. */
   readonly isOnly: boolean
-  /** It is the only one in the table, perhaps as the sorry server. So no answer contradicts the table. */
+  /** Set if the real server is the only one in the table, perhaps as the sorry server. So no result contradicts the table. */
   readonly isTwin?: true
 }
 
-/** All connections of one run, and how many of them may go to real servers that are up. */
+/** The maximum number of connections in one run, and how many of them may go to real servers that are up. */
 const totalLimit = 20
 const sampleLimit = 6
-/** A range can have thousands of virtual servers. */
+/** The maximum number of virtual servers to sample. A range can have thousands. */
 const sampledServices = 100
 
 /**
@@ -61,7 +63,7 @@ export function chooseChecks(
   return [...chosen, ...limitTo(Math.min(sampleLimit, totalLimit - new Set(chosen.map(keyOf)).size), up)]
 }
 
-/** The same for all virtual servers that ask the same: one answer is enough. */
+/** Returns a key that is equal for identical health checks of different virtual servers, so that one request serves all. */
 export function keyOf({ checker }: CheckCandidate): string {
   const { type, address, port, question } = checker
   return JSON.stringify([type, address, port, question])
@@ -81,7 +83,7 @@ function isInDoubt({ twin, expected }: ServiceDrift, pair: ServerPair): boolean 
   return (twin === 'either' || twin === 'sorry server') && pair.expected.name === expected.sorry?.name
 }
 
-/** All checks of a real server whose entry may be that of the sorry server: each of them can have removed it. */
+/** Returns all checks of a real server whose entry may be that of the sorry server. Each of them can have removed it. */
 function listTwinChecks(drift: ServiceDrift, runsScripts: boolean): CheckCandidate[] {
   const pair = drift.pairs.find(each => isInDoubt(drift, each))
   if (pair === undefined) return []
@@ -149,7 +151,7 @@ function findElsewhere({ address, port }: Checker, server: string): Pick<HealthF
   return address === undefined || address === server ? {} : { elsewhere: formatEndpoint(address, port ?? 0) }
 }
 
-/** A service that answers a request also accepts connections: a TCP_CHECK of the same port adds nothing. */
+/** Removes each TCP_CHECK whose port also has an HTTP or SMTP check. A service that answers a request also accepts connections. */
 function withoutWeaker(checkers: readonly Checker[]): Checker[] {
   const placeOf = ({ address, port }: Checker) => `${address} ${port}`
   const asked = new Set(
@@ -158,14 +160,14 @@ function withoutWeaker(checkers: readonly Checker[]): Checker[] {
   return checkers.filter(checker => checker.type !== 'TCP_CHECK' || !asked.has(placeOf(checker)))
 }
 
-/** One check for each page of an HTTP_GET. */
+/** Splits an HTTP_GET into one check for each page. */
 function splitPages(checker: Checker): Checker[] {
   const { question } = checker
   if (question?.kind !== 'http') return [checker]
   return question.pages.map(page => ({ ...checker, question: { ...question, pages: [page] } }))
 }
 
-/** It neither starts a program nor waits for the absence of an answer. */
+/** True if a check neither starts a program nor waits for the absence of a response. */
 function isQuick({ type, question }: Checker): boolean {
   if (question?.kind === 'udp') return question.reply !== undefined
   return question?.kind !== 'script' && type !== 'PING_CHECK'
@@ -174,7 +176,7 @@ function isQuick({ type, question }: Checker): boolean {
 /** Returns a number below `length` that differs from run to run. */
 type Turn = (length: number) => number
 
-/** Multiplied with the golden ratio, times at any regular interval reach all numbers. */
+/** Derives a rotating index from the time. Multiplied by the golden ratio, times at any regular interval reach all numbers. */
 function makeTurn(now: number): Turn {
   const share = (Math.floor(now / 1000) * 0.618_033_988_749_895) % 1
   return length => Math.floor(share * length)

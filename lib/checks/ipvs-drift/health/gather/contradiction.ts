@@ -1,7 +1,9 @@
+/** Decides whether the result of a repeated health check contradicts the IPVS table, and how long keepalived may need to react. */
+
 import type { FailedVerdict, Verdict } from '#probe/host/health/verdict.ts'
 import type { CheckCandidate } from './choose-checks.ts'
 
-/** A health check that was repeated. */
+/** A repeated health check with its result. */
 export interface CheckAnswer {
   readonly candidate: CheckCandidate
   readonly verdict: Verdict
@@ -9,12 +11,15 @@ export interface CheckAnswer {
 
 /** Seconds that keepalived may be late. */
 const margin = 1
-/** The first check also loads programs, and the kernel needs more than a second to show that it drops its own packets. */
+/**
+ * The minimum timeout in seconds.
+ * The first check also loads programs, and the kernel needs more than a second to show that it drops its own packets.
+ */
 const shortest = 2
 
 /**
- * Whether the results can be those of keepalived. A packet filter or SELinux may forbid our user what keepalived may do: then not
- * even the real servers answer that keepalived uses.
+ * True if keepalived can have got the same results. A firewall or SELinux may forbid the user of this check what keepalived
+ * may do: then not even the real servers that keepalived uses respond.
  */
 export function isTrusted(answers: readonly CheckAnswer[]): boolean {
   const up = answers.filter(({ candidate, verdict }) => candidate.isUp && verdict.result !== 'unknown')
@@ -33,17 +38,17 @@ export function failsWith({ verdict }: CheckAnswer, ...kinds: FailedVerdict['kin
   return verdict.result === 'failed' && kinds.includes(verdict.kind)
 }
 
-/** The service has not accepted a connection. */
+/** True if the service has not accepted a connection. */
 export function isUnconnected(answer: CheckAnswer): boolean {
   return isUnreached(answer) || failsWith(answer, 'refused', 'unreachable')
 }
 
-/** Not even a connection was possible: the network may be at fault, not the service. */
+/** True if the connection attempt got no reply at all. The network may then be at fault, not the service. */
 export function isUnreached({ verdict }: CheckAnswer): boolean {
   return verdict.result === 'failed' && verdict.cause === 'silent'
 }
 
-/** keepalived uses a real server that fails, or does not use one that passes. */
+/** True if keepalived uses a real server that fails, or does not use one that passes. */
 export function contradictsTable(answer: CheckAnswer): boolean {
   const { isUp, isOnly, isTwin } = answer.candidate
   if (isTwin) return false
@@ -56,7 +61,10 @@ function isTlsAlert({ verdict }: CheckAnswer): boolean {
   return verdict.result === 'failed' && verdict.kind === 'refused' && verdict.cause !== 'closed-port'
 }
 
-/** For a keepalived with a client certificate. The repeated check has none, so a server may reject only us. */
+/**
+ * Turns a rejected SSL_GET into an unknown result, for a keepalived with a client certificate.
+ * The repeated check has none, so a server may reject only this check.
+ */
 export function excuseCertificate(answer: CheckAnswer): CheckAnswer {
   const { candidate, verdict } = answer
   const status = verdict.result === 'failed' ? verdict.status : undefined
@@ -67,27 +75,33 @@ export function excuseCertificate(answer: CheckAnswer): CheckAnswer {
 }
 
 /**
- * Seconds to wait for a real server. keepalived waits for the connection, and then again for the answer: only after both does a
- * silent server fail. If it has failed already, one of them is enough.
+ * Returns the seconds to wait for a real server.
+ * keepalived waits for the connection, and then again for the response: only after both does a silent server fail.
+ * If it has failed already, one of them is enough.
  */
 export function patienceFor({ checker, isUp }: CheckCandidate): number {
   const { timeout = 5 } = checker
   return Math.max(isUp ? 2 * timeout : timeout, shortest)
 }
 
-/** Seconds in which keepalived notices the same and changes the table: until its next check, and for all retries. */
+/**
+ * Returns the seconds in which keepalived gets the same result and changes the table: until its next check, and for all
+ * retries.
+ */
 export function reactionTime(answer: CheckAnswer): number {
   const { checker, isUp } = answer.candidate
   const { delayLoop = 60, timeout = 5, retry = 1, delayBeforeRetry = 1 } = checker
   if (!isUp) return delayLoop + margin
-  // It waits for a connection, and then again for an answer. A lost route ends our attempt at once, but not one that has begun.
+  // keepalived waits for a connection, and then again for a response.
+  // A lost route ends our attempt at once, but not one that has begun.
   const attempt = failsWith(answer, 'timeout', 'unreachable') ? 2 * timeout : 0
   return delayLoop + attempt + retry * (delayBeforeRetry + attempt) + margin
 }
 
 /**
- * Seconds that keepalived may need beyond its reaction time. A packet filter refuses with ICMP, and the kernel limits the rate of
- * these messages. So each attempt of keepalived may wait in vain, although ours was refused at once.
+ * Returns the seconds that keepalived may need beyond its reaction time.
+ * A firewall refuses with ICMP, and the kernel limits the rate of these messages.
+ * So each attempt of keepalived may wait in vain, although ours was refused at once.
  */
 export function possibleDelay(answer: CheckAnswer): number {
   const { timeout = 5, retry = 1 } = answer.candidate.checker

@@ -35,8 +35,8 @@ const reserve = 1_000
 const grace = 2_000
 
 /**
- * Repeats health checks of keepalived. If a result contradicts the table, keepalived may not have noticed yet. Then the check
- * looks again after the time in which it should, if the deadline allows that.
+ * Repeats health checks of keepalived. If a result contradicts the table, keepalived may not have noticed yet.
+ * Then the table is read again after keepalived's reaction time, if the deadline allows that.
  * @param read reads the configuration and the table again
  */
 export async function repeatChecks(
@@ -49,7 +49,7 @@ export async function repeatChecks(
   const { table } = facts
   if (!table.ok || table.value.services.length === 0) return facts
   const { pid } = table.value
-  // keepalived reaches the real servers from there, but perhaps not we.
+  // keepalived reaches the real servers from its network namespace, but this check may not.
   if (pid !== undefined && (await readNetwork(pid, probes)) === 'other') return facts
   const services = compareFacts(facts).filter(({ expected }) => isSelected(expected.service, options))
   // The same path on the host is another program.
@@ -95,7 +95,7 @@ export async function repeatChecks(
     left = Math.min(left - grace, end - deadline.elapsed())
   }
   const ignored = findIgnored(doubtful, later)
-  // Each service gets one connection. So only those are asked again that have not accepted one.
+  // Each service gets one connection. So only those are tested again that have not accepted one.
   const closed = ignored.filter(isUnconnected).map(({ candidate }) => candidate)
   const open = ignored.filter(each => !isUnconnected(each))
   const again = await repeat(closed)
@@ -107,7 +107,7 @@ export async function repeatChecks(
   return { ...later, health }
 }
 
-/** One answer for each real server: keepalived removes it if any of its checks fails. */
+/** Keeps the worst result of each real server, because keepalived removes it if any of its checks fails. */
 function keepWorst(answers: readonly CheckAnswer[]): CheckAnswer[] {
   const alike = groupAlike(answers, ({ candidate }) => `${candidate.service} ${candidate.server}`)
   return alike.map(same => {
@@ -116,7 +116,7 @@ function keepWorst(answers: readonly CheckAnswer[]): CheckAnswer[] {
   })
 }
 
-/** The answers whose real servers keepalived has neither added nor removed since. */
+/** Returns the results whose real servers keepalived has neither added nor removed since. */
 function findIgnored(answers: readonly CheckAnswer[], later: DriftFacts): CheckAnswer[] {
   const used = listServers(compareFacts(later)).filter(({ pair }) => pair.status === 'up')
   const up = new Set(
@@ -173,18 +173,21 @@ function makeFact(answer: CheckAnswer, reached: ReadonlySet<string>, owners: Own
   }
 }
 
-/** Who answers for the address of a real server that fails. */
+/** For the address of each failing real server, the hosts that answer ARP or NDP for it. */
 type Owners = ReadonlyMap<string, AddressOwner>
 
 interface AddressOwner {
   readonly macs: readonly string[]
-  /** It answers ARP requests to everybody, but none to its MAC address. */
+  /** True if the host answers broadcast ARP requests, but none sent to its MAC address. */
   readonly isMisdelivered?: boolean
-  /** It answers ARP, but no ping. An overloaded service would not stop that. */
+  /** True if the host answers ARP, but no ping. An overloaded service would not stop that. */
   readonly ignoresPing?: boolean
 }
 
-/** ARP requests need a second. If more real servers fail, their hosts are hardly the cause. */
+/**
+ * The maximum number of addresses to probe. ARP requests need a second.
+ * If more real servers fail, their hosts are hardly the cause.
+ */
 const limit = 8
 /** Milliseconds that the requests and the rest of the check need. */
 const needed = 3_000
@@ -236,7 +239,11 @@ export async function findOwners(
   ])
 }
 
-/** After the first answer, the arping of iputils and BusyBox send their requests to the MAC address. No filter of IP drops them. */
+/**
+ * True if a host answers only the broadcast request of arping.
+ * After the first reply, the arping of iputils and BusyBox send their requests to the MAC address.
+ * No IP firewall drops them.
+ */
 async function missesUnicast(
   { address, device }: Neighbour,
   probes: Probes,

@@ -1,3 +1,8 @@
+/**
+ * Uses the connections that the IPVS sync daemon copies to find real servers that fail here, but serve clients of the other
+ * director.
+ */
+
 import { type Deadline, remaining } from '@lvs/plugin'
 import { type Connection, formatPlace, keyOf } from '#parsers/ipvs/connections.ts'
 import { readConnections } from '#probe/host/ipvs.ts'
@@ -6,12 +11,12 @@ import type { Probes } from '#probe/probes.ts'
 import type { CheckCandidate } from './choose-checks.ts'
 import { type CheckAnswer, isUnreached } from './contradiction.ts'
 
-/** A single new connection may be an old one that was idle. */
+/** The minimum number of new connections that proves anything. A single one may be an old one that was idle. */
 const enough = 2
-/** Fewer connections than these are all that the director has. */
+/** A list with fewer connections than this is complete. */
 const whole = 5_000
 
-/** The connections of the other director, if real servers are down here. The sync daemons of IPVS copy them. */
+/** Reads the connections of the other director, if real servers are down here. The sync daemons of IPVS copy them. */
 export async function readCopies(
   candidates: readonly CheckCandidate[],
   pid: number | undefined,
@@ -23,8 +28,8 @@ export async function readCopies(
 }
 
 /**
- * The hosts that answer clients of the other director: clients have opened connections to them between the two readings. IPVS copies
- * a connection only after the client has confirmed the answer of the real server.
+ * Returns the hosts that serve clients of the other director: clients have opened connections to them between the two
+ * readings. IPVS copies a connection only after the client has acknowledged the reply of the real server.
  */
 function findAnswering(before: readonly Connection[], after: readonly Connection[]): ReadonlySet<string> {
   const known = new Set(before.map(keyOf))
@@ -37,7 +42,7 @@ function findAnswering(before: readonly Connection[], after: readonly Connection
 /** Seconds to wait for a client of the other director, if no real server answers this one. */
 const waitingForClients = 4
 
-/** The silent real servers that answer clients of the other director. */
+/** Returns the real servers that are silent here, but serve clients of the other director. */
 export async function findReached(
   answers: readonly CheckAnswer[],
   before: readonly Connection[],

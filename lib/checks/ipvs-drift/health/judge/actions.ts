@@ -10,7 +10,8 @@ import { adviseCorrection } from './blame.ts'
 import { isOwnFault, isPassing } from './reasons.ts'
 
 /**
- * For real servers that are down. Only the first one is to be looked at: the others mostly have the same cause.
+ * Returns the hint for real servers that are down.
+ * It only covers the first one, because the others mostly have the same cause.
  * @param canRepair commands may change the table: it is that of this host, and no error hides what belongs there
  */
 export function adviseDown(down: readonly ServerInService[], canRepair: boolean): Hint | undefined {
@@ -51,7 +52,10 @@ export function adviseDown(down: readonly ServerInService[], canRepair: boolean)
   return [runAfter(`Set a weight above 0 at ${place}, then`, daemon.reload)]
 }
 
-/** The kernel cannot copy connections that change their family (ip_vs_genl_set_cmd in ip_vs_ctl.c). */
+/**
+ * True for a real server of the other address family while a sync daemon is configured.
+ * The kernel cannot copy connections that change their family (ip_vs_genl_set_cmd in ip_vs_ctl.c).
+ */
 function isRefusedWithSync({ drift: { expected }, pair }: ServerInService): boolean {
   return expected.isSynced && pair.expected.real.family !== expected.service.family
 }
@@ -60,7 +64,7 @@ function enableServer({ drift, pair: { expected } }: ServerInService): string {
   return putServer('-e', drift.expected.service, expected.name, expected.real)
 }
 
-/** What to do about a health check that was repeated and fails here, too. */
+/** Returns the hint for a health check that was repeated and fails here, too. */
 function adviseCause(pair: ServerPair): Hint | undefined {
   const { expected, health } = pair
   if (health?.verdict.result !== 'failed') return undefined

@@ -1,3 +1,5 @@
+/** Explains that a health check is probably wrong, if its real server serves a request like that of a client. */
+
 import { joinWords, type Phrase, plural, say } from '@lvs/plugin/text'
 import { type Action, fix } from '#core/action.ts'
 import { listPhrases } from '#core/phrase.ts'
@@ -7,8 +9,8 @@ import type { CheckDifference, ClientFact, HealthFact } from '../../facts.ts'
 import { nameServers } from '../../names.ts'
 
 /**
- * A second sentence for real servers that fail their health check, but serve a request like that of a client. It names how
- * the two differ. Empty if no such request has succeeded.
+ * Returns a second sentence for real servers that fail their health check, but serve a request like that of a client.
+ * It names how the two differ. Empty if no such request has succeeded.
  */
 export function blameCheck(pairs: readonly ServerPair[]): Phrase {
   const describe = ({ health, expected }: ServerPair) =>
@@ -64,7 +66,7 @@ function describeDifference(
   return texts[difference]
 }
 
-/** With an error on its health page, a server may report a fault that other pages do not show. */
+/** True if the health page returns a 5xx while `/` works. The server may then report a fault that other pages do not show. */
 function isUnwell({ verdict, client }: HealthFact): boolean {
   return (
     verdict.result === 'failed' &&
@@ -73,7 +75,10 @@ function isUnwell({ verdict, client }: HealthFact): boolean {
   )
 }
 
-/** Returns the one change with which the health check has passed. A mail may show only this line, so it has the evidence. */
+/**
+ * Advises the one change with which the health check has passed.
+ * A notification may show only this line, so it includes the evidence.
+ */
 export function adviseCorrection(health: HealthFact, place: string): Action | undefined {
   const { check, verdict, client } = health
   const [difference, ...others] = client?.differences ?? []

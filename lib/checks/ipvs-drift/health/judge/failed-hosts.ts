@@ -15,11 +15,11 @@ import { isPassing, listReasons, valuesOf } from './reasons.ts'
 interface FailedHost {
   readonly address: string
   readonly failures: readonly ServerInService[]
-  /** It has failed in several virtual servers. */
+  /** True if the host has failed in several virtual servers. */
   readonly isSpread: boolean
   /** The number of virtual servers that should use it. */
   readonly expectedIn: number
-  /** No virtual server uses it any more. Otherwise one of its services has failed, but not the host. */
+  /** True if no virtual server uses the host any more. Otherwise one of its services has failed, but not the host. */
   readonly isDown: boolean
 }
 
@@ -83,7 +83,11 @@ export function judgeHosts(
   })
 }
 
-/** keepalived always uses a real server without health checks. A lost quorum also withdraws a twin that works. */
+/**
+ * True if this entry suggests that its host runs.
+ * Being up only counts with health checks, because keepalived always uses a real server without them.
+ * A lost quorum also withdraws a working real server that is the sorry server too.
+ */
 function mayBeRunning({ drift, pair }: ServerInService): boolean {
   if (drift.twin === 'sorry server' && drift.sorry?.address === hostOf(pair)) return true
   if (pair.status === 'standby') return true

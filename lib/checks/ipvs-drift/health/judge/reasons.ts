@@ -1,3 +1,5 @@
+/** Attaches the results of repeated health checks to their real servers, and describes why they fail. */
+
 import { count, joinPhrases, type Phrase, plural, say } from '@lvs/plugin/text'
 import { parseEndpoint } from '#core/endpoint.ts'
 import { groupAlike } from '#core/group-alike.ts'
@@ -46,7 +48,10 @@ function addressOf({ server }: HealthFact): string {
   return parseEndpoint(server)?.host ?? server
 }
 
-/** A proven cause rules out a mistake in the health check, and a passed check rules out that the host is down. */
+/**
+ * Refines a failed health check.
+ * A proven cause rules out a mistake in the health check, and another passed check rules out that the host is down.
+ */
 function weigh(fact: HealthFact, running: ReadonlySet<string>): HealthFact {
   if (fact.verdict.result !== 'failed') return fact
   if (isProven(fact.verdict.cause)) return { ...fact, client: undefined }
@@ -61,7 +66,7 @@ export function isPassing({ health }: ServerPair): boolean {
   return health?.verdict.result === 'passed'
 }
 
-/** This host cannot connect: its packet filter, its routes or its ports. */
+/** True if this host is why the connection fails: its firewall, its routes or its ports. */
 export function isOwnFault(pair: ServerPair): boolean {
   return failureOf(pair)?.kind === 'denied'
 }
@@ -92,7 +97,7 @@ function groupByReason(pairs: readonly ServerPair[]): [FailureReason, readonly S
   })
 }
 
-/** The one reason why all of them fail; undefined if there are several, or if one is unknown. */
+/** Returns the one reason why all these real servers fail; undefined if there are several, or if one is unknown. */
 export function findCommonReason(pairs: readonly ServerPair[]): FailureReason | undefined {
   const [[reason, same] = []] = groupByReason(pairs)
   return same?.length === pairs.length ? reason : undefined
@@ -131,7 +136,10 @@ export function describeReason(
     : say`${text} ${preposition} ${servers}${rest}`
 }
 
-/** The first reasons of several health checks; undefined if none is known. If this host cannot connect, that explains the others. */
+/**
+ * Lists the first reasons of several health checks; undefined if none is known.
+ * If this host cannot connect, that explains the others.
+ */
 export function listReasons(pairs: readonly ServerPair[]): Phrase | undefined {
   const own = pairs.find(isOwnFault)
   const reasons = groupByReason(own === undefined ? pairs : [own]).map(([reason]) => describeReason(reason))

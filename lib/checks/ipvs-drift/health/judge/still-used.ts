@@ -45,7 +45,7 @@ export function judgeIgnored(services: readonly ServiceDrift[]): Finding[] {
   ]
 }
 
-/** keepalived checks so rarely that the check cannot wait for it. */
+/** Judges the failing real servers that keepalived checks so rarely that this check cannot wait for their removal. */
 function judgeEarly(failed: readonly ServerInService[]): Finding[] {
   const pairs = failed.map(({ pair }) => pair)
   const needs = pairs[0]?.health?.needs

@@ -8,7 +8,10 @@ import type { ConfigFiles } from '#parsers/keepalived/sources.ts'
 import type { Process, Statement, Tree } from '#parsers/keepalived/tree.ts'
 import type { ExpectedFacts } from '../../facts.ts'
 
-/** What keepalived makes of the files. concealChecks() removes what users should not send to others. */
+/**
+ * Returns what keepalived should put into the table, from its parsed files. concealChecks() removes what users should not
+ * send to others.
+ */
 export function readExpected(configFiles: ConfigFiles, { read, diagnostics }: Config): ExpectedFacts {
   const { sources, configId } = configFiles
   const { nftablesIpvsStart, netNamespace, ipvsNamespace, instance } = read.model.global
@@ -33,7 +36,7 @@ export function readExpected(configFiles: ConfigFiles, { read, diagnostics }: Co
   }
 }
 
-/** The command line of a MISC_CHECK and the path of a URL may contain a password. */
+/** Removes the requests from the health checks. The command line of a MISC_CHECK and the path of a URL may contain a password. */
 export function concealChecks(server: VirtualServer): VirtualServer {
   const realServers = server.realServers.map(real => ({
     ...real,

@@ -85,7 +85,7 @@ async function mayRunIpvsadm(probes: Probes): Promise<boolean> {
 /** The part of the time that ipvsadm gets, if the check can do without it. */
 const detailShare = 0.2
 
-/** The words before ipvsadm that lead into the network namespace of the table. */
+/** Returns the command prefix that runs ipvsadm in the network namespace of the table. */
 async function findEntrance(
   namespace: string | undefined,
   pid: number | undefined,
@@ -103,11 +103,11 @@ function offerProc(problem: Failure, isApart: boolean): Failure {
 }
 
 interface TablePlace {
-  /** The process in whose network namespace it is. */
+  /** The process in whose network namespace the table is. */
   readonly pid?: number
   /** The name of the network namespace, if ipvsadm has to enter it. */
   readonly namespace?: string
-  /** The table of the check's own network namespace is certainly another one. */
+  /** True if the table is certainly not that of the check's own network namespace. */
   readonly isElsewhere: boolean
 }
 
@@ -137,8 +137,9 @@ async function findPlace(
 }
 
 /**
- * With net_namespace_ipvs, keepalived itself is not in the network namespace of its table: no process leads there. Either
- * the check runs in it, or ipvsadm enters it as root.
+ * Locates a table in the namespace of net_namespace_ipvs.
+ * keepalived itself is not in that namespace, so no process leads there.
+ * Either the check runs in it, or ipvsadm enters it as root.
  */
 async function findApart(namespace: string, mayAsk: boolean, probes: Probes): Promise<Outcome<TablePlace>> {
   if (await isInNamespace(namespace, probes)) return success({ isElsewhere: false })
@@ -195,8 +196,8 @@ function addSaved(table: TableFacts, { services: saved }: Table): TableFacts {
 }
 
 /**
- * Adds what `ipvsadm -Sn` lacks: the thresholds, and what the file sets for the whole of IPVS.
- * @param enter the words before ipvsadm that lead into the network namespace of the table
+ * Adds what `ipvsadm -Sn` lacks: the thresholds, and the global IPVS settings that the file sets.
+ * @param enter the command prefix that runs ipvsadm in the network namespace of the table
  */
 async function addLimits(
   table: TableFacts,

@@ -1,4 +1,4 @@
-/** What the table should contain if keepalived does not fill it. */
+/** Works out what the IPVS table should contain if keepalived does not fill it: from a rules file, or from the table itself. */
 
 import type { Deadline } from '@lvs/plugin'
 import { fix, orElse } from '#core/action.ts'
@@ -26,7 +26,10 @@ export function expectServers(virtualServers: readonly VirtualServer[], origin: 
   return { configId: '', conditional: false, files: [], global, virtualServers, errors: [], origin }
 }
 
-/** @param others what is expected of the entries of the table, if the file is not complete */
+/**
+ * Returns what a rules file expects.
+ * @param others what is expected of the entries of the table, if the file is not complete
+ */
 export function expectRules(
   { virtualServers, ...file }: RulesFile,
   others: readonly VirtualServer[] = [],
@@ -37,7 +40,7 @@ export function expectRules(
   return { ...expectServers([...virtualServers, ...rest], 'rules file'), files: [file.path], faultyRules }
 }
 
-/** Each entry is expected as it is, and needs a usable real server. */
+/** Expects each entry as it is. Each still needs a usable real server. */
 function expectEntries(entries: readonly TableService[], { from }: TableFacts): ExpectedFacts {
   return expectServers(
     entries.map(each => toVirtualServer(each, 'table', from)),
@@ -45,7 +48,7 @@ function expectEntries(entries: readonly TableService[], { from }: TableFacts): 
   )
 }
 
-/** For --table-only: all entries but those of Kubernetes. */
+/** Expects all entries of the table but those of Kubernetes, for --table-only. */
 export async function expectTable(
   table: TableFacts,
   probes: Probes,
@@ -58,7 +61,7 @@ export async function expectTable(
   )
 }
 
-/** The rules file that the boot loads, or else the table alone. A file that is not understood must not hide an outage. */
+/** Expects the rules file that the boot loads, or else the table alone. A file that is not understood must not hide an outage. */
 export async function expectOthers(
   table: TableFacts,
   director: DirectorSetup,
@@ -79,7 +82,10 @@ export async function expectOthers(
   return { ...expected, faultyRules: { ...rules, hint } }
 }
 
-/** Somebody may remove a real server on purpose. So those that have left only count if no other one remains. */
+/**
+ * Returns the entries that are in the table at this moment.
+ * Somebody may remove a real server on purpose, so those that have left only count if no other one remains.
+ */
 function selectPresent(known: readonly KnownEntry[], now: number): KnownEntry[] {
   return known
     .filter(({ seen }) => seen === now)
@@ -89,7 +95,10 @@ function selectPresent(known: readonly KnownEntry[], now: number): KnownEntry[] 
     })
 }
 
-/** An empty table is an outage if clients still arrive here. A standby of Pacemaker has neither the table nor the VIPs. */
+/**
+ * Returns the used entries that an empty table has lost, if their VIPs are still on this host.
+ * A standby of Pacemaker has neither the table nor the VIPs.
+ */
 async function selectLost(known: readonly KnownEntry[], probes: Probes): Promise<KnownEntry[]> {
   const vipOf = ({ service }: KnownEntry): string => (service.kind === 'address' ? service.address : '')
   const used: KnownEntry[] = known.filter(each => each.isUsed && vipOf(each) !== '')
@@ -97,7 +106,7 @@ async function selectLost(known: readonly KnownEntry[], probes: Probes): Promise
   return used.filter(each => held.has(vipOf(each)))
 }
 
-/** A script of keepalived.conf runs ipvsadm for these entries of the table, so they are there on purpose. */
+/** Adds the entries of the table for which a script of keepalived.conf runs ipvsadm. They are there on purpose. */
 export function expectScripted(
   expected: ExpectedFacts,
   table: TableFacts,
@@ -112,7 +121,7 @@ export function expectScripted(
   return { ...expected, virtualServers: [...expected.virtualServers, ...scripted] }
 }
 
-/** keepalived.conf is missing, but the table has virtual servers. */
+/** Suggests --no-keepalived if keepalived.conf is missing, but the table has virtual servers. */
 export async function offerTable(
   unread: Failure,
   { origin }: ConfigLocation,

@@ -68,7 +68,7 @@ function findOutage(drift: ServiceDrift): OutageKind | undefined {
   return pairs.length === 0 || hasQuorum(drift) ? undefined : 'quorum-lost'
 }
 
-/** Its health checks wait for its VIP, which is on another host. */
+/** True if the health checks of a virtual server wait for its VIP, which is on another host. */
 export function isSuspended({ pairs }: ServiceDrift): boolean {
   return pairs.some(({ status }) => status === 'suspended')
 }
@@ -79,7 +79,8 @@ function findDown({ pairs }: ServiceDrift): ServerPair[] {
 }
 
 /**
- * Outages with the same cause are one finding. It names the real servers that are down, so that they need none themselves.
+ * Reports outages, those with the same cause as one finding.
+ * It names the real servers that are down, so that they need none themselves.
  * @param hosts those that are down, which sentences name instead of their ports
  * @param canRepair commands may change the table
  */
@@ -106,7 +107,7 @@ export function judgeOutages(
   })
 }
 
-/** If several hosts are down, they often have the same cause. */
+/** Returns a key that is equal for outages with the same cause. If several hosts are down, they often have the same cause. */
 function causeOf([drift, kind]: Outage, hosts: FailedHosts): string {
   const reason = findCommonReason(findDown(drift))
   if (reason !== undefined) return JSON.stringify(reason)
@@ -152,7 +153,7 @@ function reportOutages(same: NonEmpty<Outage>, hosts: FailedHosts, canRepair: bo
   })
 }
 
-/** Real servers that are not configured get clients too, but nothing checks them. */
+/** Returns the impact on clients. Real servers that are not configured get clients too, but nothing checks them. */
 function findImpact(drifts: readonly ServiceDrift[]): Impact {
   const empty = drifts.filter(drift => totalWeight(drift) === 0)
   if (empty.length === 0) return 'nothing yet'
@@ -177,7 +178,7 @@ function describeOutage(drift: ServiceDrift, kind: OutageKind, hosts: FailedHost
   return say`${name} is served by its sorry server ${sorry}${quorum}${reason ?? ', although all real servers are up'}`
 }
 
-/** The table may have usable real servers that keepalived.conf lacks. */
+/** Describes the lack of real servers. The table may have usable ones that keepalived.conf lacks. */
 function describeLack(drifts: readonly ServiceDrift[]): string {
   const hasOthers: boolean = drifts.some(({ strays }) => strays.some(({ weight }) => weight > 0))
   return hasOthers ? 'none of the configured real servers in use' : 'no usable real server'

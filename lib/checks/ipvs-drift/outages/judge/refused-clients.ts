@@ -20,8 +20,9 @@ interface RefusingService {
 }
 
 /**
- * A scheduler that hashes client addresses still sends clients to a real server of weight 0, and the kernel refuses them,
- * unless its fallback flag is set (ip_vs_sh_get and ip_vs_mh_get in net/netfilter/ipvs). Other clients notice nothing.
+ * Reports virtual servers that refuse some clients. A scheduler that hashes client addresses still sends clients to a real
+ * server of weight 0, and the kernel refuses them, unless its fallback flag is set (ip_vs_sh_get and ip_vs_mh_get in
+ * net/netfilter/ipvs). Other clients notice nothing.
  */
 export function judgeRefusals(services: readonly ServiceDrift[]): Finding[] {
   const refusals = services.flatMap(drift => findRefusal(drift) ?? [])

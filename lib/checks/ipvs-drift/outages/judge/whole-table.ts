@@ -48,7 +48,7 @@ function targetOf(service: Service): string {
   return service.kind === 'fwmark' ? nameService(service) : service.address
 }
 
-/** An empty table is one problem, however many virtual servers are missing. */
+/** Reports an empty table as one problem, however many virtual servers are missing. */
 export function judgeEmpty(services: readonly ServiceDrift[], table: TableFacts, config: string): Finding {
   const only = services.length === 1 ? services[0]?.expected : undefined
   const expected =

@@ -1,3 +1,8 @@
+/**
+ * Finds the instances, VIPs, services, real servers and trackers that each diagnostic of keepalived.conf concerns, from the
+ * blocks around its line.
+ */
+
 import type { About } from '#core/finding.ts'
 import { listLimit } from '#core/finding.ts'
 import type { Mark } from '#core/mark.ts'
@@ -11,7 +16,7 @@ import { readSocketAddress } from '#parsers/keepalived/values/address.ts'
 import { rules } from '../../rules.ts'
 import type { ConfigDiagnostic } from '../facts.ts'
 
-/** For all lists together. The worst problems come first, so they keep theirs. */
+/** The maximum number of names in all lists together. The worst problems come first, so they keep theirs. */
 const totalLimit = 16 * listLimit
 
 /** The things that a block or a line defines. */
@@ -53,7 +58,7 @@ export function addAbout(
   })
 }
 
-/** Its own place and the related ones. */
+/** Returns the position of a diagnostic and its related positions. */
 export function listMarks({ mark, related = [] }: ConfigDiagnostic): Mark[] {
   return [mark ?? [], related.map(each => each.mark)].flat()
 }
@@ -62,7 +67,7 @@ function listAffected(diagnostic: ConfigDiagnostic): readonly Mark[] {
   return 'leavesBlock' in rules[diagnostic.rule] ? [] : (diagnostic.affected ?? listMarks(diagnostic))
 }
 
-/** The marks of the model are those of the words in the trees. */
+/** Indexes the objects of the model by their marks. These are the same marks as those of the words in the syntax trees. */
 function indexModel({ instances, syncGroups, virtualServers }: Model, known: Map<Mark, Defined>): void {
   const define = (members: readonly VrrpInstance[]) => ({
     instances: members,
@@ -99,7 +104,7 @@ function findDefined(nesting: Nesting, known: ReadonlyMap<Mark, Defined>): Defin
   return outermost.keyword === 'virtual_server' ? readIgnoredServer(outermost) : {}
 }
 
-/** The model lacks the virtual servers that keepalived ignores. */
+/** Reads a virtual server that keepalived ignores from its statement, because the model lacks it. */
 function readIgnoredServer({ words: [{ mark }, address, port], block }: Statement): Defined {
   const place = address && readSocketAddress(address, port)
   if (place === undefined || 'refused' in place) return {}
@@ -112,7 +117,7 @@ function readIgnoredServer({ words: [{ mark }, address, port], block }: Statemen
 }
 
 function listNames(all: readonly Defined[], budget: { names: number }): About {
-  /** A block without such a list concerns all of these things, so the whole problem does. */
+  /** Lists the names of one kind. If a block has none, it concerns all of that kind, and so does the whole problem. */
   const list = <Key extends keyof Defined>(
     key: Key,
     name: (things: NonNullable<Defined[Key]>) => IteratorObject<string>,
@@ -137,7 +142,7 @@ function listNames(all: readonly Defined[], budget: { names: number }): About {
   }
 }
 
-/** The trees contain only keywords that keepalived knows, so none of them is a secret. */
+/** Returns the keyword at a position. The trees contain only keywords that keepalived knows, so none of them is a secret. */
 function findKeyword({ line, column }: Mark, nestings: readonly Nesting[]): Values | undefined {
   const found = nestings.find(each =>
     each.at(-1)?.words.some(({ mark }) => mark.line === line && mark.column === column),

@@ -1,3 +1,5 @@
+/** Converts the diagnostics of a keepalived.conf to facts without secrets, each with its source lines and its hint. */
+
 import { severity } from '@lvs/plugin'
 import { addPlace, blameLookalike, count, formatPhrase, nearest, toAscii } from '@lvs/plugin/text'
 import { fix, rollOut } from '#core/action.ts'
@@ -14,14 +16,14 @@ import { addAbout, indexNestings, listMarks } from './about.ts'
 import type { CheckedConfig } from './unknown-files.ts'
 import { isVersionUnknown } from './version.ts'
 
-/** Nobody reads more. The others are counted. */
+/** The maximum number of remarks. Nobody reads more, so the others are only counted. */
 const remarkLimit = 300
-/** A lost brace has as many places as the lines that it swallows. */
+/** The maximum number of related places to show. A lost brace has as many as the lines that it swallows. */
 const placeLimit = 6
 /** The rules for a file or a user that does not exist. Their hints would repeat a pasted character. */
 const ofMissingFile = /^(?:script-(?:user-)?missing|include-(?:missing|no))/
 
-/** The facts of a configuration. `more` are problems that the file alone does not show. */
+/** Returns the facts of a configuration. `more` are problems that the file alone does not show. */
 export function toReading(
   { files, read, diagnostics }: CheckedConfig,
   more: readonly ConfigDiagnostic[],
@@ -40,7 +42,7 @@ export function toReading(
   }
 }
 
-/** The worst problems with their lines, in the order they were found; the others by their number. */
+/** Returns the worst problems with their lines, in the order they were found, and the number of the others. */
 export function toRemarks(
   diagnostics: readonly ConfigDiagnostic[],
   configs: readonly Pick<Config, 'files' | 'read'>[],
@@ -71,9 +73,7 @@ function toRemark(diagnostic: ConfigDiagnostic, lines: Lines): Remark {
   return { rule, text, mark, hint: pasted ? [fix(`Its name ${pasted}`)] : hint, about, values, details }
 }
 
-/** Finds the fixes that change a value on which the directors must agree, and adds the order for them. */
-
-/** If the directors differ in one of these, they reject or miss the adverts of each other. */
+/** The keywords on which the directors must agree. If they differ in one, they reject or miss the adverts of each other. */
 export const agreedKeywords: readonly string[] = [
   ...['virtual_router_id', 'advert_int', 'version', 'vrrp_version', 'virtual_ipaddress'],
   ...['authentication', 'auth_type', 'auth_pass', 'auth_hmac'],
@@ -81,7 +81,7 @@ export const agreedKeywords: readonly string[] = [
   ...['v3_checksum_as_v2', 'old_unicast_checksum', 'vrrp_strict', 'strict_mode'],
 ]
 
-/** keepalived reads no more of a line. */
+/** The maximum line length that keepalived reads. */
 const maxLineBytes = 1_024
 
 /** The fixes of these rules change the adverts, whichever line they point to. */
@@ -95,7 +95,10 @@ const exempt: readonly ConfigRuleId[] = [
   ...(['hmac-upgrade', 'hmac-ipv6', 'vrrp-stops'] as const),
 ]
 
-/** A mistake counts if it is in the line or the block of an agreed keyword. So a new rule is covered by default. */
+/**
+ * Adds `rollOut` to each fix that changes a value on which the directors must agree.
+ * A mistake counts if it is in the line or the block of such a keyword, so a new rule is covered by default.
+ */
 function addRollout(
   diagnostics: readonly ConfigDiagnostic[],
   configs: readonly Pick<Config, 'read'>[],
@@ -120,7 +123,7 @@ function addRollout(
   })
 }
 
-/** A lost brace may have thousands of related places. */
+/** Returns the first places of a diagnostic. A lost brace may have thousands. */
 function listPlaces(diagnostic: ConfigDiagnostic): Mark[] {
   return listMarks(diagnostic).slice(0, 50)
 }

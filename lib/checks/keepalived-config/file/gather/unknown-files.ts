@@ -1,3 +1,5 @@
+/** Drops the diagnostics that may be false because a part of the configuration is unknown, such as an unreadable include. */
+
 import { quote } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import type { Config } from '#parsers/keepalived/read-config.ts'
@@ -9,7 +11,7 @@ export interface CheckedConfig extends Omit<Config, 'diagnostics'> {
   readonly diagnostics: readonly ConfigDiagnostic[]
 }
 
-/** The content of a file is unknown: anything may be defined there. */
+/** The rules which mean that the content of a file is unknown. Anything may be defined there. */
 const ofUnknownFiles: ReadonlySet<ConfigRuleId> = new Set([
   'include-unreadable',
   'include-not-copied',
@@ -17,7 +19,7 @@ const ofUnknownFiles: ReadonlySet<ConfigRuleId> = new Set([
   'too-much',
 ])
 
-/** Problems with something that is missing. It may be in a file that the check does not know. */
+/** The rules for something that is missing. It may be in a file that the check does not know. */
 const ofAbsence: ReadonlySet<ConfigRuleId> = new Set([
   'empty-configuration',
   'empty-group',
@@ -58,7 +60,10 @@ export function allowForUnknownFiles(config: Config, isCopy: boolean): CheckedCo
     : { ...config, diagnostics }
 }
 
-/** If the check stops reading inside a block, this block only seems to lack its brace and its other lines. */
+/**
+ * Removes the diagnostics of a block inside which the check has stopped reading.
+ * That block only seems to lack its brace and its other lines.
+ */
 function withoutCutBlock(diagnostics: readonly ConfigDiagnostic[]): readonly ConfigDiagnostic[] {
   if (!diagnostics.some(({ rule }) => rule === 'too-much')) return diagnostics
   const open = diagnostics.flatMap(({ rule, mark }) => (rule === 'missing-brace' && mark ? [mark] : []))

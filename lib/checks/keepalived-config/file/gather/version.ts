@@ -15,7 +15,10 @@ import { failure } from '#probe/outcome.ts'
 import { stateOf } from '../../rules.ts'
 import { allowForUnknownFiles, type CheckedConfig } from './unknown-files.ts'
 
-/** Only this check reports a version that it does not know, so `lvs-checks status` shows it once. */
+/**
+ * Notes a gap if the check does not know the version of keepalived.
+ * Only this check does so, so that `lvs-checks status` shows it once.
+ */
 export function noteUnknownVersion(files: ConfigFiles, isContained: boolean, probes: Noting): void {
   if (!isVersionUnknown(files)) return
   const { version } = files
@@ -34,12 +37,15 @@ export function noteUnknownVersion(files: ConfigFiles, isContained: boolean, pro
   noteGap(`keywords of keepalived ${version}`, failure('malformed', text, [hint]), probes)
 }
 
-/** A copy, and a host without keepalived, have no version that could be unknown. */
+/**
+ * True if the version of keepalived is unreadable or not known to the check.
+ * False for a copy and for a host without keepalived, which have no version.
+ */
 export function isVersionUnknown({ version, isVersionUnreadable }: ConfigFiles): boolean {
   return version === unknownVersion ? isVersionUnreadable === true : !isKnown(version)
 }
 
-/** Each version costs one more pass through the files. */
+/** The maximum size of a configuration that is tried with other versions. Each version costs one more pass through the files. */
 const maxLines = 2_000
 
 /**

@@ -31,8 +31,8 @@ export function otherUserOf(model: Model): string | undefined {
 }
 
 /**
- * Users and groups that do not exist. keepalived runs none of their scripts: it removes a vrrp_script and a
- * MISC_CHECK, and ignores a notify script. Each name is reported once.
+ * Reports users and groups that do not exist, each name once.
+ * keepalived runs none of their scripts: it removes a vrrp_script and a MISC_CHECK, and ignores a notify script.
  */
 export async function lintAccounts(model: Model, has: HasAccount): Promise<HostDiagnostic[]> {
   const { global } = model
@@ -91,7 +91,7 @@ function suggestAccount(noun: 'user' | 'group', name: string): Action {
   return isName(name) ? fix(`${correct}, or create it`, `${command} ${name}`) : fix(correct)
 }
 
-/** Names that are safe in a command. */
+/** True if a name is safe in a command. */
 function isName(name: string): boolean {
   return /^[A-Za-z_][\w.@-]*\$?$/.test(name)
 }
@@ -99,8 +99,8 @@ function isName(name: string): boolean {
 const fileLimit = 64 * 1024 * 1024
 
 /**
- * Looks into /etc/passwd and /etc/group first. Only if a name is in neither, it asks getent(1), which also knows the
- * accounts of a directory.
+ * Returns a function that tests whether an account exists. It reads /etc/passwd and /etc/group first.
+ * Only for a name that is not there does it run getent(1), which also knows the accounts of a directory service.
  */
 export function accountsOf(probes: Probes, deadline: Deadline): HasAccount {
   const files = new Map<AccountFile, Promise<Outcome<ReadonlySet<string>>>>()
@@ -123,7 +123,7 @@ async function readNames(table: AccountFile, probes: Probes): Promise<Outcome<Re
   return rows.ok ? success(new Set(rows.value.flatMap(([name = '']) => (name === '' ? [] : name)))) : rows
 }
 
-/** passwd(5), group(5): a line for each, with colons between its fields. */
+/** Reads the rows of passwd(5) or group(5): one line for each account, with colons between its fields. */
 async function readRows(
   table: AccountFile,
   probes: Probes,

@@ -21,7 +21,7 @@ export type FilePlace = 'host' | 'stopped container' | (string & {})
 
 const containerGap = 'scripts and users in the container'
 
-/** The scripts, users and key files of a configuration, as its keepalived sees them. */
+/** Checks the scripts, users and key files of a configuration, as its keepalived sees them. */
 export async function lintFiles(
   model: Model,
   place: FilePlace,
@@ -56,7 +56,7 @@ export async function lintFiles(
   }))
 }
 
-/** A file that no keepalived uses may be for the host or for the container. Only the problems of both are certain. */
+/** Keeps the problems that exist both in the container and on the host. A file that no keepalived uses may be for either. */
 export function keepCertain(
   inContainer: readonly HostDiagnostic[],
   onHost: readonly HostDiagnostic[],
@@ -102,8 +102,9 @@ function describeOnce(probes: Probes): DescribeFile {
 const [smallest, largest] = [32, 138]
 
 /**
- * Files with keys of auth_hmac that keepalived cannot use. Only their attributes matter here. If this user may not see
- * a file, that is as it should be. No message contains a path: somebody may have written the key there.
+ * Reports the key files of auth_hmac that keepalived cannot use. Only their attributes matter here.
+ * If this user may not see a file, that is as it should be.
+ * No message contains a path: somebody may have written the key there.
  */
 async function lintKeyFiles({ instances }: Model, describeFile: DescribeFile): Promise<HostDiagnostic[]> {
   const found = instances.flatMap(({ name, hmac }) =>
@@ -147,8 +148,8 @@ interface Powers {
 }
 
 /**
- * Programs that keepalived runs as root, although another user can change them. With enable_script_security it refuses
- * them itself.
+ * Reports programs that keepalived runs as root, although another user can change them.
+ * With enable_script_security, it refuses them itself.
  */
 export async function lintSecurity(
   model: Model,
@@ -196,8 +197,9 @@ async function findReallyChangeable(
 const interpreters = /^(?:env|sudo|(?:ba|da|k|z)?sh|(?:python|perl|php|ruby|lua|node)[\d.]*)$/
 
 /**
- * The files that a script line runs: `killall -0 haproxy` is /usr/bin/killall, and `sh -c '/opt/check web'` runs
- * /opt/check too. An executable file in an argument counts as a program.
+ * Returns the files that a script line runs:
+ * `killall -0 haproxy` is /usr/bin/killall, and `sh -c '/opt/check web'` runs /opt/check too.
+ * An executable file in an argument counts as a program.
  */
 async function findPrograms(
   { words: [program = '', ...rest] }: Script,

@@ -16,7 +16,10 @@ import type { HostDiagnostic } from '../rules.ts'
 import { type FilePlace, lintFiles } from './files.ts'
 import { lintInterfaces, useCopy } from './interfaces.ts'
 
-/** What the configuration names, but this host does not have. With --copy it belongs to another host. */
+/**
+ * Reports what the configuration names, but this host does not have.
+ * With --copy, the file belongs to another host, so this one is not examined.
+ */
 export async function lintHost(
   model: Model,
   { copy }: ConfigGiven,
@@ -36,15 +39,16 @@ export async function lintHost(
   ]
 }
 
-/** Instances that send adverts to unicast peers: only they need the addresses of the host. */
+/** True if an instance sends adverts to unicast peers. Only such instances need the addresses of the host. */
 export function hasUnicast({ instances, global }: Model): boolean {
   return global.netNamespace === undefined && instances.some(({ unicastPeers }) => unicastPeers.length > 0)
 }
 
 /**
- * Unicast addresses that do not fit this host, as in a file copied from the other director. keepalived loads them.
- * Without its source address an instance stays in FAULT until 2.3.2. Since 2.3.3 it runs (IP_FREEBIND in vrrp.c) and becomes
- * MASTER, because no advert arrives there. If it is its own only peer, it never hears another director.
+ * Reports unicast addresses that do not fit this host, as in a file copied from the other director. keepalived loads them.
+ * Without its source address an instance stays in FAULT until 2.3.2.
+ * Since 2.3.3 it runs (IP_FREEBIND in vrrp.c) and becomes MASTER, because no advert arrives there.
+ * If it is its own only peer, it never hears another director.
  */
 export function lintUnicast({ instances }: Model, here: Outcome<readonly Interface[]>): HostDiagnostic[] {
   if (!here.ok) {
@@ -83,7 +87,7 @@ function lintInstance(
   return found
 }
 
-/** Addresses from which a director can send adverts. */
+/** Lists the addresses from which a director can send adverts. */
 function listAddresses(here: readonly Interface[]): string {
   const all = here
     .filter(({ flags }) => !flags.includes('LOOPBACK'))
@@ -94,8 +98,8 @@ function listAddresses(here: readonly Interface[]): string {
 }
 
 /**
- * Health checks that connect from an address (bindto) which only the other director has, as after copying its file. A VIP may be
- * there too: it moves.
+ * Lists the health checks with a source address (bindto).
+ * After a file is copied, only the other director may have that address. VIPs are skipped, because they move.
  */
 function listForeignSources({ instances, virtualServers, global }: Model): readonly Checker[] {
   if (global.netNamespace !== undefined || global.ipvsNamespace !== undefined) return []

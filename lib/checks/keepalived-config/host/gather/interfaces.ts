@@ -8,13 +8,13 @@ import type { HostDiagnostic } from '../rules.ts'
 
 type Names = ReadonlySet<string> | ReadonlyMap<string, unknown>
 
-/** The file may be right, but belong to another director. */
+/** The hint for a file that may be right, but belongs to another director. */
 export const useCopy = fix('For a file of another host, use --copy')
 
 /**
- * Interfaces that keepalived does not find when it reads its configuration. Its VRRP process then ends
- * (if_get_by_ifname() of vrrp_if.c), unless dynamic_interfaces lets it wait. If the instance is in a sync group, that of
- * 2.2.7 crashes again and again, and leaves its VIPs behind.
+ * Reports interfaces that keepalived does not find when it reads its configuration.
+ * Its VRRP process then ends (if_get_by_ifname() of vrrp_if.c), unless dynamic_interfaces lets it wait.
+ * If the instance is in a sync group, that of 2.2.7 crashes again and again, and leaves its VIPs behind.
  * @param here the interfaces of this host; undefined if the configuration is that of another host
  */
 export function lintInterfaces(model: Model, here: Outcome<Names> | undefined): HostDiagnostic[] {
@@ -30,7 +30,7 @@ export function lintInterfaces(model: Model, here: Outcome<Names> | undefined): 
   return [...uses.flatMap(each => lintUse(each, present, created)), ...lintSyncInterface(model, present)]
 }
 
-/** Each interface is reported once, with the other places that name it. */
+/** Checks one interface. It is reported once, with the other places that name it. */
 function lintUse(
   [{ name, by, mark }, ...others]: NonEmpty<NamedInterface>,
   present: Names | undefined,
@@ -58,7 +58,7 @@ function hintFor(present: Names): Action[] {
   return [fix(`Write an interface of this host (${names})`), useCopy]
 }
 
-/** Without this interface keepalived runs, but connections are not synchronised. */
+/** Reports a missing interface of lvs_sync_daemon. Without it keepalived runs, but connections are not synchronised. */
 function lintSyncInterface({ global: { syncDaemon } }: Model, present: Names | undefined): HostDiagnostic[] {
   if (syncDaemon === undefined || present === undefined || present.has(syncDaemon.value.interface)) return []
   const name = quote(syncDaemon.value.interface)

@@ -23,12 +23,15 @@ type FileProbes = Pick<Probes, 'describeFile' | 'readFile' | 'readFileStart'>
 /** Returns the text of a script; empty if it is unknown. */
 type ReadText = (path: string, facts: FileFacts) => Promise<string>
 
-/** A large cluster has the same MISC_CHECK for each real server, with other arguments. */
+/**
+ * The maximum number of distinct script lines to examine.
+ * A large cluster has the same MISC_CHECK for each real server, with other arguments.
+ */
 const maxScripts = 50
 const shells = /^(?:ba|da|a|k)?sh$/
 const useFile = fix('Move the commands into a file that begins with #!/bin/bash, and write its path')
 
-/** Checking scripts that work by hand, but not under keepalived. Nothing is run. */
+/** Reports check scripts that work by hand, but not under keepalived. No script is run. */
 export async function lintPitfalls(
   model: Model,
   probes: FileProbes,
@@ -64,7 +67,7 @@ export async function lintPitfalls(
   )
 }
 
-/** The pitfalls of one script, without their place. */
+/** Returns the pitfalls of one script, without their position in the configuration. */
 export async function findPitfalls(
   script: Script,
   version: string,
@@ -105,7 +108,7 @@ function lintLink(path: string, started: string): HostDiagnostic[] {
   ]
 }
 
-/** keepalived gives such a line to /bin/sh. */
+/** Reports a line with /dev/tcp or /dev/udp if /bin/sh cannot open these. keepalived gives such a line to /bin/sh. */
 async function lintSocket(describe: DescribeFile): Promise<HostDiagnostic[]> {
   const shell = await describe('/bin/sh')
   if (!shell.ok || !/\/(?:dash|busybox)$/.test(shell.value.target ?? '')) return []
@@ -114,7 +117,10 @@ async function lintSocket(describe: DescribeFile): Promise<HostDiagnostic[]> {
   return [{ rule: 'script-needs-shell', text, hint: [useFile] }]
 }
 
-/** Only a keepalived with libmagic gives a file without #! to a shell. That of Debian lacks the library. */
+/**
+ * Reports a script without #!.
+ * Only a keepalived with libmagic gives such a file to a shell, and that of Debian lacks the library.
+ */
 async function lintFirstLine(path: string, facts: FileFacts, probes: FileProbes): Promise<HostDiagnostic[]> {
   if (!lacksInterpreter(facts)) return []
   const programs = await Promise.all(installedPrograms.map(each => probes.readFileStart(each, 262_144)))
@@ -125,7 +131,10 @@ async function lintFirstLine(path: string, facts: FileFacts, probes: FileProbes)
   return [{ rule: 'script-interpreter', text, hint: [fix('Write #!/bin/sh into its first line')] }]
 }
 
-/** Only a script that ends with the signal fails for certain. These users own no service. */
+/**
+ * Reports a script that only sends the signal 0, but runs as keepalived_script or nobody. These users own no service.
+ * Only a script that ends with the signal fails for certain.
+ */
 async function lintSignal(commands: string, findUser: () => Promise<string>): Promise<HostDiagnostic[]> {
   const [only = '', more] = commands.split('\n').filter(line => !/^\s*(?:#|$)/.test(line))
   if (more !== undefined || !/^\s*(?:\S*\/)?(?:kill|killall|pkill) -0 [^|;&]*(?:&1)?$/.test(only)) return []
@@ -137,12 +146,15 @@ async function lintSignal(commands: string, findUser: () => Promise<string>): Pr
   ]
 }
 
-/** These programs have such operators themselves, or give their arguments to a shell. */
+/** The programs that have shell operators themselves, or give their arguments to a shell. */
 const readsOperators = /^(?:ssh|su|runuser|sudo|watch|find|expr|parallel)$/
-/** These programs fail if they get an operator as an argument. */
+/** The programs that fail if they get a shell operator as an argument. */
 const strict = /^(?:pgrep|pkill|killall|ps|test|curl|wget)$/
 
-/** A tolerant program works with `>/dev/null` or `|| exit 1`. */
+/**
+ * Reports shell operators in a script line, which keepalived passes as arguments.
+ * A tolerant program still works with `>/dev/null` or `|| exit 1`.
+ */
 function lintOperators(words: readonly string[], { firstLine }: FileFacts, source: string): HostDiagnostic[] {
   const name: string = baseName(words[0] ?? '')
   const isOperator = (word: string): boolean =>
@@ -172,7 +184,7 @@ function lintOperators(words: readonly string[], { firstLine }: FileFacts, sourc
 /** The shell commands that a script line runs. */
 interface ShellSource {
   readonly text: string
-  /** undefined for `sh -c`. */
+  /** The script file. undefined for `sh -c`. */
   readonly file?: string
   /** The name of its process. */
   readonly name: string

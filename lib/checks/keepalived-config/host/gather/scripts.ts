@@ -7,7 +7,7 @@ import { type DescribeFile, searchProgram } from '#probe/host/script-start.ts'
 import type { Failure } from '#probe/outcome.ts'
 import type { HostDiagnostic } from '../rules.ts'
 
-/** Scripts that keepalived cannot run. Each program is reported once, at its first place. */
+/** Reports the scripts that keepalived cannot run. Each program is reported once, at its first place. */
 export async function lintScripts(
   { scripts: all, global }: Model,
   describeFile: DescribeFile,
@@ -40,7 +40,10 @@ export async function lintScripts(
   return diagnostics
 }
 
-/** @param scripts the uses of one program */
+/**
+ * Adds the positions of the scripts to a problem.
+ * @param scripts the uses of one program
+ */
 export function atScripts(problem: HostDiagnostic, scripts: readonly Script[]): HostDiagnostic {
   const [first, ...others] = scripts
   return {
@@ -52,19 +55,25 @@ export function atScripts(problem: HostDiagnostic, scripts: readonly Script[]): 
   }
 }
 
-/** The monitoring host does not know the programs of health checks, so a prediction needs these keywords. */
+/**
+ * Lists the keywords that name these scripts.
+ * A prediction needs them, because the monitoring host does not know the programs of health checks.
+ */
 export function listKeywords(scripts: readonly Script[]): string {
   return [...new Set(scripts.map(({ keyword }) => keyword))].join(' ')
 }
 
-/** @param usesRoot whether keepalived runs it with the user or the group root */
+/**
+ * Checks whether keepalived can run a program that is given by its path.
+ * @param usesRoot whether keepalived runs it with the user or the group root
+ */
 async function lintProgram(
   program: string,
   { scriptSecurity, version }: GlobalModel,
   describeFile: DescribeFile,
   usesRoot: () => Promise<boolean>,
 ): Promise<HostDiagnostic[]> {
-  // keepalived takes these relative to a folder that is unknown here.
+  // keepalived takes these relative to a directory that is unknown here.
   if (!program.startsWith('/')) return []
   const script = `script ${quote(program)}`
   const found = await describeFile(program)
@@ -96,7 +105,7 @@ async function lintProgram(
   return [...problems, { rule: 'script-insecure', text, hint: [restrictToRoot(program, first)] }]
 }
 
-/** How to let only root change a program. Folders such as /home/alice must keep their owner. */
+/** Returns the fix that lets only root change a program. Directories such as /home/alice must keep their owner. */
 export function restrictToRoot(program: string, { path }: Changeable): Action {
   const mayBelongToRoot = path === program || /^\/(?:etc|opt|usr)\//.test(path)
   return mayBelongToRoot

@@ -17,7 +17,10 @@ import { compareInstances } from './instances.ts'
 type Global = DescribedModel['global']
 type SyncDaemon = NonNullable<Global['syncDaemon']>['value']
 
-/** Where the configurations of two directors do not fit together. Compares passwords, but never shows them. */
+/**
+ * Returns the differences between the configurations of two directors that keep them from working together.
+ * It compares passwords, but never shows them.
+ */
 export function compareModels(
   own: DescribedModel,
   peer: DescribedModel,
@@ -84,7 +87,8 @@ interface MatchedGroup extends SyncGroup {
 }
 
 /**
- * Instances that move together on one director have to move together on the other. The names of groups may differ.
+ * Compares the sync groups. Instances that move together on one director have to move together on the other.
+ * The names of groups may differ.
  * Groups of one instance have no effect, and an instance that only one director has is reported elsewhere.
  */
 function compareGroups(
@@ -141,7 +145,7 @@ function reportGroups(
   return difference('pair-sync-group', text, hint, [own?.mark, peer?.mark], values)
 }
 
-/** Those of two directors, as far as they are known. */
+/** The own addresses of the two directors, as far as they are known. */
 type Addresses = Readonly<Partial<Record<Side, readonly string[]>>>
 
 /** A service of a director: one target of a virtual server. */
@@ -183,7 +187,10 @@ function compareServers(own: DescribedModel, peer: DescribedModel, addresses: Ad
   ]
 }
 
-/** Each director has itself as a server, so the two addresses mean the same. */
+/**
+ * Replaces the address of a server in a virtual server.
+ * If each director has itself as a server, the two addresses mean the same.
+ */
 function replaceAddress(
   block: DescribedVirtualServer,
   old: string | undefined,
@@ -228,7 +235,7 @@ function compareSettings(
   })
 }
 
-/** Everything that decides how a virtual server balances, as sentences name it. */
+/** Returns all settings that decide how a virtual server balances, as the output names them. */
 function settingsOf(server: DescribedVirtualServer): Readonly<Record<string, string>> {
   const { scheduler, flags, persistence, quorum, hysteresis, onePacket, haSuspend, sorryServer } = server
   const { timeout, granularity, engine = '' } = persistence ?? {}

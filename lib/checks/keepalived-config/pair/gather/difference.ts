@@ -18,7 +18,10 @@ export function nameOf(own: DescribedInstance, peer: DescribedInstance): Phrase 
   return own.name === peer.name ? own.name : say`${own.name} (${peer.name} on ${directors.peer})`
 }
 
-/** `VI_1 has advert_int 1 on this director, but 2 on the other`. @param subject `VI_1 has` */
+/**
+ * Returns a sentence such as `VI_1 has advert_int 1 on this director, but 2 on the other`.
+ * @param subject `VI_1 has`
+ */
 export function contrast(subject: Phrase, own: Phrase | number, peer: Phrase | number): Phrase {
   return say`${subject} ${own} on ${directors.own}, but ${peer} on ${directors.other}`
 }
@@ -28,7 +31,7 @@ export function useSame(setting: string): string {
 }
 
 /**
- * A difference, with its places in both files.
+ * Builds a difference, with its places in both files.
  * @param fixes the text of each names the director that it is for
  */
 export function difference(
@@ -58,7 +61,7 @@ interface Surplus {
   readonly values?: Values
 }
 
-/** `VIP 192.0.2.10 of VI_1 is missing from the other director`. */
+/** Builds a difference such as `VIP 192.0.2.10 of VI_1 is missing from the other director`. */
 export function missing(rule: DifferenceRule, subject: Phrase, surplus: Surplus, effect = ''): Difference {
   const { has, mark, within, values } = surplus
   const lacks = opposite(has)
@@ -69,7 +72,7 @@ export function missing(rule: DifferenceRule, subject: Phrase, surplus: Surplus,
   return difference(rule, text, hint, marks, { missingFrom: lacks, ...values })
 }
 
-/** What both directors have, and what only one of them has, by key. */
+/** Matches two lists by key. Returns what both directors have, and what only one of them has. */
 export function pairUp<T>(own: readonly T[], peer: readonly T[], keyOf: (item: T) => string) {
   const ours = new Map(own.map(item => [keyOf(item), item]))
   const theirs = new Map(peer.map(item => [keyOf(item), item]))

@@ -103,7 +103,7 @@ function isSame({ files: a }: CheckedConfig, { files: b }: CheckedConfig): boole
   return own === peer && a.configId === b.configId
 }
 
-/** Clients give up before so many seconds have passed. */
+/** The longest acceptable delay of a failover, in seconds. Clients give up before that. */
 const maxDelay = 30
 
 interface FailoverFlaw {
@@ -112,7 +112,10 @@ interface FailoverFlaw {
   readonly hint: Phrase
 }
 
-/** Failures that leave the VIPs with both directors, with none, or too long with the wrong one. Each kind is reported once. */
+/**
+ * Reports failures that leave the VIPs with both directors, with none, or too long with the wrong one.
+ * Each kind is reported once.
+ */
 export function compareFailovers(trials: readonly Trial[], models: Models): Difference[] {
   const flawed = trials.flatMap(trial => {
     const flaw = findFlaw(trial)
@@ -155,7 +158,7 @@ function findFlaw(trial: Trial): FailoverFlaw | undefined {
   return { reason: 'preempt_delay', result: say`${instance} moves late, because ${waits}`, hint: fix }
 }
 
-/** Trackers whose failure on the MASTER cannot move the VIPs to the other director, each once. */
+/** Reports the trackers whose failure on the MASTER cannot move the VIPs to the other director, each once. */
 export function compareWeights(trials: readonly Trial[], models: Models): Difference[] {
   return groupAlike(trials, ({ failure }) => failure?.tracker?.name).flatMap(same => {
     const differences = same.values().map(each => report(each, models))

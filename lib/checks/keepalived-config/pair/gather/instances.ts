@@ -13,7 +13,7 @@ import {
   useSame,
 } from './difference.ts'
 
-/** Compares the two halves of one VRRP instance. */
+/** Compares one VRRP instance as the two directors configure it. */
 export function compareInstances(own: DescribedInstance, peer: DescribedInstance): Difference[] {
   const advertRule =
     own.version.value === 3 && peer.version.value === 3 ? 'pair-advert-interval-v3' : 'pair-advert-interval'
@@ -82,7 +82,7 @@ function placeOfPeers({ unicastPeers: [first], mark }: DescribedInstance): Mark 
   return first?.mark ?? mark
 }
 
-/** The address that one director sends from has to be a unicast peer of the other. */
+/** Reports a source address of one director that is not a unicast peer of the other. */
 function findStrangeSource(from: DescribedInstance, to: DescribedInstance, isOwn: boolean): Difference[] {
   const source = from.unicastSource
   const isKnown = to.unicastPeers.some(({ value }) => value === source?.value)
@@ -162,7 +162,7 @@ function compareHmac(name: Phrase, here: DescribedHmac, there: DescribedHmac): D
   )
 }
 
-/** A director with mode enforce refuses unsigned adverts. */
+/** Reports mode enforce against mode receive-only. A director with enforce refuses unsigned adverts. */
 function compareModes(name: Phrase, here: DescribedHmac, there: DescribedHmac): Difference[] {
   const modes = [here.mode, there.mode]
   if (!modes.includes('receive-only') || !modes.includes('enforce')) return []
@@ -172,7 +172,7 @@ function compareModes(name: Phrase, here: DescribedHmac, there: DescribedHmac): 
   return [difference('pair-hmac', text, hint, [here.mark, there.mark], values)]
 }
 
-/** Each director must have the key with which the other one signs. */
+/** Reports a signing key that the other director lacks. */
 function compareSigners(name: Phrase, here: DescribedHmac, there: DescribedHmac): Difference[] {
   const [isUnknownThere, isUnknownHere] = [isUnknown(here, there), isUnknown(there, here)]
   if (!isUnknownThere && !isUnknownHere) return []
@@ -195,7 +195,7 @@ function isUnknown({ mode, activeKey }: DescribedHmac, { keys }: DescribedHmac):
   return mode !== 'receive-only' && keys.every(({ id }) => id !== activeKey)
 }
 
-/** A key in a file of its own may be the same. */
+/** Reports keys with the same id but different content. A key in a separate file is skipped, because it may be the same. */
 function compareKeys(name: Phrase, here: DescribedHmac, there: DescribedHmac): Difference[] {
   const { both } = pairUp(here.keys, there.keys, ({ id }) => `${id}`)
   const signing = [here, there].flatMap(({ mode, activeKey }) => (mode === 'receive-only' ? [] : [activeKey]))
@@ -210,8 +210,8 @@ function compareKeys(name: Phrase, here: DescribedHmac, there: DescribedHmac): D
 }
 
 /**
- * When a clock is corrected, a director with `time` starts again from the new time, but one with `monotonic` never goes
- * back. Each then refuses the adverts of the other.
+ * Reports different anti_replay modes. When a clock is corrected, a director with `time` starts again from the new time, but
+ * one with `monotonic` never goes back. Each then refuses the adverts of the other.
  */
 function compareReplay(name: Phrase, here: DescribedHmac, there: DescribedHmac): Difference[] {
   if (here.antiReplay === there.antiReplay) return []

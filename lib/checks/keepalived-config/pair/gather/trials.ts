@@ -1,4 +1,4 @@
-/** Plays each single failure of two directors, as far as their files tell. */
+/** Simulates each single failure of two directors, from their configuration files alone. */
 import type { Phrase } from '@lvs/plugin/text'
 import { type Explanation, explainObstacle } from '#advice/explain-obstacle.ts'
 import type { DescribedModel } from '#parsers/keepalived/configuration.ts'
@@ -11,7 +11,7 @@ import { directors, opposite, type Side } from '../directors.ts'
 
 export type Models = Readonly<Record<Side, DescribedModel>>
 
-/** What happens to some VIPs. */
+/** One simulated failure, and what happens to the VIPs of one instance. */
 export interface Trial {
   /** Absent: both directors have started, and nothing has failed. Without a tracker, the director dies. */
   readonly failure?: { readonly side: Side; readonly tracker?: Tracked }
@@ -19,7 +19,10 @@ export interface Trial {
 }
 
 const sides = ['own', 'peer'] as const
-/** Each tracker may concern each instance. More would take seconds. */
+/**
+ * The maximum number of combinations of instances and trackers.
+ * Each tracker may concern each instance, and more would take seconds.
+ */
 export const maxWork = 20_000
 
 export function explainTrial(
@@ -30,7 +33,10 @@ export function explainTrial(
   return explainObstacle(obstacle, { ...course, trackers: failure?.tracker ? [failure.tracker] : [] }, nameOf)
 }
 
-/** Only certain results. undefined if the files are too large for this. */
+/**
+ * Simulates the start and each single failure, and returns only the certain results. undefined if the files are too large
+ * for this.
+ */
 export function playFailures(models: Models): Trial[] | undefined {
   const isTooLarge = (model: DescribedModel) =>
     model.instances.length * (listTracked({ model }).length + 4) > maxWork
@@ -52,7 +58,10 @@ export function playFailures(models: Models): Trial[] | undefined {
   )
 }
 
-/** With nopreempt or equal priorities, a director keeps the VIPs that it gets while the other one restarts. */
+/**
+ * Simulates a restart of the other director, so that `side` gets the VIPs.
+ * With nopreempt or equal priorities, it then keeps them.
+ */
 function favour(side: Side, situation: Situation): Situation {
   const director = opposite(side)
   return play(play(situation, { kind: 'stops', director }).after, { kind: 'starts', director }).after

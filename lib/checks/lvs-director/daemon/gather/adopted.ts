@@ -6,13 +6,13 @@ import { readJiffiesRate, readProcTable } from '#probe/host/ipvs.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { TableLocation } from './namespace.ts'
 
-/** With these mistakes, keepalived itself adds an entry twice. */
+/** The mistakes with which keepalived itself adds an entry twice. */
 const duplicates = ['duplicate-virtual-server', 'collapsed-real-server']
 
 /**
- * Selects the lines about existing entries that did no harm, because the virtual server is as configured. keepalived logs
- * them whenever the table has outlived it: after a kill, with --dont-release-ipvs, or after `ipvsadm --restore`.
- * If the check cannot compare the table with the configuration, it selects none.
+ * Selects the log lines about existing IPVS entries that are harmless, because the virtual server is as configured.
+ * keepalived logs them whenever the table has outlived it: after a kill, with --dont-release-ipvs, or after
+ * `ipvsadm --restore`. If the check cannot compare the table with the configuration, it selects none.
  */
 export async function selectAdopted(
   lines: readonly LogLine[],
@@ -37,7 +37,10 @@ export async function selectAdopted(
   })
 }
 
-/** A missing real server is the work of its health check. But weight 0 and a sorry server may be left from before. */
+/**
+ * True if a virtual server is as keepalived would set it up. A missing real server is the work of its health check.
+ * But weight 0 and a sorry server may be left from before.
+ */
 function hasOwnSettings(service: ServiceDrift): boolean {
   const { found, differences, strays, sorry, pairs } = service
   if (found === undefined || differences.length > 0 || strays.length > 0) return false

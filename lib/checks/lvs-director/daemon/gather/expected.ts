@@ -76,7 +76,7 @@ function describeServers(blocks: readonly VirtualServer[], withServices: boolean
   }
 }
 
-/** Adds the virtual servers that keepalived does not provide. Their way through this host needs the same settings. */
+/** Adds the virtual servers that keepalived does not provide. Their path through this host needs the same settings. */
 function addOthers(
   own: ExpectedFacts,
   others: readonly VirtualServer[],
@@ -87,7 +87,7 @@ function addOthers(
   return { ...own, ...describeServers(others, withServices), otherServers: others.length, rulesFile }
 }
 
-/** What each instance tracks. The members of a sync group change their role together, so they share everything. */
+/** Returns what each instance tracks. The members of a sync group change their role together, so they share everything. */
 function mapTracked({ instances, syncGroups }: Model) {
   const groups = new Map(
     syncGroups.flatMap(group => group.members.map(({ value }) => [value, group] as const)),
@@ -120,7 +120,10 @@ export async function findNewest(paths: readonly string[], probes: Probes): Prom
   return newest
 }
 
-/** With inhibit_on_failure, a failed real server stays in the table with weight 0, and keeps its persistent clients. */
+/**
+ * Returns the virtual server if its persistent clients may stay on a failed real server.
+ * With inhibit_on_failure, that server stays in the table with weight 0, and keeps them.
+ */
 function listLingering(block: VirtualServer) {
   const { name, persistence, realServers } = block
   const isLingering = persistence !== undefined && realServers.some(each => each.inhibitOnFailure)
@@ -138,7 +141,10 @@ function countNat(servers: readonly VirtualServer[], family: 4 | 6): number {
   })
 }
 
-/** The configuration itself is too long for the facts, and contains passwords. */
+/**
+ * The configuration that was read.
+ * Only `expected` goes into the facts: the whole configuration is too long, and contains passwords.
+ */
 interface GatheredConfig {
   readonly expected: Outcome<ExpectedFacts>
   readonly model?: Model
@@ -198,7 +204,7 @@ export async function gatherExpected(
   }
 }
 
-/** The file that keepalived uses, if it is not this one under another name. */
+/** Returns the file that keepalived uses, if it is not this one under another name. */
 export async function findOtherConfig(
   config: string,
   running: Keepalived | undefined,
@@ -215,7 +221,7 @@ export async function findOtherConfig(
   return own.ok && other.ok && own.value.inode !== other.value.inode ? given : undefined
 }
 
-/** The file of which a package manager, an editor or a person has left this copy. */
+/** Returns the file of which a package manager, an editor or a person has left this copy. */
 export async function findOriginal(config: string, probes: Probes): Promise<string | undefined> {
   const original = config.replace(/(?:\.(?:dpkg-(?:old|dist)|rpm(?:save|new|orig)|bak|old|orig)|~)$/, '')
   return original !== config && (await probes.describeFile(original)).ok ? original : undefined

@@ -3,7 +3,7 @@ import { isInNamespace, readNetwork } from '#probe/host/processes.ts'
 import type { Probes } from '#probe/probes.ts'
 
 /**
- * A process of keepalived whose /proc/PID/net shows its network namespace; undefined if that is the namespace of the
+ * Returns a process of keepalived whose /proc/PID/net shows its network namespace; undefined if that is the namespace of the
  * check.
  */
 export async function findNamespace(
@@ -17,10 +17,16 @@ export async function findNamespace(
   return network === 'other' ? pid : undefined
 }
 
-/** The same for the IPVS table. `unseen` if no process leads there, so the check would have to run in that namespace. */
+/**
+ * Where the IPVS table is: the pid of a process in its network namespace, or undefined for that of the check.
+ * `unseen` if no process leads there, so the check would have to run in that namespace.
+ */
 export type TableLocation = number | 'unseen' | undefined
 
-/** @param namespace net_namespace_ipvs: keepalived has only sockets there, no process */
+/**
+ * Finds the network namespace of the IPVS table.
+ * @param namespace net_namespace_ipvs: keepalived has only sockets there, no process
+ */
 export async function findTable(
   namespace: string | undefined,
   running: Keepalived | undefined,

@@ -46,7 +46,7 @@ export async function findSecondKeepalived(
   }
 }
 
-/** What only one keepalived of a network namespace can manage: VIPs, virtual servers and VRIDs. */
+/** Lists what only one keepalived of a network namespace can manage: VIPs, virtual servers and VRIDs. */
 function listClaims(model: Model, only: Keepalived['arguments']['only']): (readonly string[])[] {
   const instances = only === 'checkers' ? [] : model.instances
   const virtualServers = only === 'vrrp' ? [] : model.virtualServers

@@ -10,7 +10,10 @@ export function judgeConfig(view: DirectorView): Finding[] {
   return [...(judgeNextBoot(view) ?? judgeOldCopy(view)), ...judgeFile(view)]
 }
 
-/** Somebody has started keepalived by hand, or has changed the options of its service. */
+/**
+ * Reports a keepalived whose service would start it with another file.
+ * Somebody has started it by hand, or has changed the options of the service.
+ */
 function judgeNextBoot({ facts: { config: file, configAtBoot } }: DirectorView): Finding[] | undefined {
   if (configAtBoot === undefined) return undefined
   const text = `keepalived runs with ${file}, but its service would start it with ${configAtBoot}`
@@ -66,7 +69,7 @@ function judgeFile({ facts, loaded, age }: DirectorView): Finding[] {
   return [report('config-not-loaded', text, { values, actions, details })]
 }
 
-/** A line for -v. */
+/** Returns a line for -v: when the configuration was changed, and whether it is loaded. */
 export function describeConfig({ facts, expected, loaded, keepalived }: DirectorView): string[] {
   const newest = expected?.newest
   if (newest === undefined || keepalived === undefined) return []

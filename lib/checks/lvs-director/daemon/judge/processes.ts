@@ -49,7 +49,7 @@ function reportAbsence(view: DirectorView, reading: KeepalivedReading): Finding 
 }
 
 /**
- * Without the module, or with a broken configuration, keepalived would end again.
+ * Returns the hint for starting keepalived. Without the module, or with a broken configuration, it would end again.
  * @param other a keepalived in another network namespace, for example in a container
  */
 function hintToStart(view: DirectorView, other: number | undefined): Action[] {
@@ -64,7 +64,7 @@ function hintToStart(view: DirectorView, other: number | undefined): Action[] {
   return [start, inspect(`If you mean process ${other} in another network namespace`, enter)]
 }
 
-/** The IPVS table has virtual servers, although keepalived.conf does not exist. */
+/** True if the director may not use keepalived: the IPVS table has virtual servers, although keepalived.conf does not exist. */
 function mayHaveNone({ facts: { expected, ipvs } }: DirectorView): boolean {
   return !expected.ok && expected.kind === 'missing' && ipvs?.ok === true && ipvs.value.services > 0
 }
@@ -74,7 +74,7 @@ function hasLogError({ log }: DirectorView, expected: string): boolean {
 }
 
 /**
- * `how` is the end of the sentence.
+ * Describes how keepalived has ended. `how` is the end of the sentence.
  * @param stale the process id in a pid file that keepalived has left behind
  */
 function describeEnding(view: DirectorView, stale: number | undefined): Values & { readonly how: string } {
@@ -95,7 +95,7 @@ const names = { vrrp: 'VRRP', checkers: 'checkers', bfd: 'BFD', child: 'child', 
 
 const withoutChecks = 'health checks do not run, so failed real servers stay in the IPVS table'
 
-/** Processes that exist but do nothing, for example after kill -STOP. */
+/** Reports processes that exist but do nothing, for example after kill -STOP. */
 function judgeSuspended({ instances }: DirectorView, { parent, children }: Keepalived): Finding[] {
   const holdsVips = instances.some(({ locations }) => holdingsOf(locations).length > 0)
   const effects = {
@@ -119,7 +119,7 @@ function judgeSuspended({ instances }: DirectorView, { parent, children }: Keepa
   })
 }
 
-/** Processes that the configuration needs. */
+/** Reports missing processes that the configuration needs. */
 function judgeMissing(view: DirectorView, { children, arguments: given }: Keepalived): Finding[] {
   const { expected } = view
   const needed: ('vrrp' | 'checkers')[] = []
@@ -148,7 +148,7 @@ const respawn = 3
 /** Seconds until all children run after a start or a reload. */
 const startUp = 10
 
-/** A process that is much younger than its parent was restarted, unless a reload has started it. */
+/** Reports restarted child processes. One that is much younger than its parent was restarted, unless a reload has started it. */
 function judgeRestarted({ facts, options, log }: DirectorView, { parent, children }: Keepalived): Finding[] {
   if (!facts.uptime.ok) return []
   const uptime = facts.uptime.value
@@ -159,7 +159,7 @@ function judgeRestarted({ facts, options, log }: DirectorView, { parent, childre
     const isNear = (time: number | undefined, seconds: number) =>
       time !== undefined && Math.abs(time / 1000 - born) < seconds
     const later = child.started - parent.started
-    // Soon after the start of keepalived, only the log tells a restart from the first start.
+    // Soon after the start of keepalived, only the log distinguishes a restart from the first start.
     if (later < 1 || (later < startUp && !isNear(died?.time, respawn))) return []
     if (age > (options.since ?? usual.since)) return []
     if (died === undefined && log?.reloads.some(({ time }) => isNear(time, startUp)) === true) return []

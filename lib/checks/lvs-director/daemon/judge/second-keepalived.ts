@@ -39,7 +39,7 @@ export function judgeSecondKeepalived({ facts }: DirectorView): Finding[] {
   return [report('started-twice', text, { values, actions: hintToStop(all), details }), ...unknown]
 }
 
-/** The keepalived of its service should stay, then the oldest one. */
+/** Ranks which keepalived should stay: that of keepalived.service first. Among equals, the caller prefers the oldest. */
 function rank({ startedBy }: Launch): number {
   return startedBy === 'keepalived.service' ? 0 : isService(startedBy) ? 1 : 2
 }
@@ -55,7 +55,10 @@ function describe({ pid, startedBy, command }: Launch): string {
   return `process ${pid} (${how}${clean(shorten(command, 50))})`
 }
 
-/** When one of them ends, it removes the VIPs and virtual servers of the other, so that one needs a restart. */
+/**
+ * Returns the hint that stops the extra keepaliveds.
+ * When one ends, it removes the VIPs and virtual servers of the other, so that one needs a restart.
+ */
 function hintToStop([kept, ...extra]: readonly Launch[]): Action[] {
   if (!isService(kept?.startedBy)) {
     const pids = [kept, ...extra].map(each => each?.pid).join(' ')

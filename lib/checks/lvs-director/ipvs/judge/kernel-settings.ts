@@ -48,7 +48,7 @@ function judgeForwarding(view: DirectorView, family: 4 | 6): Finding | undefined
   })
 }
 
-/** The answers of a real server on this host need no forwarding. */
+/** Lists the real servers behind NAT, except those on this host, whose responses need no forwarding. */
 function listBehindNat({ expected, network }: DirectorView, family: 4 | 6): string[] | undefined {
   if (!expected?.natServers[family]) return []
   return expected.realServers?.flatMap(({ address, method, isSorry }) => {
@@ -57,7 +57,7 @@ function listBehindNat({ expected, network }: DirectorView, family: 4 | 6): stri
   })
 }
 
-/** net.ipv4.ip_forward may be 1 although a single interface does not forward. */
+/** Reports interfaces that do not forward, although net.ipv4.ip_forward is 1. */
 function judgeInterfaces(view: DirectorView): Finding | undefined {
   const { facts } = view
   const names = facts.path?.settings?.notForwarding ?? []
@@ -71,7 +71,10 @@ function judgeInterfaces(view: DirectorView): Finding | undefined {
   })
 }
 
-/** If expire_quiescent_template is 0, the kernel sends persistent clients to their real server even at weight 0. */
+/**
+ * Reports persistent clients that would stay on a failed real server.
+ * If expire_quiescent_template is 0, the kernel sends them to their real server even at weight 0.
+ */
 function judgeLingering({ facts, expected }: DirectorView): Finding | undefined {
   const setting = facts.settings.expireQuiescent
   const lingering = expected?.lingering ?? []

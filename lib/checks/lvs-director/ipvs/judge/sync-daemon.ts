@@ -6,12 +6,15 @@ import { startDaemon } from '#shared/ipvs-commands.ts'
 import { allowForChange, type DirectorView, type InstanceView } from '../../director-view.ts'
 import { report } from '../rules.ts'
 
-/** The sync daemon copies the connections to the other director. */
+/** Judges the IPVS sync daemon, which copies the connections to the other director. */
 export function judgeSyncDaemon(view: DirectorView): Finding[] {
   return [...judgeRoles(view), ...judgeSettings(view)]
 }
 
-/** The daemon changes its role shortly after the addresses have changed. */
+/**
+ * The milliseconds after a change of role in which the daemon is not judged.
+ * It changes its role shortly after the addresses have changed.
+ */
 const settling = 10_000
 
 function judgeRoles(view: DirectorView): Finding[] {
@@ -44,7 +47,10 @@ function judgeRoles(view: DirectorView): Finding[] {
     })
 }
 
-/** keepalived leaves a daemon alone that somebody has started by hand. A backup with ID 0 accepts all. */
+/**
+ * Reports a sync daemon with another interface or ID. keepalived leaves a daemon alone that somebody has started by hand.
+ * A backup with ID 0 accepts all.
+ */
 function judgeSettings(view: DirectorView): Finding[] {
   const daemon = view.expected?.syncDaemon
   if (daemon?.id === undefined || daemon.instance === undefined) return []
@@ -58,7 +64,7 @@ function judgeSettings(view: DirectorView): Finding[] {
   })
 }
 
-/** While keepalived starts, its daemon is not due yet. */
+/** Reports a missing sync daemon. That is OK while keepalived starts. */
 function reportMissing(
   view: DirectorView,
   text: string,
@@ -68,7 +74,7 @@ function reportMissing(
   return { ...finding, observed: { lacksSyncDaemon: finding.state !== 'OK' } }
 }
 
-/** In FAULT state any daemon may run. */
+/** Returns the sync daemons that the role of an instance needs. In FAULT state, any daemon may run. */
 function daemonsOf(leading: InstanceView | undefined): readonly SyncRole[] {
   if (leading?.role === 'MASTER') return ['master']
   return leading?.role === 'BACKUP' && leading.log?.last?.to !== 'FAULT' ? ['backup'] : []

@@ -57,7 +57,7 @@ export function judgeTable(view: DirectorView): Finding[] {
 }
 
 /**
- * The table is empty, and keepalived does not fill it.
+ * Judges an empty table that keepalived does not fill.
  * @param configured the number of virtual servers in the rules file
  */
 function judgeWithoutKeepalived(view: DirectorView, configured: number): Finding {

@@ -1,3 +1,5 @@
+/** Judges which part of --since the log covers, and reports what is missing from it. */
+
 import { state } from '@lvs/plugin'
 import { formatCount, formatSize } from '@lvs/plugin/text'
 import { daemon, fix, inspect, orElse } from '#core/action.ts'
@@ -10,12 +12,12 @@ import { usual } from '../../options.ts'
 import type { LogFacts } from '../facts.ts'
 import { report } from '../rules.ts'
 
-/** --since, or less if the check has not read so far back. */
+/** Formats the time of --since, or less if the check has not read so far back. */
 export function describeWindow({ options, facts }: DirectorView, { cutAt }: LogFacts): string {
   return describeAge(Math.min(options.since ?? usual.since, (facts.now - (cutAt?.keepalived ?? 0)) / 1000))
 }
 
-/** The part of --since that the log covers. A sentence that reports nothing bad must not claim more. */
+/** Formats the part of --since that the log covers. A sentence that reports nothing bad must not claim more. */
 export function describeCovered(view: DirectorView, log: LogFacts): string {
   const begins = Math.max(log.cutAt?.keepalived ?? 0, log.completeSince ?? 0)
   return describeWindow(view, { ...log, cutAt: { keepalived: begins } })
@@ -32,10 +34,10 @@ function describeLimit({ isFile }: LogFacts): string {
     : `It reads at most ${formatCount(journalLines * journalCalls)} lines, or ${formatCount(journalLines)} with sudo`
 }
 
-/** keepalived needs a moment for its first line. */
+/** The milliseconds that keepalived may need to log its first line. */
 const startTime = 5_000
 
-/** What this log cannot show. */
+/** Reports what this log cannot show. */
 export function judgeReach(view: DirectorView, log: LogFacts): Finding[] {
   const { now } = view.facts
   const { options, started = now } = view
@@ -60,7 +62,7 @@ export function judgeReach(view: DirectorView, log: LogFacts): Finding[] {
     found.push(state('OK', `not checked: the time before ${log.from} begins, ${ago(completeSince)}`))
   if (gap !== undefined && findRecentGap(view, log) === undefined)
     found.push(state('OK', `not checked: the log until ${ago(gap.until)}: ${gap.text}`))
-  // Anybody in the network can fill it through a rule of the packet filter. That is not worth an alarm.
+  // Anybody in the network can fill the kernel log through a firewall rule. That is not worth an alarm.
   if (kernel > needed)
     found.push(state('OK', `too many lines of the kernel: ${onlySince(kernel)}. ${describeLimit(log)}`))
   const forgery = `the check cannot tell who wrote a line of ${log.from}: any local user can add one through syslog`
@@ -68,7 +70,7 @@ export function judgeReach(view: DirectorView, log: LogFacts): Finding[] {
   return found
 }
 
-/** Older lines that the check has not understood are only worth a remark, unless no clear line follows them. */
+/** Returns the unparsed lines of the log if they matter. Older ones are only worth a remark, unless no clear line follows them. */
 function findRecentGap(view: DirectorView, { gap }: LogFacts): Gap | undefined {
   return gap !== undefined && (gap.isLast === true || gap.until > beginOfWindow(view)) ? gap : undefined
 }

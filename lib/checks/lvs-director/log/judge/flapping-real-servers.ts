@@ -14,11 +14,14 @@ import { nameRealServers } from '../../words.ts'
 import type { FlappingServer } from '../facts.ts'
 import { report } from '../rules.ts'
 
-/** A restart is one removal. During an upgrade, a service is often restarted twice or three times. */
+/**
+ * The number of removals from which a real server is flapping. A restart is one removal.
+ * During an upgrade, a service is often restarted twice or three times.
+ */
 const fromRemovals = 4
 const shownServers = 20
 
-/** Hosts whose health checks fail and succeed in turn. A single look at the service usually finds it well. */
+/** Reports hosts whose health checks fail and succeed in turn. A single test of the service usually finds it healthy. */
 export function judgeFlappingServers(view: DirectorView): Finding[] {
   const { facts, log, instances, keepalived, options } = view
   // A BACKUP has no connections, and the MASTER reports the same.
@@ -71,7 +74,7 @@ function aboutServers(servers: readonly FlappingServer[]): About {
   return joinAbout([{ realServers: addressesOf(servers) }, ...(areKnown ? services : [])])
 }
 
-/** If expire_nodest_conn is 0, clients of a removed real server wait until their connections time out. */
+/** Reports hanging clients. If expire_nodest_conn is 0, those of a removed real server wait until their connections time out. */
 function reportHanging(server: FlappingServer): Finding {
   const text = say`${describe(server)}: its clients hang, because net.ipv4.vs.expire_nodest_conn is 0`
   return report('nodest-blackhole', text, {

@@ -30,7 +30,7 @@ import { type logRules, report } from '../rules.ts'
 import { allowForMissingLines, describeCovered, describeWindow, judgeReach } from './covered-time.ts'
 
 /**
- * Errors and changes of role in the log.
+ * Judges the errors and changes of role in the log.
  * @param reported problems that the check has found already: the log does not repeat them
  */
 export function judgeLog(view: DirectorView, reported: readonly Finding[]): Finding[] {
@@ -70,16 +70,19 @@ export function judgeLog(view: DirectorView, reported: readonly Finding[]): Find
   ]
 }
 
-/** In the words of keepalived. */
+/** The message with which keepalived skips an included file. */
 const skippedFile: string = 'is not a regular non-executable file'
 
-/** keepalived complains about an include of /dev/null. That is only a fault if it leaves a MASTER without virtual servers. */
+/**
+ * True if keepalived's complaint about an include of /dev/null is harmless.
+ * It is only a fault if it leaves a MASTER without virtual servers.
+ */
 function skipsOnPurpose(view: DirectorView): boolean {
   const { includesNull, virtualServers = 0 } = view.expected ?? {}
   return includesNull === true && (virtualServers > 0 || findAwaitedScript(view) !== undefined)
 }
 
-/** One cause, such as lost adverts, log errors all instances in the same way. */
+/** Merges the same log error of several instances. One cause, such as lost adverts, affects all instances in the same way. */
 function joinInstances(findings: readonly Finding[]): Finding[] {
   const keyOf = ({ rule, variant, about, values = {} }: Finding) => {
     if (rule !== 'log-errors' || about?.instances === undefined) return undefined
@@ -100,28 +103,28 @@ function reportUnread({ what, kind, text, hint }: Unread): Finding {
   return report('log-unreadable', `${what} was not checked: ${text}`, { values, actions })
 }
 
-/** keepalived then forgets what it has logged. */
+/** The hint to reload keepalived, which then forgets what it has logged and logs it again. */
 const findOut = [fix('To find out whether it lasts, make keepalived log it again', daemon.reload)]
 
 const removals = ['vip-removed', 'netlink-error']
 const lossOfAddresses: readonly DirectorRule[] = ['interface-down', 'interface-without-ipv6']
 
-/** A second keepalived adds the same virtual servers again, and removes those of the first one. */
+/** The log errors that a second keepalived causes. It adds the same virtual servers again, and removes those of the first one. */
 const causedBySecond = ['already-running', 'already-there', 'ipvs-refused', 'ipvs-error']
 
 const listErrors = ({ troubles }: LogFacts) => troubles.filter(({ state }) => state !== 'advice')
 
-/** The number of errors. Its thresholds decide whether they matter; each log error has its own state. */
+/** Returns the metric for the number of errors. Its thresholds decide whether they matter; each log error has its own state. */
 export function errorsMetric({ log, options }: DirectorView): Metric[] {
   if (log === undefined) return []
   const value = sumOf(listErrors(log), each => each.count)
   return [{ label: 'log_errors', value, unit: '', ...limitsOf('errors', options), min: 0 }]
 }
 
-/** Other rules report these. */
+/** The log errors that other rules report. */
 const reportedElsewhere = ['script-failed', 'other-vips', 'fault-cause', 'tracking-lost', 'link-deleted']
 
-/** Faults that have not ended. Neither --since nor the thresholds concern them. */
+/** Judges the faults that have not ended. Neither --since nor the thresholds concern them. */
 function judgeLasting(
   view: DirectorView,
   { lasting = [] }: LogFacts,
@@ -177,7 +180,7 @@ function judgeLogErrors(
     })
 }
 
-/** The thresholds do not concern these. */
+/** Reports the log errors that are only advice. The thresholds do not concern them. */
 function judgeAdvice(view: DirectorView, log: LogFacts): Finding[] {
   return log.troubles
     .filter(({ state }) => state === 'advice')
@@ -200,7 +203,10 @@ function judgeRepeated(view: DirectorView, log: LogFacts): Finding[] {
 
 const stateOf = ({ state }: LogError) => (state === 'critical' ? 'CRITICAL' : 'WARNING')
 
-/** @param when the words in parentheses */
+/**
+ * Converts a log error to a finding.
+ * @param when the words in parentheses
+ */
 function reportLogError(
   view: DirectorView,
   logError: LogError,
@@ -235,7 +241,7 @@ function describeTimes(
   return `logged ${times} times within ${window}${ago === '' ? '' : `, last${ago}`}`
 }
 
-/** If the log goes back to the start of keepalived but does not contain it, keepalived writes to another log. */
+/** Reports that keepalived writes to another log, if this one goes back to its start but has none of its lines. */
 function judgeOtherLog({ started, keepalived }: DirectorView, log: LogFacts): Finding[] {
   if (log.knowsKeepalived || keepalived === undefined || started === undefined) return []
   if (log.completeSince === undefined || log.completeSince > started) return []
@@ -293,7 +299,10 @@ function listSteps({ instance, steps = [] }: InstanceLog, now: number): string[]
 /** Seconds that the restart of a tracked program may take. */
 const settling = 5
 
-/** A tracked process, file, interface or BFD session with a weight has lowered a priority. Scripts have their own rule. */
+/**
+ * Reports priorities that a tracked process, file, interface or BFD session with a weight has lowered.
+ * Scripts have their own rule.
+ */
 function judgePriorities(view: DirectorView): Finding[] {
   // The weights must be those that keepalived uses.
   if (view.keepalived === undefined || view.loaded !== 'yes') return []

@@ -8,7 +8,7 @@ import type { ExpectedFacts } from '../../facts.ts'
 import type { BalancedService, MarkFacts } from '../facts.ts'
 import { mapArrivals } from '../packets-to-follow.ts'
 
-/** One real server may be down. */
+/** The number of real servers to connect to. One of them may be down. */
 const limit = 2
 
 /**
@@ -62,7 +62,10 @@ function findReplacement(end: ReturnType<typeof findOverwriter>): MarkFacts['rep
   return { mark, rule: `${chain.table} ${chain.name}: ${rule.text}`, removal: removalOf(chain, rule) }
 }
 
-/** An interface was renamed, or a VIP has changed, but the rule has not. */
+/**
+ * Returns the interface or address for which rules set a mark, if this host does not have it.
+ * An interface was renamed, or a VIP has changed, but the rule has not.
+ */
 async function findForeign(
   listValues: (on: 'in' | 'address') => readonly string[],
   vips: ReadonlyMap<string, unknown>,

@@ -26,7 +26,7 @@ const maxMarked = 8
 
 const overTcp = ['TCP_CHECK', 'HTTP_GET', 'SSL_GET', 'SMTP_CHECK']
 
-/** The services of all virtual servers, and where IPVS forwards them. One more than the limit shows that some are missing. */
+/** Lists the services of all virtual servers, and where IPVS forwards them. One more than the limit shows that some are missing. */
 export function listServices(virtualServers: readonly VirtualServer[]): BalancedService[] {
   const found: BalancedService[] = []
   for (const block of virtualServers) {
@@ -46,7 +46,7 @@ export function listServices(virtualServers: readonly VirtualServer[]): Balanced
   return found
 }
 
-/** Keeps the rules that matter for this configuration. */
+/** Gathers the firewall facts, and keeps only the rules that matter for this configuration. */
 export async function selectPacketFilter(
   read: FirewallFacts,
   { services = [], instances, syncDaemon }: Pick<ExpectedFacts, 'services' | 'instances' | 'syncDaemon'>,
@@ -104,7 +104,7 @@ export async function selectPacketFilter(
   return { ...facts, marks, firewall: success(reading) }
 }
 
-/** Only the rules that set a firewall mark show the VIP and the port of its service. */
+/** Adds the VIP and the port to each service with a firewall mark. Only the rules that set the mark show them. */
 async function placeMarks(
   services: readonly BalancedService[],
   instances: ExpectedFacts['instances'],
@@ -149,8 +149,8 @@ async function addClients(services: readonly BalancedService[], probes: Probes):
 }
 
 /**
- * Addresses of this host that a rule excludes, as in `! -s 192.0.2.2 -j DROP`: such a rule is about all clients. Others do not
- * matter, and a director may have hundreds.
+ * Returns the addresses of this host that a rule excludes, as in `! -s 192.0.2.2 -j DROP`: such a rule is about all clients.
+ * Others do not matter, and a director may have hundreds.
  */
 async function findOwnSources(ruleset: Ruleset, probes: Pick<Probes, 'readFile'>): Promise<string[]> {
   const values = listSources(ruleset, (_, isNegated) => isNegated)

@@ -3,7 +3,7 @@ import { listSources, type Ruleset } from '#parsers/firewall/ruleset.ts'
 import { contains, spanOf } from '#parsers/firewall/span.ts'
 import type { NetworkFacts } from '../../facts.ts'
 
-/** With more, the check does not follow the adverts of single senders. */
+/** The maximum number of senders. With more, the check does not follow the adverts of single senders. */
 const max = 100
 
 /** The networks from which multicast adverts come, and the parts of them that rules name. */

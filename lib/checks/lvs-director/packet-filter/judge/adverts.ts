@@ -29,7 +29,7 @@ import {
 } from '../adverts-to-follow.ts'
 import { report } from '../rules.ts'
 
-/** Which adverts the filter drops. `first`: those that connection tracking does not take for answers. */
+/** Which adverts the firewall drops. `first`: those that connection tracking does not take for replies. */
 type Loss = 'all' | 'first' | 'by chance'
 
 interface LostAdvert extends AdvertJourney {
@@ -38,7 +38,10 @@ interface LostAdvert extends AdvertJourney {
   readonly isMaster: boolean
 }
 
-/** A director that receives no adverts becomes MASTER and stays MASTER, whatever the others do. */
+/**
+ * Reports adverts that the firewall drops.
+ * A director that receives none becomes MASTER and stays MASTER, whatever the others do.
+ */
 export function judgeAdverts(view: DirectorView, ruleset: Ruleset): Finding[] {
   const lost = view.instances.flatMap(instance =>
     (['in', 'out'] as const).flatMap(direction =>
@@ -59,7 +62,10 @@ interface SenderProblem {
   readonly finding: Finding
 }
 
-/** With multicast, a director does not know the addresses of the others. The monitoring host does. */
+/**
+ * Lists the networks from which the firewall would drop multicast adverts.
+ * A director does not know the addresses of the others, so the monitoring host decides whether that matters.
+ */
 export function judgeSenders(
   facts: LocalFacts,
   options: DirectorOptions,
@@ -112,7 +118,10 @@ function isMaster({ role, log }: InstanceView): boolean {
   return role === 'unknown' ? log?.last?.to === 'MASTER' : role !== 'BACKUP'
 }
 
-/** It could not stay BACKUP without adverts, whatever the rules seem to say. In a sync group, or with several peers, it could. */
+/**
+ * True if the instance evidently receives adverts, whatever the rules seem to say: it could not stay BACKUP without them.
+ * In a sync group, or with several peers, it could.
+ */
 function hearsMaster({ expected, role, lastRole, failedScripts }: InstanceView, view: DirectorView): boolean {
   const isInGroup = view.expected?.groups?.some(({ members }) => members.includes(expected.name)) === true
   const isAlone = !isInGroup && listPeers(expected, view.network).length <= 1
@@ -160,7 +169,10 @@ function describeEffect({ direction, loss, isMaster }: LostAdvert, instances: re
     : `${names} may become MASTER here although another director is MASTER`
 }
 
-/** The action that lets these adverts pass. firewalld and ufw would remove a rule that they do not know. */
+/**
+ * Returns the actions that let these adverts pass.
+ * With firewalld and ufw they use their commands, because both would remove a rule that they do not know.
+ */
 function hintForAdverts(stop: Stop, adverts: NonEmpty<AdvertJourney>, ruleset: Ruleset): Action[] {
   const [{ packet, hooks, peer }] = adverts
   const isIncoming = hooks.includes('input')
@@ -196,7 +208,10 @@ function findZone({ chain: { table } }: Stop, packet: Packet, ruleset: Ruleset):
     .find(zone => zone !== undefined)
 }
 
-/** Older versions of ufw do not know the protocol vrrp. A multicast group of VRRP gets nothing else anyway. */
+/**
+ * Returns the ufw commands that let these adverts pass. Older versions of ufw do not know the protocol vrrp.
+ * A multicast group of VRRP gets nothing else anyway.
+ */
 function hintForUfw(adverts: NonEmpty<AdvertJourney>, isIncoming: boolean): Action[] {
   const [{ packet, peer: first }] = adverts
   const places = new Set(

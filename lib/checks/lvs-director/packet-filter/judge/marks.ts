@@ -25,7 +25,10 @@ interface WrongMark {
   readonly actions: readonly Action[]
 }
 
-/** @param journeys those of clients that pass the filter */
+/**
+ * Reports firewall marks that are missing, or set for the wrong packets.
+ * @param journeys those of clients that pass the firewall
+ */
 export function judgeMarks(
   view: DirectorView,
   ruleset: Ruleset,
@@ -51,7 +54,7 @@ export function judgeMarks(
   )
 }
 
-/** Some rule must set the mark of a virtual server, before the packets reach IPVS. */
+/** Finds the marks that no rule sets correctly. Some rule must set the mark of a virtual server before the packets reach IPVS. */
 function findMissing({ marks = [], services: all }: PacketFilterFacts, vips: readonly string[]): WrongMark[] {
   const hintToMark = (...some: readonly MarkFacts[]) => adviseMarks(some, all, vips)
   const describe = (some: readonly MarkFacts[], text: Phrase, values: Values, action: Action): WrongMark => {
@@ -88,7 +91,10 @@ function findMissing({ marks = [], services: all }: PacketFilterFacts, vips: rea
   return [describe(missing, text, {}, hintToMark(...missing)), ...replaced, ...misplaced]
 }
 
-/** IPVS prefers the virtual server of a mark to that of an address and port. */
+/**
+ * Finds a rule that also marks the packets of another virtual server.
+ * IPVS prefers the virtual server of a mark to that of an address and port.
+ */
 function findWide(
   ruleset: Ruleset,
   journeys: readonly DirectorJourney[],
@@ -126,7 +132,10 @@ function findWide(
   })
 }
 
-/** keepalived.conf does not name the VIP of a mark. It may be each one that has no other service on this port. */
+/**
+ * Returns the action that sets these marks.
+ * keepalived.conf does not name the VIP of a mark, so it may be each one that has no other service on this port.
+ */
 function adviseMarks(
   marks: readonly MarkFacts[],
   services: readonly BalancedService[],

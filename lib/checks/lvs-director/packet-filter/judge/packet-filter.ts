@@ -27,13 +27,16 @@ import { judgeAdverts } from './adverts.ts'
 import { judgeMarks } from './marks.ts'
 import { hintForTracking, isLostByTracking, judgeClosing } from './tracking.ts'
 
-/** Follows the packets of clients, health checks and adverts. Only --firewall demands that the check can read the rules. */
+/**
+ * Traces the packets of clients, health checks and adverts through the firewall rules.
+ * Unreadable rules are only a problem with --firewall.
+ */
 export function judgePacketFilter(view: DirectorView): Finding[] {
   const { packetFilter, ipvs } = view.facts
   const firewall = packetFilter?.firewall ?? 'not asked'
   const isWithoutIpvs = ipvs?.ok === true && ipvs.value.noModule
   if (packetFilter === undefined || isWithoutIpvs) return []
-  // Nobody has asked for it: a missing permission is not a problem, but this hop is unknown.
+  // Without --firewall, a missing permission is not a problem, but this hop is unknown.
   const isOptional = firewall === 'not asked' || (!firewall.ok && !view.options.firewall)
   if (isOptional) return [state('OK', describePacketFilter(firewall))]
   if (!firewall.ok) return [reportUnreadable(firewall, view.options)]
@@ -74,7 +77,10 @@ export function judgePacketFilter(view: DirectorView): Finding[] {
   return found.length > 0 ? found : [state('OK', passing, { details })]
 }
 
-/** One stop of a service is enough. Each real server has its own. */
+/**
+ * Returns the key under which a blocked packet is reported.
+ * One block for each service is enough, but each real server has its own.
+ */
 function subjectOf(journey: DirectorJourney): string {
   const { service, server } = journey
   if (isCheck(journey)) return `check ${server?.address} ${server?.checked}`
@@ -131,7 +137,10 @@ function describeBlockade(
   })
 }
 
-/** A standby that is also a real server accepts its share of the clients with such a rule. */
+/**
+ * Reports a redirect on a standby as OK, with a gap.
+ * A standby that is also a real server accepts its share of the clients with such a rule.
+ */
 function reportRedirect(services: string, { keyword, program }: NotifyScript): Finding {
   const reason: string = `it redirects clients of ${services}, but ${keyword} ${program} may remove that rule`
   const unchecked = [{ ...firewallGap('the firewall as MASTER'), reason, actions: [] }]
@@ -142,7 +151,7 @@ function isActive(journeys: readonly DirectorJourney[], view: DirectorView): boo
   return journeys.some(({ service }) => holdsVips(view, service.address))
 }
 
-/** No real server of these services is left. With DR, the packet for one interface stands for the real servers there. */
+/** True if no real server of these services is left. With DR, the packet for one interface stands for the real servers there. */
 function stopsAll(journeys: readonly DirectorJourney[], { facts }: DirectorView): boolean {
   return [...Map.groupBy(journeys, ({ service }) => service)].every(([{ servers }, own]) =>
     servers.every(each =>
@@ -177,7 +186,7 @@ function describeStop(
   return `drops packets of clients to ${services}`
 }
 
-/** Missing copies do no harm until the next failover. */
+/** Reports dropped packets of the sync daemon. They do not affect clients until the next failover. */
 function judgeCopies({ expected }: DirectorView, ruleset: Ruleset): Finding[] {
   return findBlockades(ruleset, listCopies(expected?.syncDaemon), () => '').map(({ stop, journeys }) => {
     const direction = journeys[0].hooks.includes('input') ? 'in' : 'out'

@@ -1,3 +1,8 @@
+/**
+ * Finds packets that the firewall drops only because connection tracking does not know their connection, and builds the
+ * commands that let them pass.
+ */
+
 import { quoteWord } from '@lvs/plugin/text'
 import { commandToSet, keepFilterRule, keepSysctls, type Setting } from '#advice/lasting.ts'
 import { type Action, fix } from '#core/action.ts'
@@ -23,8 +28,9 @@ import { report } from '../rules.ts'
 import { aboutService, nameServices } from '../services.ts'
 
 /**
- * Connection tracking forgets each packet that IPVS takes. It accepts an ACK as the start of a connection, but never a FIN.
- * @param journeys those of services whose other packets pass the filter
+ * Reports a firewall that drops the FIN of each client. Connection tracking forgets each packet that IPVS takes.
+ * It accepts an ACK as the start of a connection, but never a FIN.
+ * @param journeys those of services whose other packets pass the firewall
  */
 export function judgeClosing(
   view: DirectorView,
@@ -64,18 +70,24 @@ interface TcpMatch {
   readonly ports: readonly string[]
 }
 
-/** A long JSON result omits a hint of more than 1,000 characters. The next run of the check prints the rest. */
+/**
+ * The maximum number of firewall rules in a hint. A long JSON result omits a hint of more than 1,000 characters.
+ * The next run of the check prints the rest.
+ */
 const maxRules = 4
-/** The limit of multiport is 15, and a range counts twice. */
+/** The maximum number of ports in one rule. The limit of multiport is 15, and a range counts twice. */
 const maxPorts = 7
 
-/** The packet is only dropped because connection tracking does not know its connection. */
+/** True if the packet is only dropped because connection tracking does not know its connection. */
 export function isLostByTracking(ruleset: Ruleset, { kind, hooks, packet }: DirectorJourney): boolean {
   const isUnknown = kind === 'answer' || packet.states?.join() === 'invalid'
   return isUnknown && follow(ruleset, hooks, { ...packet, states: ['established'] }) === undefined
 }
 
-/** Removing the rule rarely helps: a later rule or the policy drops the same packets. */
+/**
+ * Returns the hint that lets packets pass which connection tracking does not know.
+ * Removing the rule rarely helps: a later rule or the policy drops the same packets.
+ */
 export function hintForTracking(
   { stop, journeys }: Blockade<DirectorJourney>,
   ruleset: Ruleset,
@@ -107,7 +119,10 @@ function usesNat({ servers }: BalancedService): boolean {
   return servers.some(({ method }) => method === 'NAT')
 }
 
-/** firewalld drops invalid packets before all rules of the user, but its zones accept untracked packets. */
+/**
+ * Returns the action that exempts services from connection tracking. firewalld drops invalid packets before all rules of the
+ * user, but its zones accept untracked packets.
+ */
 function untrack(services: readonly BalancedService[]): Action {
   const commands = listExemptions(groupTargets(services))
   return fix('Exempt these services from connection tracking', commands.join(' && '))
@@ -122,7 +137,10 @@ function listExemptions(targets: readonly TcpMatch[]): string[] {
 
 const tracking: readonly Setting[] = [['net.ipv4.vs.conntrack', 1]]
 
-/** With net.ipv4.vs.conntrack, all but the first packet of DR and TUN are invalid. So these services must be exempt first. */
+/**
+ * Returns the action that turns on net.ipv4.vs.conntrack for NAT.
+ * With it, all but the first packet of DR and TUN are invalid, so these services must be exempt first.
+ */
 function trackNat(ruleset: Ruleset, services: readonly BalancedService[]): Action {
   const endangered = services.filter(
     each =>
@@ -158,7 +176,10 @@ function isExempt(ruleset: Ruleset, { family, address, ports }: TcpMatch): boole
   return ends.every(port => follow(ruleset, into, { ...packet, port }) === undefined)
 }
 
-/** The rules of the command ufw come after the one that drops invalid packets. */
+/**
+ * Returns the action that edits before.rules of ufw.
+ * The rules of the command ufw come after the one that drops invalid packets.
+ */
 function acceptInUfw(family: 4 | 6, targets: readonly TcpMatch[]): Action {
   const suffix = family === 6 ? '6' : ''
   const edits = targets.map(
@@ -186,7 +207,7 @@ function matchInIptables({ address, ports }: TcpMatch): string {
   return `-d ${address} -p tcp${ports.length === 0 ? '' : ` ${option} ${ports.join()}`}`
 }
 
-/** As few rules as possible. */
+/** Groups the addresses and ports of services into as few matches as possible. */
 function groupTargets(services: readonly BalancedService[]): TcpMatch[] {
   return groupAlike(services.flatMap(listTargets), ({ address }) => address).flatMap(same => {
     const whole = same.find(({ ports }) => ports.length === 0)

@@ -1,3 +1,5 @@
+/** Finds clients that get no response from their real server, from the IPVS connection table. */
+
 import { type Deadline, remaining } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
 import { inspect } from '#core/action.ts'
@@ -23,12 +25,16 @@ import { countAnswers, findIdleStates, withoutQueued } from './count-answers.ts'
 import type { PathRequest } from './request.ts'
 import { listUsed } from './server-paths.ts'
 
-/** A client answers a SYN-ACK at once, even at the other end of the world. */
+/**
+ * The milliseconds between two readings of the connections.
+ * A client answers a SYN-ACK at once, even at the other end of the world.
+ */
 const patience = 2_500
 
 /**
- * Reads whether clients get answers. If many connections have just begun and nothing has been answered since, the check
- * looks again: whoever still waits then gets no answer. It also does so if the only later answers may be idle connections.
+ * Reads whether clients get responses. If many connections have just begun and nothing has been answered since, the check
+ * reads them again: whoever still waits then gets no response.
+ * It also does so if the only later responses may be idle connections.
  */
 export async function gatherAnswers(
   request: Pick<PathRequest, 'table' | 'pid' | 'takeovers' | 'localServers' | 'isPrivileged'>,
@@ -66,7 +72,7 @@ export async function gatherAnswers(
   return success(await markOneWay(selectUsed(again, table), before, request, probes, deadline))
 }
 
-/** More clients would count as unanswered if the connections with a guessed time were idle. */
+/** True if more clients would count as unanswered, were the connections with a guessed time idle. */
 function mayIdleOnesHide(
   connections: readonly Connection[],
   twoWay: ReadonlySet<string>,
@@ -82,7 +88,10 @@ function countWaiting(answers: readonly VirtualAnswers[]): number {
   return sumOf(answers, ({ servers }) => sumOf(servers, each => each.unanswered + each.pending))
 }
 
-/** Connections wait, but none of their clients had an answer before. That is a scan, or a service that has never worked. */
+/**
+ * True if connections wait, but none of their clients had a response before.
+ * That is a scan, or a service that has never worked.
+ */
 function lacksWitness(answers: VirtualAnswers): boolean {
   const { regulars, cut, usesNat, isNeverAnswered } = answers
   return (
@@ -95,9 +104,10 @@ function isBehindNat(answers: VirtualAnswers): boolean {
 }
 
 /**
- * With NAT, a service that works answers each SYN through the director, even that of a scan. Every user may read the sum of
- * these packets, but only root those of each virtual server.
- * @param before the counters at the first look
+ * Sets `isOneWay` for virtual servers with NAT from which no packets return.
+ * A service that works answers each SYN through the director, even that of a scan.
+ * Every user may read the sum of these packets, but only root those of each virtual server.
+ * @param before the counters at the first reading
  */
 async function markOneWay(
   answers: readonly VirtualAnswers[],
@@ -151,7 +161,7 @@ function isUndecided(answers: readonly VirtualAnswers[]): boolean {
   })
 }
 
-/** Connections to a real server that keepalived has removed say nothing about the clients of today. */
+/** Keeps the real servers that are in use. Connections to one that keepalived has removed say nothing about current clients. */
 function selectUsed(answers: readonly VirtualAnswers[], table: Table): VirtualAnswers[] {
   const services = [...table.services.values()]
   const marked = services.filter(({ service }) => service.kind === 'fwmark')
@@ -176,7 +186,10 @@ function selectUsed(answers: readonly VirtualAnswers[], table: Table): VirtualAn
   })
 }
 
-/** With NAT, answers return through the director. If a service answers nobody, the kernel shows where it sends them. */
+/**
+ * Finds where the responses of a NAT service that answers nobody get lost.
+ * They return through the director, so its kernel shows where it sends them.
+ */
 export async function findReturnPath(
   answers: readonly VirtualAnswers[],
   findRoute: (address: string) => RouteEntry | undefined,
@@ -232,7 +245,10 @@ async function findTwoWayServers(
   return known
 }
 
-/** The answers come from the VIP. With IPv4, the kernel drops packets from its own addresses unless accept_local is set. */
+/**
+ * True if this director would forward responses that come from the VIP.
+ * With IPv4, the kernel drops packets from its own addresses unless accept_local is set.
+ */
 async function forwardsAnswers(family: 4 | 6, device: string, probes: Probes): Promise<boolean> {
   const isOn = async (link: string, name: string): Promise<boolean> => {
     const setting = await readSysctl(['net', `ipv${family}`, 'conf', link, name], probes)

@@ -1,3 +1,8 @@
+/**
+ * Counts answered and unanswered client connections for each virtual server and real server, from the TCP states in the IPVS
+ * connection table.
+ */
+
 import { groupAlike } from '#core/group-alike.ts'
 import {
   type Connection,
@@ -11,13 +16,13 @@ import {
 } from '#parsers/ipvs/connections.ts'
 import type { Retries, ServerAnswers, VirtualAnswers } from '../facts.ts'
 
-/** A client answers a SYN-ACK at once. After so many seconds it has not got one. */
+/** The seconds after which a half-open connection counts as unanswered. A client answers a SYN-ACK at once. */
 const patience = 3
 /** Seconds between two connections of a client that count as the same time. */
 const nearby = 30
 /** The same for different virtual servers, after which the client may have lost its network. */
 const atOnce = 8
-/** Seconds. */
+/** The maximum age of a response that counts as recent, in seconds. */
 const lately = 60
 /**
  * A real server repeats a lost SYN-ACK within so many seconds. After a repair it arrives, and the client resets the old connection.
@@ -25,30 +30,33 @@ const lately = 60
  */
 const repeatedWithin = 17
 
+/** One connection of a client to a real server. */
 interface Attempt {
   readonly client: string
   readonly server: string
   readonly isAnswered: boolean
-  /** It has no answer, and it is too old to get one. */
+  /** True if the connection has no response, and is too old to get one. */
   readonly isLost: boolean
   readonly isCut: boolean
   /** Seconds since the last packet of the client. */
   readonly age: number
-  /** It may be much older than its age. */
+  /** True if the connection may be much older than `age`. */
   readonly isIdle: boolean
-  /** The connection is half-open, and has got a packet since the earlier look. */
+  /** Set if the connection is half-open, and has got a packet since the earlier reading. */
   readonly packet?: 'new' | 'repeated'
 }
 
-/** Between two looks, the time of a connection without a packet falls by at least so many seconds. */
+/** Between two readings, the remaining time of a connection without a packet falls by at least so many seconds. */
 const betweenReadings = 2
 
 /** Seconds in which all neighbours have found the new MASTER. The log is exact to a second. */
 const settling = 5
 
 /**
- * While nobody has a VIP, a router or client queues the packets for it. The new MASTER then gets SYNs of clients that have given
- * up. They reset the answer, but IPVS keeps SYN_RECV. A client that still waits repeats its SYN, so its connection counts again.
+ * Removes the half-open connections from just after a failover.
+ * While nobody has a VIP, a router or client queues the packets for it.
+ * The new MASTER then gets SYNs of clients that have given up. They reset the reply, but IPVS keeps SYN_RECV.
+ * A client that still waits repeats its SYN, so its connection counts again.
  * @param secondsAsMaster since this director has last become MASTER
  */
 export function withoutQueued(connections: readonly Connection[], secondsAsMaster: number): Connection[] {
@@ -58,7 +66,10 @@ export function withoutQueued(connections: readonly Connection[], secondsAsMaste
   )
 }
 
-/** The states whose youngest connection only looks young: its time is a guess, and no packet has renewed it between two looks. */
+/**
+ * Returns the states whose youngest connection only looks young: its time is a guess, and no packet has renewed it between
+ * two readings.
+ */
 export function findIdleStates(first: readonly Connection[], second: readonly Connection[]): Set<string> {
   const earlier = findGuessedTimes(first)
   const idle = [...findGuessedTimes(second)].filter(
@@ -125,6 +136,7 @@ export function countAnswers(
 }
 
 /**
+ * Counts the responses of one virtual server.
  * @param elsewhere clients of virtual servers that answer everybody, with the seconds since their last packet
  * @param proven clients that have completed a handshake
  */
@@ -182,7 +194,10 @@ function countForOne(
   }
 }
 
-/** A fast flood from one address uses each port again, which looks like a repeated SYN. */
+/**
+ * The maximum number of half-open connections of one client that count.
+ * A fast flood from one address uses each port again, which looks like a repeated SYN.
+ */
 const maxPerClient = 1_000
 
 function countRetries(

@@ -1,6 +1,7 @@
 /**
- * The kernel marks a real server as full when it reaches uthreshold, and removes the mark below a lower threshold. No file
- * shows the mark. So between the two thresholds, only an earlier run can tell that the real server was full.
+ * Finds real servers that have reached their uthreshold.
+ * The kernel marks such a server as full, and removes the mark below a lower threshold. No file shows the mark.
+ * So between the two thresholds, only an earlier run can show that the real server was full.
  */
 
 import type { Deadline } from '@lvs/plugin'
@@ -16,12 +17,12 @@ import type { Probes } from '#probe/probes.ts'
 import { type FullServer, type FullService, fullStates } from '../facts.ts'
 import type { PathRequest } from './request.ts'
 
-/** Each real server needs two entries in the stored file. */
+/** The maximum number of real servers to save. Each needs two entries in the state file. */
 const maxStored: number = 100
 
 /**
- * The virtual servers that refuse new clients because of uthreshold, or may do so.
- * @param ofKernel only root may read them. Otherwise the thresholds of keepalived.conf count
+ * Returns the virtual servers that refuse new clients because of uthreshold, or may do so.
+ * @param ofKernel the thresholds of the kernel, which only root may read. Otherwise those of keepalived.conf count
  */
 export async function findFullServices(
   { table, blocks = [] }: Pick<PathRequest, 'table' | 'blocks'>,
@@ -64,17 +65,17 @@ export async function findFullServices(
     const sorted: FullServer[] = servers
       .map((each): FullServer => (earlier.has(each) ? { ...each, state: 'full earlier' } : each))
       .toSorted((one, other) => fullStates.indexOf(one.state) - fullStates.indexOf(other.state))
-    // A hash without fallback refuses the clients of each full real server. Other schedulers need just one with room.
+    // A hash without fallback refuses the clients of each full real server. Other schedulers need just one that is not full.
     return sorted.slice(service.isHashed ? -1 : 0).map(each => ({ ...each, ...service }))[0] ?? []
   })
 }
 
-/** Only NAT can change the port. */
+/** True if a configured real server is this entry of the table. Only NAT can change the port. */
 function isSame({ address, method, port }: RealServer, server: TableServer): boolean {
   return address === server.address && (method !== 'NAT' || !port || port === server.port)
 }
 
-/** Returns nothing for a real server that has room for certain. */
+/** Rates whether a real server is full. Returns nothing if it certainly is not. */
 function rateServer(
   { address, port, active = 0, inactive = 0 }: TableServer,
   limits: Thresholds,

@@ -8,7 +8,7 @@ import type { ExpectedInstance, HeldVip } from '../../facts.ts'
 import { listIpv6Interfaces } from '../../roles/vip-locations.ts'
 import type { Ipv6Loss, MisplacedVip } from '../facts.ts'
 
-/** An interface with IPv6 has at least a link-local address. */
+/** Finds the interfaces that need IPv6, but have lost it. An interface with IPv6 has at least a link-local address. */
 export async function findIpv6Losses(
   instances: readonly ExpectedInstance[],
   interfaces: readonly Interface[],
@@ -31,7 +31,10 @@ export async function findIpv6Losses(
   return found.flat()
 }
 
-/** With an IPv4 VIP first, the adverts use IPv4. With unicast_src_ip, they come from that address. */
+/**
+ * True if an instance sends its adverts from the link-local address of this interface.
+ * With an IPv4 VIP first, the adverts use IPv4. With unicast_src_ip, they come from that address.
+ */
 function needsLinkLocal(name: string, instances: readonly ExpectedInstance[]): boolean {
   return instances.some(
     ({ vips, interface: own, peers, source }) =>
@@ -40,8 +43,9 @@ function needsLinkLocal(name: string, instances: readonly ExpectedInstance[]): b
 }
 
 /**
- * IPv6 VIPs on an interface whose networks do not contain them, although those of another one do. For IPv6, the kernel answers
- * neighbour solicitations only on the interface that has the address. For IPv4 it answers ARP on all of them.
+ * Finds IPv6 VIPs on an interface whose networks do not contain them, although those of another one do.
+ * For IPv6, the kernel answers neighbour solicitations only on the interface that has the address.
+ * For IPv4 it answers ARP on all of them.
  */
 export function findMisplacedVips(
   holdings: readonly HeldVip[],

@@ -10,7 +10,7 @@ import type { Probes } from '#probe/probes.ts'
 import type { ListedServer, OffLink } from '../facts.ts'
 import { addAlike } from './real-servers.ts'
 
-/** If a whole network is behind a router, a few of its real servers show it. */
+/** The maximum number of real servers to examine. If a whole network is behind a router, a few of them show it. */
 const limit = 8
 
 /**
@@ -44,7 +44,7 @@ export async function findOffLink(
 
 const max = 1_000
 
-/** Real servers that are near, but have a route of their own through a router. */
+/** Finds real servers that are in a network of this host, but have a route of their own through a router. */
 function findDetours(servers: readonly ListedServer[], routes: readonly RouteEntry[]): ListedServer[] {
   const near = routes.filter(({ hasGateway, device }) => !hasGateway && device !== undefined)
   // Hardly any host has a router for a part of one of its networks. A router of the Internet has too many routes to look.
@@ -57,8 +57,8 @@ function findDetours(servers: readonly ListedServer[], routes: readonly RouteEnt
 }
 
 /**
- * Returns undefined without a router between them. It does so without a route too: the health check then fails, and
- * check_ipvs_drift reports that.
+ * Returns the router between this host and a real server, or undefined if there is none.
+ * It also returns undefined without a route: the health check then fails, and check_ipvs_drift reports that.
  */
 async function findRouter(
   server: ListedServer,

@@ -20,9 +20,12 @@ import { findReversePathLoss } from './reverse-path.ts'
 import { findDuplicateAddress, findServerPaths, findSilentLinks, listUsed } from './server-paths.ts'
 import { readPathSettings } from './settings.ts'
 
-/** So many real servers show which interfaces lead to them. */
+/** The number of real servers that is enough to show which interfaces lead to them. */
 const sample = 200
-/** The kernel lists the local routes among all others, and a router of the Internet has too many. */
+/**
+ * The number of routes from which local routes are not checked.
+ * The kernel lists them among all others, and a router of the Internet has too many.
+ */
 const manyRoutes = 1_000
 
 /**
@@ -36,7 +39,7 @@ export async function gatherPath(
 ): Promise<PathFacts> {
   const asked = { ...request, table: await selectOwnServices(request, probes, deadline) }
   const { expected, vips, table, pid, localServers = [] } = asked
-  // The other director has the connections, and this one copies of them.
+  // On a standby, the other director has the connections, and this one only synced copies.
   const isServing = vips.length > 0 || expected.instances.length === 0
   const answers = isServing ? gatherAnswers(asked, probes, deadline) : undefined
   // Programs and /proc/sys only show the network namespace of the check.
@@ -100,7 +103,10 @@ export async function gatherPath(
   }
 }
 
-/** The table without the virtual servers of another program, such as kube-proxy: its pods are not real servers of this cluster. */
+/**
+ * Returns the table without the virtual servers of another program, such as kube-proxy: its pods are not real servers of
+ * this cluster.
+ */
 export async function selectOwnServices(
   { table, expected: { realServers = [] }, pid }: PathRequest,
   probes: Probes,

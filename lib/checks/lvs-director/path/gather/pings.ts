@@ -10,23 +10,32 @@ import { listUsed } from './server-paths.ts'
 
 type NeededProbes = Pick<Probes, 'ping' | 'readFile'>
 
-/** Each ping is a process, and it costs more after a large configuration. In a large cluster, the pings mainly test the switch. */
+/**
+ * Returns the number of hosts to ping. Each ping is a process, and it costs more after a large configuration.
+ * In a large cluster, the pings mainly test the switch.
+ */
 const limitFor = (hosts: number) => (hosts > 50 ? 2 : 6)
-/** Milliseconds for which the same real servers are asked: the retries of a monitoring system must find the same problem. */
+/** Milliseconds for which the same real servers are pinged: the retries of a monitoring system must find the same problem. */
 const period = 600_000
 /** Bytes in the largest packets of clients. */
 const usual = 1500
-/** Bytes. Hardly any MTU is smaller, because IPv6 needs this one. But filters for large pings usually have a lower limit. */
+/**
+ * The size of a medium ping, in bytes. Hardly any MTU is smaller, because IPv6 needs this one.
+ * But filters for large pings usually have a lower limit.
+ */
 const medium = 1280
-/** Packet filters often limit pings to one a second after the first five. */
+/** The number of pings that pass a rate limit. Firewalls often limit pings to one a second after the first five. */
 const unlimited = 5
 const few = unlimited - 1
-/** A network that spans two data centres needs a tenth of this. */
+/** The round-trip time that counts as slow. A network that spans two data centres needs a tenth of this. */
 const slowMs = 150
 /** Milliseconds that the pings to one host, and the rest of the check, need. */
 const needed = { forSize: 4_000, forLoss: 5_000 }
 
-/** Health checks are small, and TCP repeats what gets lost. Pings of full size show what the network does to packets of clients. */
+/**
+ * Pings some real servers with full-size packets, to show what the network does to packets of clients.
+ * Health checks do not show that: they are small, and TCP repeats what gets lost.
+ */
 export async function pingServers(
   servers: readonly ListedServer[],
   findRoute: (address: string) => RouteEntry | undefined,
@@ -93,7 +102,10 @@ async function pingServer(
   return [isLossy ? { ...about, loss: { sent, received } } : about]
 }
 
-/** undefined unless the size is the reason: the host may be down or ignore pings, or a bad cable may lose any packet. */
+/**
+ * Returns which ping sizes get lost. undefined unless the size is the reason: the host may be down or ignore pings, or a bad
+ * cable may lose any packet.
+ */
 async function findLostSizes(
   ping: (bytes: number, packets: number) => Promise<Partial<PingReply> | undefined>,
 ): Promise<Pick<PingedServer, 'losesLarge' | 'losesMedium'> | undefined> {
@@ -107,9 +119,9 @@ async function findLostSizes(
   return (await isLost(usual)) ? { losesLarge: true } : undefined
 }
 
-/** Real servers that work, to find out whether this host loses packets to everybody. */
+/** The number of working real servers to ping too, to find out whether this host loses packets to everybody. */
 const controls = 2
-/** If many real servers lose packets, a few of them show it. */
+/** The maximum number of suspects to ping. If many real servers lose packets, a few of them show it. */
 const maxSuspects = 8
 
 /**
@@ -143,7 +155,7 @@ export async function findPingLosses(
   return suspects.some(isLossy) ? [...suspects, ...(await ask(complete.slice(0, controls)))] : []
 }
 
-/** A host that answers no ping at all has a packet filter, or is switched off. */
+/** True if some pings got lost, but not all. A host that answers no ping at all has a firewall, or is switched off. */
 function isLossy({ sent, received }: PingLoss): boolean {
   return received > 0 && received < sent
 }

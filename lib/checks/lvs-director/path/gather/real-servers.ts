@@ -20,7 +20,10 @@ export function listRealServers(virtualServers: readonly VirtualServer[]): Liste
   return [...found.values()].map(server => ({ ...server, uses: uses.get(server.address) ?? 0 }))
 }
 
-/** @param addresses those of this host */
+/**
+ * Finds the real servers that are this host itself.
+ * @param addresses those of this host
+ */
 export function findLocalServers(
   servers: readonly ListedServer[],
   addresses: readonly string[],
@@ -31,7 +34,8 @@ export function findLocalServers(
 }
 
 /**
- * The check asks the kernel about a few real servers only. Each of the others goes to the first one with the same route.
+ * Attaches each unexamined real server to the first examined one with the same route.
+ * The check queries the kernel about a few real servers only.
  * @param routeOf returns the same value for addresses with the same route
  */
 export function addAlike<Asked extends { readonly address: string }>(

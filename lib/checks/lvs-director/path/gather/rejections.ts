@@ -1,6 +1,7 @@
 /**
- * A director rejects a packet that is too large with an ICMP error. That is normal: it is how a sender discovers the MTU of
- * its path. So the check compares these errors with the bytes that pass afterwards.
+ * Collects evidence that path MTU discovery fails. A director rejects a packet that is too large with an ICMP error.
+ * That is normal: it is how a sender discovers the MTU of its path.
+ * So the check compares these errors with the bytes that pass afterwards.
  */
 
 import type { Deadline } from '@lvs/plugin'
@@ -26,21 +27,27 @@ import { type Bottleneck, enoughRejected, isNotResent, type Rejections } from '.
 const families = [4, 6] as const
 type Family = (typeof families)[number]
 
-/** The kernel has a file for each family. Its IPv4 errors are also those for closed ports and for rules with REJECT. */
+/**
+ * The file in /proc/net and the names of the ICMP error counters, for each address family.
+ * The IPv4 counter also includes the errors for closed ports and for rules with REJECT.
+ */
 const sources = {
   4: { file: 'snmp', sent: 'OutDestUnreachs', routed: 'FragFails' },
   6: { file: 'snmp6', sent: 'Icmp6OutPktTooBigs', routed: 'Ip6FragFails' },
 } as const
 
-/** Milliseconds between two readings, and for the rest of the check. */
+/** Milliseconds between two samples, and milliseconds left for the rest of the check. */
 const [interval, reserve] = [100, 1_000]
-/** Milliseconds of watching. It only takes longer while there are too few errors for a verdict. */
+/**
+ * Minimum and maximum sampling time in milliseconds.
+ * Sampling exceeds the minimum only while there are too few errors for a verdict.
+ */
 const watching = { shortest: 2_500, longest: 6_000 } as const
 const subject: string = 'the reason for ICMP errors'
 
 /**
- * Watches the network namespace of the check. The list is empty unless this host has sent ICMP errors lately, and a way of
- * its clients is narrow.
+ * Counts the packets that this host rejects as too large, in the network namespace of the check.
+ * The list is empty unless this host has sent ICMP errors recently, and a path of its clients has an MTU below 1500.
  */
 export async function watchRejections(probes: Probes, deadline: Deadline): Promise<Rejections[]> {
   const traffic = await readStatistics(undefined, probes)
@@ -55,7 +62,10 @@ export async function watchRejections(probes: Probes, deadline: Deadline): Promi
   return (await Promise.all(found)).flat().filter(({ errors }) => errors > 0)
 }
 
-/** The errors about packets that IPVS forwards, and about those that this host routes, such as the answers with NAT. */
+/**
+ * Returns the ICMP errors about packets that IPVS forwards (`requests`), and about those that this host routes, such as the
+ * responses with NAT (`answers`).
+ */
 async function readErrors(
   family: Family,
   probes: Probes,
@@ -66,7 +76,7 @@ async function readErrors(
   return all === undefined || answers === undefined ? undefined : { requests: all - answers, answers }
 }
 
-/** Since an earlier run. The first run can only ask whether it has ever sent some. */
+/** True if this host has sent ICMP errors since an earlier run. The first run can only find out whether it has ever sent some. */
 async function hasSentErrors(family: Family, probes: Probes, deadline: Deadline): Promise<boolean> {
   const { requests = 0, answers = 0 } = (await readErrors(family, probes)) ?? {}
   const errors: number = requests + answers
@@ -97,13 +107,16 @@ async function watch(bottleneck: Bottleneck, probes: Probes, deadline: Deadline)
   }
 }
 
-/** In `status`, a check gets back the time that an overloaded host has taken from it. */
+/** True if there is time for another sample. In `status`, a check gets back the time that it has lost to an overloaded host. */
 function hasTime(deadline: Deadline): boolean {
   const owed: number = deadline.isHurried && isStarved(deadline) ? (deadline.lost?.() ?? 0) : 0
   return !deadline.signal.aborted && deadline.seconds * 1000 + owed - deadline.elapsed() >= reserve
 }
 
-/** Other traffic than that of IPVS may use the link to the clients too, and cause the same errors. */
+/**
+ * Reads the traffic counters for a bottleneck: those of IPVS for requests, those of the link for responses.
+ * Other traffic than that of IPVS may use the link to the clients too, and cause the same errors.
+ */
 async function readTraffic(
   { of, link }: Bottleneck,
   probes: Probes,
@@ -125,10 +138,10 @@ interface BusyServer extends TableServer {
 const usual = 1500
 /** The bytes that IP in IP adds, for each family of the real server. */
 const header = { 4: 20, 6: 40 } as const
-/** Each question starts ip. */
+/** Maximum number of route lookups. Each lookup starts the program ip. */
 const maxAsked = { servers: 6, clients: 2 } as const
 
-/** The narrowest way to the real servers, and with NAT that to their clients. */
+/** Finds the path with the smallest MTU to the real servers, and with NAT also that to their clients. */
 async function findBottlenecks(family: 4 | 6, probes: Probes, deadline: Deadline): Promise<Bottleneck[]> {
   const found = await readProcTable(undefined, probes)
   if (!found.ok || found.value === 'no-module') return []
@@ -161,7 +174,7 @@ async function findBottlenecks(family: 4 | 6, probes: Probes, deadline: Deadline
   return (await Promise.all([findNarrowest(ofRequests), findNarrowest(ofAnswers)])).flat()
 }
 
-/** The uses of a few real servers, each with one method. Tunnels come first. */
+/** Groups the entries by real server and forwarding method, and returns the first few groups. Tunnels come first. */
 function pickSample(servers: readonly BusyServer[]): NonEmpty<BusyServer>[] {
   const isTunnel = ({ forward }: BusyServer): number => Number(forward === 'TUN')
   const sorted: BusyServer[] = servers.toSorted((one, other) => isTunnel(other) - isTunnel(one))
@@ -172,7 +185,10 @@ function nameServices(servers: readonly BusyServer[]): string[] {
   return [...new Set(servers.map(({ of }) => formatService(of.service)))]
 }
 
-/** The kernel has one counter for all ways, so the narrowest one stands for the others. */
+/**
+ * Returns the path with the smallest MTU below 1500, if any.
+ * The kernel has one counter for all paths, so this path represents the others.
+ */
 async function findNarrowest(ways: readonly Promise<Bottleneck | undefined>[]): Promise<Bottleneck[]> {
   const narrow: Bottleneck[] = (await Promise.all(ways)).flatMap(way => (way && way.mtu < usual ? way : []))
   const [first] = narrow.toSorted((one, other) => one.mtu - other.mtu)
@@ -199,23 +215,30 @@ export interface Reading {
   /** Milliseconds. */
   readonly time: number
   readonly errors: number
-  /** For requests: all that IPVS has got, also the packets that it rejects. For answers: all that has left the link. */
+  /**
+   * For requests: all bytes that IPVS has received, including packets that it rejects.
+   * For responses: all bytes sent on the link.
+   */
   readonly bytes: number
   readonly packets: number
 }
 
-/** Milliseconds in which a sender at the other end of the world gets an error, and sends smaller packets. */
+/** Milliseconds that a very distant sender needs to receive an error and send smaller packets. */
 const roundTrip = 500
 /** Bytes in the smallest packet of TCP. */
 const smallest = 40
 
-/** The errors of the last steps do not count. On a busy host, one such step may be most of the time. */
+/**
+ * True if the samples cover the given time.
+ * Errors within the last `roundTrip` do not count, and on a busy host one such step may be most of the time.
+ */
 export function coversTime(readings: readonly Reading[], milliseconds: number): boolean {
   const end: number = readings.at(-1)?.time ?? 0
   const counted: number = readings.findLast(({ time }) => time <= end - roundTrip)?.time ?? 0
   return counted >= milliseconds - roundTrip && end - counted <= counted / 2
 }
 
+/** Computes from the samples how many packets were rejected as too large, and how many bytes have passed. */
 export function countRejections(bottleneck: Bottleneck, readings: readonly Reading[]): Rejections {
   const { of, mtu } = bottleneck
   const end: number = readings.at(-1)?.time ?? 0

@@ -3,7 +3,7 @@ import type { VirtualServer } from '#parsers/keepalived/model.ts'
 import type { ExpectedFacts, HeldVip } from '../../facts.ts'
 import type { Rejections } from '../facts.ts'
 
-/** What the check knows before it follows a packet. */
+/** The input for examining the path of client packets through this director. */
 export interface PathRequest {
   readonly expected: ExpectedFacts
   /** The VIPs on this host, without those of a real server. */
@@ -13,15 +13,15 @@ export interface PathRequest {
   readonly blocks?: readonly VirtualServer[]
   /** The real servers that are this host itself. */
   readonly localServers?: readonly string[]
-  /** --no-ping */
+  /** The option --no-ping is set. */
   readonly skipsCables?: boolean
   /** Real servers that keepalived has removed several times lately. */
   readonly restless?: readonly string[]
-  /** When its instances have become MASTER according to the log, in milliseconds since the epoch. */
+  /** When the instances of this host became MASTER according to the log, in milliseconds since the epoch. */
   readonly takeovers?: readonly number[]
   /** A process in the network namespace of IPVS, if that is another one. */
   readonly pid: number | undefined
-  /** Watching takes seconds, so it begins with the check. */
+  /** The result of `watchRejections`. Sampling takes seconds, so it starts at the beginning of the check. */
   readonly rejections?: Promise<readonly Rejections[]>
   /** The check may use the rights of root. */
   readonly isPrivileged: boolean

@@ -1,3 +1,5 @@
+/** Detects client packets that the kernel drops because of strict reverse path filtering (rp_filter 1). */
+
 import { type Deadline, remaining } from '@lvs/plugin'
 import { familyOf } from '#core/address.ts'
 import { firewallGap } from '#core/firewall-gap.ts'
@@ -20,14 +22,17 @@ import type { Probes } from '#probe/probes.ts'
 import type { ReversePathLoss } from '../facts.ts'
 import type { PathRequest } from './request.ts'
 
-/** Milliseconds between two looks at the counter. */
+/** Milliseconds between two reads of the drop counter. */
 const interval = 1_000
 
 /**
- * With rp_filter 1, the kernel drops packets that arrive on another interface than the one to which their answers would go.
- * Strangers send such packets all the time. So the check only looks further if a route leads hosts in the network of a VIP
- * away from its interface. Either the kernel knows from before that such a host is there, or its counter rises. It does not
- * count ARP requests, which it drops too. Without such a route, only the hosts behind other interfaces can be affected.
+ * Returns the first interface of a VIP on which rp_filter drops packets of clients. With rp_filter 1, the kernel drops
+ * packets that arrive on another interface than the one through which their responses would leave.
+ * Unrelated hosts send such packets all the time, so the drop counter alone proves nothing.
+ * The check looks for a route that leads hosts in the network of a VIP away from its interface.
+ * Then either the neighbour table shows such a host, or the counter must rise.
+ * The kernel drops ARP requests too, but does not count them.
+ * Without such a route, only the hosts behind other interfaces can be affected.
  */
 export async function findReversePathLoss(
   { vips, table }: Pick<PathRequest, 'vips' | 'table'>,
@@ -59,14 +64,19 @@ export async function findReversePathLoss(
   return undefined
 }
 
-/** Packets must be dropped in so many seconds: clients repeat theirs, but a burst of strays ends. */
+/** Minimum number of seconds with drops. Clients retransmit their packets, but a burst of stray packets ends. */
 const minSeconds = 3
-/** A few clients may all pause for a second, and other checks may hide the drops for a while with their own packets. */
+/**
+ * Maximum sampling time.
+ * A few clients may all pause for a second, and the packets of other checks may hide the drops for a while.
+ */
 const maxSeconds = 7
 
 /**
- * The hosts of a second network may reach the VIP through a router, and so arrive on the interface of the default route.
- * That interface drops no other senders. But the kernel has one counter for all interfaces, and the others drop any stray packet.
+ * Detects drops of clients whose network is on another interface.
+ * They may reach the VIP through a router, and so arrive on the interface of the default route.
+ * That interface drops no other senders.
+ * But the kernel has one counter for all interfaces, and the others drop any stray packet.
  */
 async function findLossOfOtherNetworks(
   name: string,
@@ -109,7 +119,7 @@ async function findLossOfOtherNetworks(
   }
 }
 
-/** Short steps fit between the health checks on the other interfaces. */
+/** Number of samples per second. Short steps fit between the health checks on the other interfaces. */
 const steps = 10
 
 /** Counts the drops of one second. `here` are those that exceed all packets of the other interfaces in the same step. */
@@ -150,7 +160,10 @@ function hasDefault(name: string, routes: readonly RouteEntry[]): boolean {
   return routes.some(({ prefix, device }) => prefix === 0 && device === name)
 }
 
-/** IPVS balances these VIPs, but has had no client lately. Otherwise they may be a gateway, or serve only an inner network. */
+/**
+ * True if IPVS balances these VIPs, but has had no client recently.
+ * Otherwise they may be a gateway, or serve only an internal network.
+ */
 async function lacksClients(vips: readonly string[], table: Table, probes: Probes): Promise<boolean> {
   const isBalanced = table.services
     .values()
@@ -161,7 +174,7 @@ async function lacksClients(vips: readonly string[], table: Table, probes: Probe
   return !used.values().some(vip => vips.includes(formatPlace(vip)))
 }
 
-/** A route into the network of the interface, or the default route, that leads through another interface. */
+/** Finds a route through another interface that leads into the network of this interface, or else is the only default route. */
 function findDetour(name: string, routes: readonly RouteEntry[]): RouteEntry | undefined {
   const own = routes.filter(({ device, hasGateway, prefix }) => device === name && !hasGateway && prefix < 32)
   const others = routes.filter(({ device }) => device !== undefined && device !== name)
@@ -169,7 +182,10 @@ function findDetour(name: string, routes: readonly RouteEntry[]): RouteEntry | u
   return inside ?? (hasDefault(name, routes) ? undefined : others.find(({ prefix }) => prefix === 0))
 }
 
-/** Hosts of the route have answered on the interface of the VIP, and not on that of the route, as a container would. */
+/**
+ * True if hosts of the route are known neighbours on the interface of the VIP, and not on that of the route, where a
+ * container would be.
+ */
 async function isNeighbourThere(
   { interface: name, network, via }: Omit<ReversePathLoss, 'dropped'>,
   probes: Pick<Probes, 'command' | 'thisHost'>,
@@ -183,7 +199,7 @@ async function isNeighbourThere(
   return known.some(({ device }) => device === name) && !known.some(({ device }) => device === via)
 }
 
-/** 2 accepts packets whose sender has any route. */
+/** True if rp_filter is 1 (strict) on the interface. The value 2 accepts packets whose sender has any route. */
 async function isStrict(device: string, probes: Pick<Probes, 'readFile'>): Promise<boolean> {
   const setting = await readSetting(device, 'rp_filter', probes)
   return setting.ok && effective(setting.value) === 1

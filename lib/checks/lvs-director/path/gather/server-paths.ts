@@ -1,3 +1,5 @@
+/** Collects routes, neighbour entries and link states that may explain why real servers are unreachable from this director. */
+
 import { type Deadline, remaining } from '@lvs/plugin'
 import { addressesOf, familyOf, vipsOf } from '#core/address.ts'
 import { isInSubnet } from '#core/subnet.ts'
@@ -19,10 +21,10 @@ import type { PathFacts, ServerPathFacts, VirtualAnswers } from '../facts.ts'
 import { addAlike } from './real-servers.ts'
 import type { PathRequest } from './request.ts'
 
-/** If a whole network is lost, a few of its real servers show it. */
+/** Maximum number of real servers to examine. If a whole network is lost, a few of its real servers show it. */
 const limit = 8
 
-/** Reads what the kernel does with packets to real servers that get no clients, or whose clients get no answer. */
+/** Reads what the kernel does with packets to real servers that get no clients, or whose clients get no response. */
 export async function findServerPaths(
   { expected, table }: PathRequest,
   answers: readonly VirtualAnswers[],
@@ -40,7 +42,7 @@ export async function findServerPaths(
   )
   const findEntry = makeRouter(routes)
   const isDropped = (entry: RouteEntry | undefined) => entry !== undefined && entry.device === undefined
-  // Most hosts have no route that drops packets. Then thousands of real servers need no look at the table.
+  // Most hosts have no route that drops packets. That saves a route lookup for thousands of real servers.
   const dropped = routes.some(isDropped) ? servers.filter(address => isDropped(findEntry(address))) : []
   const idle = servers.filter(address => silent.has(address) || !used.has(address))
   const all = [...new Set([...dropped, ...idle])]
@@ -94,8 +96,8 @@ async function describe(
 }
 
 /**
- * The interface on which the real server has answered, if it is silent on the one that the route uses now. A new network of
- * containers may overlap that of the real servers.
+ * Returns the interface on which the real server has answered, if it is silent on the interface of its current route.
+ * A new container network may overlap that of the real servers.
  */
 function findHome(
   address: string,
@@ -106,7 +108,7 @@ function findHome(
   return own.some(each => each.device === device) ? undefined : own[0]?.device
 }
 
-/** The interface in whose network the address is, whatever more specific routes say. */
+/** Finds the interface whose subnet contains the address, regardless of more specific routes. */
 function findNetwork(
   address: string,
   device: string | undefined,
@@ -128,7 +130,10 @@ async function answersPing(target: string, probes: Probes, deadline: Deadline): 
   return ping.ok ? ping.value.received > 0 : undefined
 }
 
-/** A director may be a real server too, but then it has this address as its own one. */
+/**
+ * True if this host has the address, but not as an ordinary address of its own.
+ * A director that is also a real server has it as an ordinary one.
+ */
 async function isStrayHere(address: string, probes: Probes, deadline: Deadline): Promise<true | undefined> {
   const { findOwnAddresses } = await import('#probe/host/own-address.ts')
   const own = (await findOwnAddresses([address], probes, deadline)).get(address)
@@ -136,9 +141,8 @@ async function isStrayHere(address: string, probes: Probes, deadline: Deadline):
 }
 
 /**
- * Interfaces with a carrier on which nothing arrives, although several hosts should send: real servers that this host looks for,
- * or a MASTER.
- * @param working the interfaces to real servers that pass their health checks
+ * Finds interfaces that have a carrier but receive nothing, although a MASTER or several real servers that get ARP requests
+ * should send. `working` holds the interfaces to real servers that pass their health checks.
  */
 export async function findSilentLinks(
   { expected, vips }: PathRequest,
@@ -159,7 +163,7 @@ export async function findSilentLinks(
     if ((backup === undefined && hosts.length < 2) || remaining(deadline) < wait + 3_000) return []
     const count = () => readLink(link, 'statistics/rx_packets', probes)
     const before = await count()
-    // A packet filter on a real server lets ARP pass.
+    // A firewall on a real server lets ARP pass.
     const asked = hosts
       .slice(0, 2)
       .map(({ address }) => askWhoAnswers({ address, device: link }, probes, deadline))
@@ -173,7 +177,7 @@ export async function findSilentLinks(
 /** Milliseconds that an ARP request and the rest of the check need. */
 const arpMs = 2_500
 
-/** If real servers fail, asks who else has the address from which this host checks them. */
+/** If real servers fail, uses ARP to find another host that has the source address of this host's health checks. */
 export async function findDuplicateAddress(
   { expected }: PathRequest,
   paths: readonly ServerPathFacts[],
@@ -194,7 +198,7 @@ export async function findDuplicateAddress(
     : arping
   if (!round.ok && round.kind === 'malformed') noteGap(`other hosts with ${own.address}`, round, probes)
   const macs = round.ok ? macsOf(round.value) : []
-  // This host may hear itself on another interface.
+  // This host may receive its own request on another interface.
   const interfaces = macs.length === 0 ? undefined : await readInterfaces(probes, deadline)
   const mac = macs.find(each => interfaces?.ok && interfaces.value.every(link => link.mac !== each))
   return mac === undefined ? undefined : { address: own.address, mac }

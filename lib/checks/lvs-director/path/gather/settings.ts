@@ -1,3 +1,5 @@
+/** Reads the sysctls that decide whether the kernel accepts and forwards the packets of clients. */
+
 import { familyOf } from '#core/address.ts'
 import { effective } from '#parsers/host/arp-settings.ts'
 import { formats } from '#parsers/host/formats.ts'
@@ -37,6 +39,7 @@ export async function readPathSettings(
   }
 }
 
+/** Returns the effective arp_ignore of each interface of the instances, unless it is 0. */
 export async function readArpIgnore(
   instances: ExpectedFacts['instances'],
   probes: Pick<Probes, 'readFile'>,
@@ -72,7 +75,7 @@ async function countLocalPorts(
   return { localPorts: to - from + 1 - reserved, ...(reserved > 0 ? { reservedPorts: reserved } : {}) }
 }
 
-/** Skips a vmac that does not exist. */
+/** Reads the ARP and rp_filter settings of each vmac with an IPv4 VIP. Skips a vmac that does not exist. */
 export async function readVmacs(
   instances: readonly ExpectedInstance[],
   probes: Pick<Probes, 'readFile'>,

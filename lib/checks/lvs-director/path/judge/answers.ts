@@ -1,3 +1,5 @@
+/** Reports clients that get no response, based on the IPVS connection table and on the return path with NAT. */
+
 import { count, joinWords, quoteWord, say } from '@lvs/plugin/text'
 import { showSnat } from '#advice/kernel.ts'
 import { type Action, elsewhere, fix, inspect, orElse } from '#core/action.ts'
@@ -22,7 +24,10 @@ interface Connections {
   readonly server: ServerAnswers
 }
 
-/** Health checks go to the address of the real server. Only the connections of clients show whether its VIP works. */
+/**
+ * Reports real servers and virtual servers that do not respond to clients.
+ * Health checks go to the address of the real server, so only client connections show whether its VIP works.
+ */
 export function judgeAnswers({ facts }: DirectorView): Finding[] {
   const answers = valueIfOk(facts.path?.answers) ?? []
   const lost = findSilentServers(answers)
@@ -54,14 +59,15 @@ function findSilentServers(answers: readonly VirtualAnswers[]): Connections[] {
     .flat()
 }
 
-/** Fewer clients are no sample. */
+/** Minimum number of clients for a meaningful sample. */
 const min = 5
-/** One false alarm in so many cases would be too many. */
+/** Maximum probability of a false alarm. */
 const chance = 1e-6
 
 /**
- * With persistence, each client only knows one real server. Some clients never answer: those of a scan or a flood. But they
- * are spread over all real servers.
+ * True if this real server has too many unanswered clients to be chance, compared with the other real servers.
+ * With persistence, each client only uses one real server.
+ * The clients of a scan or a flood never answer, but they are spread over all real servers.
  */
 function isOdd({ server: own, virtual: { servers } }: Connections): boolean {
   const others = servers.filter(each => each !== own)
@@ -71,7 +77,7 @@ function isOdd({ server: own, virtual: { servers } }: Connections): boolean {
   return ((lost + 1) / (answered + lost + 1)) ** own.clients < chance
 }
 
-/** No real server answers, and a scan or a flood cannot explain that. */
+/** True if no real server responds, and a scan or a flood cannot explain that. */
 function isSilent(answers: VirtualAnswers): boolean {
   const { servers, isOneWay } = answers
   return (
@@ -81,27 +87,36 @@ function isSilent(answers: VirtualAnswers): boolean {
   )
 }
 
-/** Even clients that had answers before get none. */
+/** True if even clients that had responses before get none. */
 function hasStopped({ regulars, cut }: VirtualAnswers): boolean {
   return regulars > 0 || cut >= enough
 }
 
-/** Clients wait longer and longer before they repeat a SYN, so only some of them do it between two looks. */
+/**
+ * Minimum share of connections that must repeat their SYN.
+ * Clients wait longer before each retry, so only some of them retry between two snapshots.
+ */
 const shareOfRetries = 0.2
 
-/** With NAT, a real server that repeats its answer to a forged address looks the same. So only known clients count there. */
+/**
+ * True if enough clients repeat their SYN.
+ * With NAT, a real server that repeats its response to a forged address looks the same, so only known clients count there.
+ */
 function areClientsRetrying({ retries, usesNat, isNeverAnswered }: VirtualAnswers): boolean {
   if (retries === undefined || !isNeverAnswered) return false
   const repeated: number = usesNat ? retries.witnessed : retries.repeated
   return repeated >= Math.max(enoughWitnessed, shareOfRetries * retries.connections)
 }
 
-/** With NAT, the reset of a scanner closes its connection. So only a flood leaves half-open ones, from forged addresses. */
+/**
+ * True if enough unanswered clients of a NAT service are known to be real.
+ * With NAT, the reset of a scanner closes its connection. So only a flood leaves half-open ones, from forged addresses.
+ */
 function areClientsProven({ usesNat, isNeverAnswered, provenClients = 0 }: VirtualAnswers): boolean {
   return usesNat === true && isNeverAnswered === true && provenClients >= enough
 }
 
-/** A single client may have lost its own network. */
+/** True if only one client is affected. A single client may have lost its own network. */
 function isOfOneClient(answers: VirtualAnswers): boolean {
   const { regulars, answeredElsewhere, clients } = answers
   return (hasStopped(answers) ? regulars : clients) === 1 && answeredElsewhere === 0
@@ -117,7 +132,10 @@ function realServerCommand([first]: readonly VirtualAnswers[], server = first?.s
   return `check_lvs_realserver --firewall ${service}`
 }
 
-/** Without a method, the table has no virtual server with this address: a firewall mark selects its packets. */
+/**
+ * Lists the VIPs and services that a finding is about.
+ * If the method is unknown, the table has no virtual server with this address: a firewall mark selects its packets.
+ */
 function aboutVirtuals(virtuals: readonly VirtualAnswers[]): About {
   const isMarked = virtuals.some(({ method }) => method === undefined)
   const vips = virtuals.flatMap(({ virtual }) => parseEndpoint(virtual)?.host ?? [])
@@ -150,7 +168,7 @@ function reportServers(lost: readonly Connections[]): Finding | undefined {
   return report('clients-unanswered', text, { about, values: { connections: number }, actions, details })
 }
 
-/** The packet filter is the most frequent cause, but only root may read it. */
+/** The hint to examine the firewall. It is the most frequent cause, but only root may read it. */
 const findRule = inspect('Run as root', 'check_lvs_director --firewall')
 const findStateRule = [
   findRule,
@@ -177,7 +195,10 @@ function checkGateway(server: string | undefined, client: string | undefined): A
   return elsewhere(inspect(`Check on ${server} that its gateway is the director`, showRoute))
 }
 
-/** Health checks need no route back, because they come from an address of the director. */
+/**
+ * Reports NAT services whose responses probably bypass the director.
+ * Health checks still pass: they come from an address of the director, so they need no route back.
+ */
 function reportOneWay(silent: readonly VirtualAnswers[]): Finding | undefined {
   const [first] = silent
   if (first === undefined) return undefined
@@ -243,7 +264,7 @@ function reportVirtualServers(
 function judgeReturnPath({ path }: LocalFacts): Finding | undefined {
   if (path?.wayBack === undefined) return undefined
   const { client, server, link, end, via } = path.wayBack
-  // The check follows one answer, so it does not know which other services and real servers have this problem.
+  // The check follows only one response, so it does not know which other services and real servers have this problem.
   const values = { client, realServer: server, end, via }
   if (end === 'same network') {
     const text = say`IPVS forwards ${client} to ${hostAt(server)} with NAT, but both are in one network: answers bypass ${thisDirector}`

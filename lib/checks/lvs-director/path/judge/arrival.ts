@@ -1,3 +1,8 @@
+/**
+ * Reports why packets for a VIP do not arrive at this director, or get no reply from it: silent links, duplicate addresses,
+ * missing local routes, and settings for ARP and ping.
+ */
+
 import { joinWords, quoteWord, say } from '@lvs/plugin/text'
 import { keepNetwork, setSysctls } from '#advice/lasting.ts'
 import { elsewhere, fix, inspect, joinCommands, runCommand } from '#core/action.ts'
@@ -51,7 +56,11 @@ function judgeTwin({ facts }: DirectorView): Finding | undefined {
   return report('director-address-twice', text, { values: { address, mac }, actions })
 }
 
-/** The kernel answers ARP for the addresses of all interfaces. A director that is a real server too has its own check for this. */
+/**
+ * Reports a BACKUP that has a VIP on another interface, such as lo.
+ * The kernel answers ARP for the addresses of all interfaces.
+ * A director that is also a real server has its own check for this.
+ */
 function judgeLoopback(view: DirectorView): Finding | undefined {
   const { facts, instances, network } = view
   const ignoring = facts.path?.settings?.arpIgnore
@@ -74,7 +83,10 @@ function judgeLoopback(view: DirectorView): Finding | undefined {
   return reportRole('vip-bound-on-backup', text, { about, values, actions })
 }
 
-/** Real servers must not answer ARP requests for a VIP, but the director must. Somebody may have copied their settings. */
+/**
+ * Reports VIPs for which arp_ignore keeps this director from answering ARP requests.
+ * Real servers need that setting, so somebody may have copied it from them.
+ */
 function judgeArp(view: DirectorView): Finding[] {
   const { facts, instances } = view
   return (facts.path?.settings?.arpIgnore ?? []).flatMap(({ interface: device, value }) => {
@@ -98,7 +110,7 @@ function judgeArp(view: DirectorView): Finding[] {
   })
 }
 
-/** Many administrators want this. But it explains why check_vip_ping gets no answer. */
+/** Reports that this host ignores pings. Many administrators want this, but it explains why check_vip_ping gets no response. */
 function judgeIgnoredPings({ facts }: DirectorView): Finding | undefined {
   if (facts.path?.settings?.ignoresPings !== true) return undefined
   const text = say`${thisHost} ignores pings, because net.ipv4.icmp_echo_ignore_all is 1: VIPs seem to be down`

@@ -11,7 +11,10 @@ import { canStopSafely, reviveWhileStopped } from '../../revive-link.ts'
 import type { Ipv6Loss } from '../facts.ts'
 import { report } from '../rules.ts'
 
-/** Clients look for the VIP in its own network, and this host is silent there. */
+/**
+ * Reports VIPs that are on another interface than their network.
+ * Clients look for the VIP in its own network, where this host does not answer.
+ */
 export function judgeMisplaced({ network }: DirectorView): Finding[] {
   return (network?.misplaced ?? []).map(({ address, interface: device, network: home }) => {
     const text = say`VIP ${address} is on ${device}, but its network is on ${home}${placeholder('forecast', ': clients do not find it')}`
@@ -22,7 +25,7 @@ export function judgeMisplaced({ network }: DirectorView): Finding[] {
   })
 }
 
-/** Interfaces that have lost IPv6: their instances are in FAULT state, and often take others with them. */
+/** Reports interfaces that have lost IPv6. Their instances are in FAULT state, and often take others with them. */
 export function judgeIpv6(view: DirectorView): Finding[] {
   const { instances, network } = view
   return [...Map.groupBy(instances, each => each.withoutIpv6)].flatMap(([loss, users]) => {
@@ -69,7 +72,7 @@ function advise(
   return [keep(runCommand(command)), runAfter(`Restore ${lost} if they are missing, then`, daemon.restart)]
 }
 
-/** @param own an address of this interface */
+/** Returns the text of the problem and its repair. `own` is an address of this interface. */
 function describe(
   { interface: device, cause, mtu }: Ipv6Loss,
   own: string | undefined,
@@ -80,7 +83,7 @@ function describe(
     return { problem, words: `Raise the MTU of ${word}`, command: mtuReset(device), keep: keepNetwork }
   }
   if (cause === 'link-local') {
-    // No other host of this network has the same end.
+    // No other host of this network has the same address suffix.
     const end: string | undefined = own?.split(/[.:]+/).filter(Boolean).slice(-2).join(':')
     return {
       problem: `${device} has no link-local IPv6 address (fe80::)`,

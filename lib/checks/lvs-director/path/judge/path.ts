@@ -9,7 +9,7 @@ import { judgeOffLink, judgeServerPaths } from './server-paths.ts'
 import { judgePathSettings } from './settings.ts'
 import { judgeVmacs } from './vmacs.ts'
 
-/** Where a packet of a client stops on this host: first the causes, and then what clients notice. */
+/** Reports where the packets of clients stop on this host: first the causes, then the symptoms that clients notice. */
 export function judgePath(view: DirectorView): Finding[] {
   return [
     ...judgeOffLink(view),

@@ -1,3 +1,5 @@
+/** Evaluates the pings from the director to its real servers: packet loss, loss of large packets, and delay. */
+
 import { quoteWord, say } from '@lvs/plugin/text'
 import { mtuReset } from '#advice/kernel.ts'
 import { keepNetwork } from '#advice/lasting.ts'
@@ -17,14 +19,14 @@ export function judgePings(view: DirectorView): Finding[] {
   return [judgeLosses, judgeLargePackets, judgeDelays].flatMap(judge => judge(view) ?? [])
 }
 
-/** Packets that get lost now and then: a bad cable, a bad port, or a link with too much traffic. */
+/** Reports occasional packet loss, as from a bad cable, a bad port, or an overloaded link. */
 function judgeLosses(view: DirectorView): Finding | undefined {
   const { losses = [] } = view.facts.path ?? {}
   const sampled = listNeighbours(view).map(({ address, loss = { sent: 1, received: 1 } }) => ({
     address,
     ...loss,
   }))
-  // If a host was asked twice, the worse result counts.
+  // If a host was pinged twice, the worse result counts.
   const all = [...sampled, ...losses].filter(({ received }) => received > 0)
   const sorted = all.toSorted(
     (one, other) => Number(one.received < one.sent) - Number(other.received < other.sent),
@@ -49,7 +51,10 @@ function judgeLosses(view: DirectorView): Finding | undefined {
   })
 }
 
-/** Connections open and health checks pass, but uploads and long requests hang. */
+/**
+ * Reports real servers that answer only small pings.
+ * Connections open and health checks pass, but uploads and long requests hang.
+ */
 function judgeLargePackets(view: DirectorView): Finding[] {
   return groupAlike(view.facts.path?.cables ?? [], keyOfNetwork).flatMap(asked => {
     const { lost = [], siblings } = Object.groupBy(asked, ({ losesLarge }) =>
@@ -80,7 +85,7 @@ function judgeLargePackets(view: DirectorView): Finding[] {
       const text = say`large packets to or from ${names} get lost: ${others} pings of 1500 bytes, but ${names} only smaller ones`
       return report('large-packets-lost', text, { ...facts, ...ofServers })
     }
-    // The way to a whole site may have a smaller MTU, to which a router limits the segments of TCP.
+    // The path to a whole site may have a smaller MTU, to which a router limits the TCP segments.
     if (first.isRouted) return []
     const isPolicy = lost.every(({ losesMedium }) => losesMedium)
     const reason = isPolicy ? 'a filter probably drops large pings' : 'an MTU is probably too small'
@@ -94,12 +99,15 @@ function judgeLargePackets(view: DirectorView): Finding[] {
   })
 }
 
-/** Another site may have another firewall or MTU. The size of a network behind a router is unknown, so the usual one counts. */
+/**
+ * Returns a key that groups real servers by network, because another site may have another firewall or MTU.
+ * The size of a network behind a router is unknown, so /24 or /64 is assumed.
+ */
 function keyOfNetwork({ address, link, isRouted }: PingedServer): string {
   return isRouted ? `${link} ${networkOf(address, familyOf(address) === 6 ? 64 : 24)}` : link
 }
 
-/** In one network, a ping needs about a millisecond. */
+/** Reports slow pings to real servers in a local network, where a ping normally needs about a millisecond. */
 function judgeDelays(view: DirectorView): Finding | undefined {
   const asked = listNeighbours(view)
   const slow = asked.filter(({ delayMs }) => delayMs !== undefined)
@@ -123,7 +131,10 @@ function listNeighbours({ facts }: DirectorView): PingedServer[] {
 
 type Servers = readonly { readonly address: string }[]
 
-/** The check pings only a few real servers. If all of them fail, the others fail too: then the list is undefined. */
+/**
+ * Returns the affected real servers, or undefined for all of them.
+ * The check pings only a few: if all of these fail, the others fail too.
+ */
 function listAffected(failed: Servers, asked: Servers): string[] | undefined {
   return failed.length > 1 && failed.length === asked.length ? undefined : addressesOf(failed)
 }

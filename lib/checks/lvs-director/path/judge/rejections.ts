@@ -8,10 +8,13 @@ import { report } from '../rules.ts'
 
 /** The bytes of the headers of IP and TCP. */
 const headers = { 4: 40, 6: 60 } as const
-/** GUE and GRE need a few bytes more than IP in IP, but /proc does not show the type of a tunnel. */
+/**
+ * Bytes to subtract from the MSS for a tunnel.
+ * GUE and GRE need a few bytes more than IP in IP, but /proc does not show the type of a tunnel.
+ */
 const spare = 20
 
-/** Discovery of the path MTU fails: connections open and short requests pass, but each large packet is rejected again. */
+/** Reports that path MTU discovery fails: connections open and short requests pass, but each large packet is rejected again. */
 export function judgeRejections({ facts }: DirectorView): Finding[] {
   return (facts.path?.rejections ?? [])
     .filter(each => each.rejected >= enoughRejected && isNotResent(each))

@@ -18,13 +18,13 @@ import { report } from '../rules.ts'
 interface PathFault {
   /** Default: real-server-unroutable. */
   readonly rule?: 'real-server-neighbour'
-  /** With `address`, it concerns only this real server. */
+  /** With `address`, the fault concerns only this real server. */
   readonly values: Values & { readonly cause: string; readonly address?: string }
   readonly text: (subject: Phrase) => Phrase
   readonly actions: readonly Action[]
 }
 
-/** In the order in which the kernel decides. */
+/** The tests for each cause, in the order in which the kernel handles a packet. */
 const searches: readonly ((path: ServerPathFacts, vips: ReadonlySet<string>) => PathFault | undefined)[] = [
   findOwnAddress,
   findDownInterface,
@@ -35,7 +35,7 @@ const searches: readonly ((path: ServerPathFacts, vips: ReadonlySet<string>) => 
   findFixedNeighbour,
 ]
 
-/** Why packets to real servers do not leave this host, or go astray. */
+/** Reports why packets to real servers do not leave this host, or take a wrong route. */
 export function judgeServerPaths(view: DirectorView): Finding[] {
   const reported = new Set(view.instances.flatMap(({ downInterfaces }) => downInterfaces))
   const paths = (view.facts.path?.ways ?? []).filter(
@@ -117,7 +117,10 @@ function findDrop({ route, entry }: ServerPathFacts): PathFault | undefined {
   }
 }
 
-/** A route to another interface is fine if the real server answers there, such as a container. */
+/**
+ * Detects a route that leaves through another interface than that of the real server's network.
+ * This is fine if the real server answers there, such as a container.
+ */
 function findDetour({ address, route, entry, network, neighbour }: ServerPathFacts): PathFault | undefined {
   const isResolved = neighbour?.mac !== undefined && !isUnanswered(neighbour.state)
   if (!route.ok || network === undefined || route.value.gateway !== undefined || isResolved) return undefined
@@ -135,7 +138,10 @@ function findDetour({ address, route, entry, network, neighbour }: ServerPathFac
   }
 }
 
-/** Real servers with DR have the VIP too: they drop packets that seem to come from themselves. */
+/**
+ * Detects health checks that have a VIP as their source address.
+ * Real servers with DR have the VIP too, and drop packets that seem to come from themselves.
+ */
 function findSource({ route }: ServerPathFacts, vips: ReadonlySet<string>): PathFault | undefined {
   const source = route.ok && route.value.type === 'unicast' ? route.value.source : undefined
   if (source === undefined || !vips.has(source)) return undefined
@@ -178,7 +184,7 @@ function findFixedNeighbour({ address, neighbour, isAlive }: ServerPathFacts): P
   }
 }
 
-/** Real servers with DR behind a router. Health checks are routed there, but what clients send is not. */
+/** Reports real servers with DR that are behind a router. Health checks are routed there, but the packets of clients are not. */
 export function judgeOffLink(view: DirectorView): Finding[] {
   const all = view.network?.offLink ?? []
   const [first, ...others] = all

@@ -12,7 +12,7 @@ import { type DirectorView, holdsVips, ifServing, isRealServer, listVips } from 
 import type { FullService } from '../facts.ts'
 import { report } from '../rules.ts'
 
-/** Settings with which the kernel drops packets although nothing else is wrong. */
+/** Reports settings with which the kernel drops packets although nothing else is wrong. */
 export function judgePathSettings(view: DirectorView): Finding[] {
   const judges = [judgeReversePath, judgeBackupOnly, judgePorts, judgeDrops, judgeFullServices, judgeTimeout]
   return judges.flatMap(judge => judge(view) ?? [])
@@ -56,7 +56,7 @@ function judgeReversePath(view: DirectorView): Finding | undefined {
   return report('clients-filtered', text, { about, clients: impact, values, actions })
 }
 
-/** The defence of IPVS against floods (ip_vs_ctl.c, update_defense_level). */
+/** Reports that the flood defence of IPVS is active (ip_vs_ctl.c, update_defense_level). */
 function judgeDrops(view: DirectorView): Finding[] {
   const { dropPacket, dropRate = 10, dropEntry } = view.facts.path?.settings ?? {}
   const reportDrops = (name: string, value: number, effect: string) => {
@@ -79,7 +79,7 @@ function judgeDrops(view: DirectorView): Finding[] {
   ]
 }
 
-/** Browsers and pools keep connections without traffic for longer. */
+/** The lowest acceptable TCP timeout of IPVS, in seconds. Browsers and connection pools keep idle connections for longer. */
 const minIdle = 20
 const usualIdle = 900
 
@@ -96,7 +96,10 @@ function judgeTimeout(view: DirectorView): Finding | undefined {
   return report('ipvs-timeout', text, { clients, values: { idleSeconds: seconds }, actions })
 }
 
-/** It prevents loops between directors that are real servers too. But both sync daemons may run on one host. */
+/**
+ * Reports a MASTER on which backup_only stops forwarding.
+ * The setting prevents loops between directors that are also real servers. But both sync daemons may run on one host.
+ */
 function judgeBackupOnly(view: DirectorView): Finding | undefined {
   const { facts, instances } = view
   const isBackup = facts.syncDaemons?.ok === true && facts.syncDaemons.value.includes('backup')
@@ -123,7 +126,7 @@ function judgeBackupOnly(view: DirectorView): Finding | undefined {
   })
 }
 
-/** Each health check needs a port, and the kernel keeps it for a minute after that. */
+/** Minimum number of local ports. Each health check needs a port, and the kernel keeps it for a minute after that. */
 const minPorts = 100
 
 function judgePorts({ facts, log }: DirectorView): Finding | undefined {
@@ -144,7 +147,7 @@ function judgePorts({ facts, log }: DirectorView): Finding | undefined {
   })
 }
 
-/** Milliseconds for which a rejection in the kernel's log describes the present. */
+/** Milliseconds for which a rejection in the kernel log counts as current. */
 const maxRejectionAge: number = 60_000
 
 const certainties = {
@@ -161,7 +164,7 @@ export function judgeFullServices(view: DirectorView): Finding[] {
       .filter(({ id, time = 0 }) => id === 'no-destination' && now - time < maxRejectionAge)
       .flatMap(each => aboutLogError(each).services ?? []),
   )
-  // A standby only has copies of the connections, so a doubt about them helps nobody.
+  // A standby only has copies of the connections, so it reports only what is certain.
   const full = (path?.full ?? []).filter(({ state }) => state === 'full' || holdsVips(view))
   const groups = Map.groupBy(full, ({ key, state }) => (rejected.has(key) ? 'full' : state))
   return [...groups].map(([state, same]) => {

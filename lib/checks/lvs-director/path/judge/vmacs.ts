@@ -10,7 +10,10 @@ import { type DirectorView, type InstanceView, isInNetworkOf } from '../../direc
 import type { VmacSettings } from '../facts.ts'
 import { report } from '../rules.ts'
 
-/** Packets for a VIP arrive on its vmac, but routes lead through the interface below. Settings for `all` break that. */
+/**
+ * Reports sysctls that break a vmac. Packets for a VIP arrive on its vmac, but routes lead through the parent interface.
+ * Settings for `all` break that.
+ */
 export function judgeVmacs(view: DirectorView): Finding[] {
   const instances = new Map(view.instances.map(each => [each.expected.name, each]))
   return (view.facts.vmacs ?? []).flatMap(vmac => {
@@ -68,10 +71,10 @@ function judgeClients(
   return undefined
 }
 
-/** The interface answers ARP for the addresses of other interfaces too. */
+/** True if an interface with this arp_ignore also answers ARP for the addresses of other interfaces. */
 const isLoud = (arpIgnore: number): boolean => answersArp(arpIgnore, { onInterface: false, scope: 'global' })
 
-/** Each of the two interfaces should answer only for its own addresses. */
+/** Reports a vmac or its parent interface that answers ARP for the addresses of the other. Each should answer only for its own. */
 function judgeAddresses(vmac: VmacSettings, { expected }: InstanceView): Finding | undefined {
   const { interface: below = '', name } = expected
   const reportLink = (link: string, value: number, effect: string, isAdvice: boolean) =>
@@ -90,7 +93,10 @@ function judgeAddresses(vmac: VmacSettings, { expected }: InstanceView): Finding
   return reportLink(below, vmac.arpIgnoreBelow, effect, true)
 }
 
-/** keepalived makes the vmac again at each start, with the right settings. */
+/**
+ * Returns the action that sets these sysctls. Those of the vmac need not persist:
+ * keepalived creates it at each start, with the right settings.
+ */
 function setKernel(settings: readonly Setting[], vmac: string): Action {
   const others = settings.filter(([name]) => !name.startsWith(sysctlName(4, vmac, '')))
   return keepSysctls(runCommand(commandToSet(settings)), others)

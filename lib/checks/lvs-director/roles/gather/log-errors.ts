@@ -1,4 +1,4 @@
-/** What the host and its network show about the log errors in the log. */
+/** Follows up on errors in the log of keepalived: collects what the host and its network show about them. */
 
 import type { Deadline } from '@lvs/plugin'
 import { familyOf } from '#core/address.ts'
@@ -17,14 +17,17 @@ import type { LogFacts } from '../../log/facts.ts'
 import type { StoppedProgram, StuckInstance, VipElsewhere } from '../facts.ts'
 import { failedScriptsOf, findOtherVips } from '../vip-locations.ts'
 
-/** If many instances track the same script, a few of them show what happened. */
+/** Maximum number of VIPs to ping. If many instances track the same script, a few of them show what happened. */
 const maxVips = 8
-/** The kernel looks for a neighbour for three seconds before ping reports that the host is unreachable. */
+/**
+ * Seconds to wait for a ping.
+ * The kernel looks for a neighbour for three seconds before ping reports that the host is unreachable.
+ */
 const patience = 4
 
 /**
- * Asks who answers for the VIPs of instances whose tracked scripts fail, one VIP of each, and for all VIPs of instances whose
- * MASTER has other VIPs. A VIP on this host, also one on lo, always answers itself, so it is not asked.
+ * Pings VIPs to find out whether another host has them: one VIP of each instance whose tracked scripts fail, and all VIPs of
+ * instances whose MASTER has other VIPs. A VIP on this host, also one on lo, always answers, so it is skipped.
  */
 export async function findElsewhere(
   { instances }: Pick<ExpectedFacts, 'instances'>,
@@ -49,7 +52,7 @@ async function askFor(address: string, probes: Probes, deadline: Deadline): Prom
   const ping = await probes.ping(request, deadline)
   if (!ping.ok) return { address, answeredBy: 'unknown' }
   if (ping.value.received > 0) return { address, answeredBy: 'another host' }
-  // A packet filter on the director that has the VIP may report the same, but from the VIP itself.
+  // A firewall on the director that has the VIP may report the same, but from the VIP itself.
   const isMissing = ping.value.notices.some(
     ({ from, text }) =>
       from !== address && /^Destination (?:Host Unreachable|unreachable: Address unreachable)/.test(text),
@@ -60,8 +63,8 @@ async function askFor(address: string, probes: Probes, deadline: Deadline): Prom
 const maxScripts = 5
 
 /**
- * The programs that failed scripts look for, if they really do not run. Such a script also fails if its user may not send
- * the signal, or if the name is wrong.
+ * Returns the programs that failed scripts look for, if they really do not run.
+ * Such a script also fails if its user may not send the signal, or if the name is wrong.
  */
 export async function findStoppedPrograms(
   scripts: readonly Script[],
@@ -124,7 +127,10 @@ export async function findStuck(
   return stuck
 }
 
-/** The table does not show interfaces. So the sockets of other instances can only be told apart by unicast_src_ip. */
+/**
+ * True if the instance has no socket for adverts.
+ * The socket table does not show interfaces, so only unicast_src_ip distinguishes the sockets of different instances.
+ */
 function lacksSocket(addresses: readonly string[], source: string | undefined): boolean {
   const isBound = (address: string): boolean => address !== '0.0.0.0' && address !== '::'
   return (

@@ -1,3 +1,5 @@
+/** Collects the facts that show the roles of a director: where its VIPs are, the state of its interfaces, and its sync daemons. */
+
 import type { Deadline } from '@lvs/plugin'
 import { ownAddressesOf, vipsOf } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
@@ -123,7 +125,10 @@ async function readOwn(
   return success({ from: 'ip address', holdings, interfaces, macs, withoutIpv6, offLink, ...strange })
 }
 
-/** A director may have hundreds of addresses. Adverts come from the first one of their family. */
+/**
+ * Maximum number of addresses kept per interface and family. A director may have hundreds.
+ * Adverts come from the first one of their family.
+ */
 const maxAddresses = 20
 
 function toFacts(found: Interface, vips: ReadonlySet<string>): InterfaceFacts {
@@ -135,7 +140,7 @@ function toFacts(found: Interface, vips: ReadonlySet<string>): InterfaceFacts {
   return { name: found.name, state: isRunning(found) ? 'up' : isUp ? 'no-carrier' : 'down', addresses }
 }
 
-/** /proc shows the addresses and interfaces of another network namespace, but not which interfaces are up. */
+/** Reads the addresses and interfaces of another network namespace from /proc, which does not show which interfaces are up. */
 async function readOther(
   instances: readonly ExpectedInstance[],
   servers: readonly ListedServer[],
@@ -169,10 +174,13 @@ function interfacesOf(instances: readonly ExpectedInstance[]): ReadonlySet<strin
   )
 }
 
-/** Each question to the kernel starts a process. */
+/** Maximum number of route lookups. Each lookup starts a process. */
 const maxAsked = 20
 
-/** IPVS only sees packets that the kernel delivers to this host. undefined if the director uses VRRP. */
+/**
+ * Finds out which VIPs a director without VRRP has and lacks; undefined if it uses VRRP.
+ * IPVS only sees packets that the kernel delivers to this host.
+ */
 export async function gatherOwnVips(
   model: Model,
   probes: Probes,

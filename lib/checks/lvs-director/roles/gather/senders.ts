@@ -12,9 +12,10 @@ import { locateVips, roleOf } from '../vip-locations.ts'
 const limit = 8
 
 /**
- * Since 2.3.3 the log does not show whether a host still sends adverts that an instance rejects. The check finds out whether
- * this host is MASTER too: it pings it with a VIP as source address. A host that has the VIP itself cannot answer. If it
- * answers, it was repaired, or belongs to another cluster: then it still sends adverts.
+ * Probes the hosts whose adverts an instance has rejected.
+ * Since keepalived 2.3.3, the log does not show whether they still send. To find out whether a sender is MASTER too, the
+ * check pings it with a VIP as source address: a host that has the VIP itself cannot answer.
+ * If it answers, it was repaired, or it belongs to another cluster and still sends adverts.
  */
 export async function askSenders(
   { instances, realServers = [] }: Pick<ExpectedFacts, 'instances' | 'realServers'>,
@@ -47,7 +48,7 @@ export async function askSenders(
   )
 }
 
-/** A VIP on the interface of the instance: a router need not know the way back to it. */
+/** Picks the source address for the ping: a VIP on the interface of the instance. A router need not have a route back to it. */
 function findSource(instance: ExpectedInstance, sender: string, network: NetworkFacts): string | undefined {
   const family = familyOf(sender)
   // If this director is a real server too, the other one probably is.
@@ -60,6 +61,7 @@ function findSource(instance: ExpectedInstance, sender: string, network: Network
   )?.vip.address
 }
 
+/** True if the sender has the VIP `source` itself: it answers a normal ping, but none from that VIP. undefined if unknown. */
 async function findHolder(
   { interface: device }: ExpectedInstance,
   sender: string,
@@ -69,7 +71,8 @@ async function findHolder(
 ): Promise<boolean | undefined> {
   const target = sender.startsWith('fe80:') ? `${sender}%${device}` : sender
   const request = singlePing(target)
-  // This one comes first: the kernel would ask for the MAC address in the name of the VIP, and get no answer.
+  // The normal ping comes first.
+  // Otherwise the kernel would request the MAC address in the name of the VIP, and get no response.
   const usual = await probes.ping(request, deadline)
   if (!usual.ok || usual.value.received === 0) return undefined
   const special = await probes.ping({ ...request, packets: 2, interval: 0.2, source }, deadline)
@@ -77,14 +80,18 @@ async function findHolder(
 }
 
 /**
- * Two MASTERs keep each other silent for some intervals, in one of twenty cases for longer than this. More patience would slow
- * down every check on a cluster that was repaired.
+ * Advert intervals to wait for an advert.
+ * Two MASTERs keep each other silent for some intervals, in one of twenty cases for longer than this.
+ * A longer wait would slow down every check on a cluster that was repaired.
  */
 const patience = 4
-/** One packet may be from a switch that asks for the members of multicast groups. */
+/** Minimum number of multicast packets. A single one may be the query of a switch for the members of multicast groups. */
 const enough = 2
 
-/** Whether adverts arrive: this host receives hardly any other multicast packets. Needs no permission. */
+/**
+ * True if adverts arrive, judging by the multicast counter: this host receives hardly any other multicast packets.
+ * Needs no permission.
+ */
 async function hearAdverts(
   interval: number,
   probes: Probes,

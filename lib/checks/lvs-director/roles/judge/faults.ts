@@ -1,3 +1,8 @@
+/**
+ * Reports instances that cannot become MASTER, with the cause: the FAULT state, an interface that is down, or a missing
+ * socket for adverts.
+ */
+
 import { joinWords, type Phrase, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import { checkCable, linkRaising, restoreRoutes } from '#advice/kernel.ts'
 import { keepNetwork } from '#advice/lasting.ts'
@@ -21,12 +26,12 @@ import { canStopSafely, reviveWhileStopped } from '../../revive-link.ts'
 import { describeLastRole } from '../../words.ts'
 import { report } from '../rules.ts'
 
-/** The log shows the FAULT state, and no VIP contradicts it. */
+/** True if the log shows the FAULT state, and no VIP contradicts it. */
 export function isInFault({ role, lastRole }: InstanceView): boolean {
   return lastRole?.role === 'FAULT' && role !== 'MASTER'
 }
 
-/** Another statement already names the cause for which it cannot become MASTER. */
+/** True if another finding already names the reason why the instance cannot become MASTER. */
 export function isExplained(instance: InstanceView): boolean {
   return hasVisibleCause(instance) || isInFault(instance)
 }
@@ -40,13 +45,16 @@ export function describeFaults(instances: readonly InstanceView[]): string {
   return `${withVerb(namesOf(instances))} in FAULT state`
 }
 
-/** ` (for 40 min)`. The short form omits it: `status` then reports how long no director has been MASTER. */
+/**
+ * Formats the duration of the FAULT state: ` (for 40 min)`. The short form omits it:
+ * `status` then reports how long no director has been MASTER.
+ */
 export function describeFaultAge(instances: readonly InstanceView[]): Phrase {
   const ages = instances.flatMap(each => (isInFault(each) ? (each.lastRole?.seconds ?? []) : []))
   return ages.length === 0 ? '' : placeholder('forecast', ` (for ${describeAge(Math.min(...ages))})`)
 }
 
-/** Why instances are in FAULT state, each cause once. Tracked scripts have their own statements. */
+/** Reports why instances are in FAULT state, each cause once. Tracked scripts have their own findings. */
 export function judgeFaults(view: DirectorView): Finding[] {
   const others = view.instances.filter(each => isInFault(each) && !hasVisibleCause(each))
   const causes = Map.groupBy(others, each => findCause(view, each))
@@ -72,10 +80,16 @@ function reportFault(cause: LogError | undefined, users: readonly InstanceView[]
   return report('instance-fault', text, { about, values, actions, details })
 }
 
-/** The lines are milliseconds apart, but the log is exact to a second. */
+/**
+ * Maximum milliseconds between the log lines of a cause and of the FAULT state.
+ * They are milliseconds apart, but the log is only exact to a second.
+ */
 const atOnce = 2_000
 
-/** The cause of an instance or of another one in its sync group. The log does not always name the instance. */
+/**
+ * Finds the logged cause of the FAULT state of an instance, or of another one in its sync group.
+ * The log does not always name the instance.
+ */
 function findCause(
   { log, expected }: DirectorView,
   { expected: { name }, log: logged }: InstanceView,
@@ -89,7 +103,10 @@ function findCause(
   )
 }
 
-/** If its interface is down, that is the problem. */
+/**
+ * Reports instances that are stuck in BACKUP because their interface was recreated.
+ * If the interface is down, that is reported instead.
+ */
 export function judgeStuck({ facts: { stuck = [], now }, instances }: DirectorView): Finding[] {
   return [...Map.groupBy(stuck, ({ device }) => device)].flatMap(([device, same]) => {
     const users = instances.filter(
@@ -139,7 +156,7 @@ function judgeInterfaces(view: DirectorView): Finding[] {
 
 function adviseRaising(device: string, view: DirectorView): Action[] {
   const { instances, network } = view
-  // keepalived makes its own interfaces at each start, and removes them at a stop.
+  // keepalived creates its own interfaces at each start, and removes them at a stop.
   const isOwn = (name: string): boolean => instances.some(({ expected }) => expected.ownInterface === name)
   if (isOwn(device)) return [runCommand(linkRaising(device))]
   if (!canStopSafely(view)) return [keepNetwork(runCommand(linkRaising(device))), restoreRoutes]

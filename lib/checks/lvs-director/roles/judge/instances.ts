@@ -1,3 +1,5 @@
+/** Reports the role of each VRRP instance on this director, split sync groups, and differences from --role. */
+
 import { countMetric, type Metric, state } from '@lvs/plugin'
 import { count, joinWords, say, withVerb } from '@lvs/plugin/text'
 import { daemon, elsewhere, fix, inspect } from '#core/action.ts'
@@ -45,7 +47,7 @@ export function judgeInstances(view: DirectorView): Finding[] {
   ]
 }
 
-/** A missing or an extra VIP also makes its sync group look split. */
+/** The rules that already explain a split sync group: a missing or an extra VIP also makes its group look split. */
 const splitsGroup: ReadonlySet<string> = new Set([
   'vip-partly-bound',
   'vip-missing-on-master',
@@ -75,7 +77,7 @@ function judgeInstance(view: DirectorView, instance: InstanceView): Finding[] {
   return [state('OK', describeInstance(instance), { details: instance.locations.map(describeLocation) })]
 }
 
-/** Names in --role that keepalived.conf does not contain. */
+/** Reports names in --role that keepalived.conf does not contain. */
 function judgeUnknownNames({ options, expected, facts }: DirectorView): Finding[] {
   if (expected === undefined) return []
   const known = expected.instances.map(({ name }) => name)
@@ -96,7 +98,7 @@ function describeInstance(instance: InstanceView): string {
 
 const shownInstances = 6
 
-/** `VI_1 MASTER`, `VI_2 2 of 3 VIPs`, or `8 instances BACKUP`, for the first line. */
+/** Summarizes the roles for the first line: `VI_1 MASTER`, `VI_2 2 of 3 VIPs`, or `8 instances BACKUP`. */
 export function summarizeRoles({ instances, absent, network, facts }: DirectorView): string[] {
   if (facts.ownVips !== undefined) return ['no VRRP']
   if (network === undefined || absent) return []
@@ -141,7 +143,7 @@ interface OtherRole {
   readonly expected: ExpectedRole['role']
 }
 
-/** The role of an instance and the one that --role expects, if they differ and nothing else tells why. */
+/** Returns the role of an instance and the one that --role expects, if they differ and no other finding explains why. */
 function findOtherRole(view: DirectorView, instance: InstanceView): OtherRole | undefined {
   const { role, log: logged } = instance
   const named = view.options.role.find(each => each.instance === instance.expected.name)
@@ -153,7 +155,7 @@ function findOtherRole(view: DirectorView, instance: InstanceView): OtherRole | 
   return expected === 'MASTER' && isKnown ? undefined : { actual, expected }
 }
 
-/** Compares the roles with --role. Instances that have moved together have one cause, so they are one statement. */
+/** Compares the roles with --role. Instances that have moved together have one cause, so they get one finding. */
 function judgeRoles(view: DirectorView): Finding[] {
   return groupAlike(view.instances, each => JSON.stringify(findOtherRole(view, each))).flatMap(instances => {
     const other = findOtherRole(view, instances[0])
@@ -198,8 +200,8 @@ function reportRole(
 const election = 10
 
 /**
- * Seconds until vrrp_startup_delay or vrrp_delay_after_boot ends; undefined if no instance waits any more. Negative during the
- * election after it.
+ * Returns the seconds until vrrp_startup_delay or vrrp_delay_after_boot ends; undefined if no instance waits.
+ * Negative during the election after the delay.
  */
 function findRemaining({ expected, age, facts }: DirectorView): number | undefined {
   const { startup = 0, afterBoot = 0 } = expected?.delays ?? {}

@@ -17,8 +17,8 @@ const compare = compareFiles('Compare virtual_ipaddress on both directors')
 const settling = 10
 
 /**
- * Since 2.3.3 keepalived obeys any MASTER with its virtual_router_id. If that is another cluster, both directors are BACKUP
- * and give up their VIPs.
+ * Reports instances that obey a MASTER with other VIPs. Since 2.3.3, keepalived obeys any MASTER with its virtual_router_id.
+ * If that is another cluster, both directors are BACKUP and give up their VIPs.
  */
 export function judgeOtherMasters(view: DirectorView): Finding[] {
   return view.instances.flatMap(instance => {
@@ -51,7 +51,10 @@ function nameSender({ sender }: LogError): Phrase {
   return sender === undefined ? 'another host' : hostAt(sender)
 }
 
-/** keepalived logs it once, and does not log when the MASTER has got the same VIPs. So it may be over. */
+/**
+ * Advises to compare the VIPs of both directors. keepalived logs the mismatch once, and does not log when it ends.
+ * So it may be over.
+ */
 function adviseComparison({ facts }: DirectorView, instance: InstanceView, logError: LogError): Finding[] {
   if (instance.role !== 'BACKUP') return []
   const { sender, since = facts.now } = logError
@@ -61,7 +64,7 @@ function adviseComparison({ facts }: DirectorView, instance: InstanceView, logEr
   return [report('vips-differ', text, { about: aboutInstances([instance]), values, actions: [compare] })]
 }
 
-/** VIPs for which no host answers, because the MASTER does not have them. */
+/** Returns the VIPs for which no host answers, because the MASTER does not have them. */
 export function findLostVips(view: DirectorView, instance: InstanceView): string[] {
   const logError = view.log && findOtherVips(instance.expected, view.log)
   if (logError === undefined || instance.role !== 'BACKUP' || isExplained(instance)) return []
@@ -69,7 +72,7 @@ export function findLostVips(view: DirectorView, instance: InstanceView): string
   return isRecent ? [] : listVipsAnsweredBy('nobody', view, [instance])
 }
 
-/** Only some VIPs were asked. */
+/** Returns the VIPs of the instances whose ping had the result `who`. Only some VIPs were pinged. */
 export function listVipsAnsweredBy(
   who: VipElsewhere['answeredBy'],
   { facts }: DirectorView,

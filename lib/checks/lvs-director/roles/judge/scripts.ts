@@ -18,8 +18,9 @@ import { describeFaultAge, describeFaults, isInFault } from './faults.ts'
 import { listVipsAnsweredBy } from './other-masters.ts'
 
 /**
- * Tracked scripts that fail. The FAULT state and the missing VIPs of their instances have the same cause, so they are part
- * of the same finding. Scripts of the same instances mostly test the same service.
+ * Reports tracked scripts that fail.
+ * The FAULT state and the missing VIPs of their instances have the same cause, so they are part of the same finding.
+ * Scripts of the same instances mostly test the same service, and share a finding too.
  */
 export function judgeScripts(view: DirectorView): Finding[] {
   const { log, absent, expected, instances } = view
@@ -34,7 +35,7 @@ export function judgeScripts(view: DirectorView): Finding[] {
   })
 }
 
-/** A line for -v if the log does not show whether the tracked scripts succeed. */
+/** Returns a line for -v if the log does not show whether the tracked scripts succeed. */
 export function describeScripts({ log, started, instances }: DirectorView): string[] {
   const tracked = new Set(instances.flatMap(({ expected }) => expected.scripts ?? []))
   const logged = log?.tracking?.scripts.flatMap(({ name, fails }) => (fails === undefined ? [] : name))
@@ -55,12 +56,12 @@ function usersOf(script: LogError, instances: readonly InstanceView[]): readonly
   return instances.filter(({ failedScripts }) => failedScripts.includes(script))
 }
 
-/** Seconds that another director may take: with weight, it first waits for three adverts, and a little longer. */
+/** Seconds that another director may need to take over: with weight, it first waits for three adverts, and a little longer. */
 function timeToTakeOver(users: readonly InstanceView[]): number {
   return 5 + 4 * Math.max(0, ...users.map(({ expected }) => expected.advertInterval ?? 1))
 }
 
-/** In FAULT state it should not have its VIPs any more, which is another problem. */
+/** True if both the VIPs and the log show a MASTER. An instance in FAULT state that still has its VIPs is another problem. */
 function isMaster({ role, lastRole }: InstanceView): boolean {
   return role === 'MASTER' && (lastRole === undefined || lastRole.role === 'MASTER')
 }

@@ -23,7 +23,10 @@ const findRemover = inspect(
   'journalctl -u systemd-networkd -u NetworkManager -n 50',
 )
 
-/** A killed keepalived leaves its VIPs on this host, and the other director takes them too. */
+/**
+ * Reports VIPs that are on this host although keepalived is not running.
+ * A killed keepalived leaves them behind, and the other director takes them too.
+ */
 export function judgeLeftVips({ instances }: DirectorView): Finding[] {
   const locations = instances.flatMap(each => each.locations)
   const left = holdingsOf(locations)
@@ -79,6 +82,7 @@ export function judgeVips(view: DirectorView, instance: InstanceView): Finding[]
   return []
 }
 
+/** Reports IPv6 VIPs that the kernel has disabled because another host uses them (dadfailed). */
 export function judgeDuplicates({ expected, locations }: InstanceView): Finding[] {
   const refused = holdingsOf(locations).filter(({ dadFailed }) => dadFailed)
   const [first] = refused
@@ -94,7 +98,7 @@ export function judgeDuplicates({ expected, locations }: InstanceView): Finding[
   return [report('vip-duplicate', text, { about, actions })]
 }
 
-/** Without VRRP, no director is a standby: each needs all VIPs. */
+/** Reports the VIPs of a director without VRRP. Such a director is never a standby, so it needs all VIPs. */
 export function judgeOwnVips(view: DirectorView): Finding[] {
   const { ownVips, rivals } = view.facts
   // keepalived removes static_ipaddress when it ends.

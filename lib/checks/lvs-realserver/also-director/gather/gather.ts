@@ -6,7 +6,10 @@ import type { OwnTableRequest } from './own-table.ts'
 const tableLimit = 64 * 1024 * 1024
 const emptyTable = /^IP Virtual Server .*\nProt .*\n {2}-> RemoteAddress.*\n$/
 
-/** What this host does with the VIPs as a director: a director may be a real server too. */
+/**
+ * Finds out what this host does with the VIPs as a director, because a director may be a real server too. undefined if it is
+ * no director of them.
+ */
 export async function gatherOwnTable(
   request: OwnTableRequest,
   probes: Probes,

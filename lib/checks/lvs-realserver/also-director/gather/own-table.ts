@@ -1,3 +1,5 @@
+/** Reads the IPVS table of a real server that is also a director, and looks for forwarding loops between the directors. */
+
 import type { Deadline } from '@lvs/plugin'
 import { isOfLoopback, ownAddressesOf } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
@@ -20,7 +22,7 @@ import type { Loop, OwnTableFacts } from '../../facts.ts'
 import { isHolder } from '../../interfaces/director-links.ts'
 
 const socketLimit = 64 * 1024 * 1024
-/** A failover may leave one or two connections that have just begun. */
+/** Minimum number of half-open connections that show a loop. A failover may leave one or two connections that have just begun. */
 const enough = 3
 const unknownTable = failure(
   'missing',
@@ -29,14 +31,14 @@ const unknownTable = failure(
 
 export interface OwnTableRequest {
   readonly vips: readonly string[]
-  /** As in `Expected`. */
+  /** The VIPs whose real server is meant to be the director, as in `Expected`. */
   readonly ofDirector: readonly string[]
   readonly interfaces: readonly Interface[]
   /** Only its own keepalived.conf makes this host a real server, and it lacks the ARP settings for a VIP on lo. */
   readonly mayBeUnlisted: boolean
 }
 
-/** Whether the IPVS table of this host balances the VIPs, and whether it also does so as a standby. */
+/** Reads whether the IPVS table of this host balances the VIPs, and whether it also does so as a standby. */
 export async function readOwnTable(
   { vips, interfaces, mayBeUnlisted }: OwnTableRequest,
   probes: Probes,
@@ -80,7 +82,10 @@ export async function readOwnTable(
   }
 }
 
-/** The group and the port of the daemon are unknown here. */
+/**
+ * True if no UDP socket receives multicast, so no sync daemon runs as backup.
+ * The group and the port of the daemon are unknown here.
+ */
 async function lacksBackupDaemon(probes: Probes): Promise<boolean> {
   for (const name of ['udp', 'udp6']) {
     const sockets = await readKernelFile(`/proc/net/${name}`, socketLimit, formats.sockets, probes)
@@ -89,7 +94,10 @@ async function lacksBackupDaemon(probes: Probes): Promise<boolean> {
   return true
 }
 
-/** The active director knows such a request already, so it sends it back. Both keep the connection in the state SYN_RECV. */
+/**
+ * Looks for requests that this standby forwards in a loop.
+ * The active director knows such a request already, so it sends it back. Both keep the connection in the state SYN_RECV.
+ */
 async function findLoop(
   vips: readonly string[],
   isOwn: (address: string) => boolean,
@@ -113,15 +121,15 @@ async function findLoop(
   return { vips: [...new Set(sent.map(({ vip }) => vip))], director, mac, connections: sent.length }
 }
 
-/** Each address costs one ping. */
+/** Maximum number of addresses to examine. Each costs one ping. */
 const maxPinged: number = 16
-/** The MAC address of VRRP does not show which host has it. */
+/** Matches a virtual MAC address of VRRP, which does not show which host has it. */
 const virtualMac: RegExp = /^00:00:5e:/i
 
 /**
- * The VIPs whose active director is not a real server in the table of this standby. Then each director probably lists only
- * itself, and the standby gets no clients.
- * @param servers the addresses of the other real servers of each VIP
+ * Returns the VIPs whose active director is not a real server in the table of this standby.
+ * Then each director probably lists only itself, and the standby gets no clients.
+ * `servers` has the addresses of the other real servers of each VIP.
  */
 async function findUnlisted(
   servers: ReadonlyMap<string, readonly string[]>,
@@ -137,7 +145,10 @@ async function findUnlisted(
   return [...servers].flatMap(([vip, others]) => (isHeldByStranger(vip, others, neighbours.value) ? vip : []))
 }
 
-/** On another interface, the active director would have another MAC address. */
+/**
+ * True if the MAC address of the VIP belongs to none of the real servers.
+ * They must all be on the interface of the VIP: on another one, the active director would have another MAC address.
+ */
 export function isHeldByStranger(
   vip: string,
   servers: readonly string[],

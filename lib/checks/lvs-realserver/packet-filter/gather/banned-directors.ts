@@ -10,12 +10,12 @@ import type { Probes } from '#probe/probes.ts'
 import type { LocalFacts, Target } from '../../facts.ts'
 import { hasAddress } from '../../interfaces/director-links.ts'
 
-/** More banned neighbours are probably a list of strangers. */
+/** Maximum number of banned neighbours. A longer list probably blocks unrelated hosts. */
 const limit = 20
 
 /**
- * If the packet filter drops packets of single neighbours, one of them may be the active director. That is the host which
- * answers for a VIP.
+ * Returns the addresses of the active director that the firewall bans.
+ * If rules drop the packets of single neighbours, one of them may be the host that answers ARP for a VIP.
  */
 export async function findBannedDirectors(
   ruleset: Ruleset,
@@ -46,7 +46,7 @@ export async function findBannedDirectors(
   )
 }
 
-/** Single IPv4 addresses in the networks of this interface whose packets a rule drops. */
+/** Lists the single IPv4 addresses in the networks of this interface whose packets a rule drops. */
 function listBanned(ruleset: Ruleset, { addresses }: Interface): string[] {
   const networks = addresses.flatMap(({ address, prefix }) => networkOf(address, prefix) ?? []).map(spanOf)
   const banned = listSources(ruleset, (value, isNegated, { actions }) => {

@@ -8,10 +8,13 @@ import { fewClients, trimPacketFilter } from '#shared/packet-filter/gather.ts'
 import { interfacesOf, type LocalFacts, type Target } from '../../facts.ts'
 import { tryPorts } from '../../service/gather.ts'
 
-/** A few ports that lead to other places show what is wrong. */
+/** Maximum number of redirects to test. A few are enough to show what is wrong. */
 const limit = 5
 
-/** Keeps the rules that matter for the service. If they send clients elsewhere, one connection shows whether it answers. */
+/**
+ * Keeps the firewall rules that matter for the service.
+ * If they send clients elsewhere, one test connection shows whether that endpoint responds.
+ */
 export async function selectPacketFilter(
   read: FirewallFacts,
   targets: readonly Target[],

@@ -1,3 +1,5 @@
+/** Selects a few representative clients of a real server, for which the check looks up routes. */
+
 import type { Client } from '#parsers/host/clients.ts'
 import type { Interface } from '#parsers/host/interface.ts'
 import type { RouteEntry } from '#parsers/host/route-table.ts'
@@ -14,15 +16,15 @@ export interface Served {
   readonly isTunnelled?: true
 }
 
-/** A client whose way the kernel must show. */
+/** A client whose path is to be looked up in the kernel. */
 export type ChosenClient = Omit<ClientPath, 'answer'>
 
-/** The most ways that the check asks for. */
+/** Maximum number of paths to look up. */
 const limit = 8
 
 /**
- * Chooses clients that stand for all: for each served address one in the network of the interface and one beyond it, and one
- * for each route that leads elsewhere. Clients that wait come first.
+ * Chooses representative clients: for each served address one in the network of the interface and one beyond it, and one for
+ * each route that leads elsewhere. Clients with half-open connections come first.
  */
 export function chooseClients(
   clients: readonly Client[],

@@ -8,7 +8,7 @@ import { countRefused, type LostAnswers } from '../facts.ts'
 
 export type Counters = ReadonlyMap<string, number>
 
-/** Packets that the kernel drops between the interface and the service, or on the way back. */
+/** The counters of packets that the kernel drops between the interface and the service, or on the return path. */
 const watched = [
   // No route for an answer.
   'OutNoRoutes',
@@ -18,7 +18,7 @@ const watched = [
   'ListenOverflows',
   'TCPReqQFullDrop',
   'IPReversePathFilter',
-  // Connection tracking found no place.
+  // The connection tracking table had no room.
   'drop',
 ]
 
@@ -30,23 +30,26 @@ export async function readCounters(
   return new Map([...all].filter(([name]) => names.includes(name)))
 }
 
-/** Counters that are higher now. Their absolute values say nothing: they count since the start of the host. */
+/** Returns the increase of each counter that has risen. Absolute values say nothing: they count since the boot. */
 export function compareCounters(first: Counters, second: Counters): Record<string, number> {
   const rises = [...second].map(([name, value]) => [name, value - (first.get(name) ?? value)] as const)
   return Object.fromEntries(rises.filter(([, rise]) => rise > 0))
 }
 
-/** Seconds. Clients that wait repeat their first packet at least that often. */
+/** Maximum age of a failed neighbour entry, in seconds. Clients that wait repeat their first packet at least that often. */
 const recently = 10
-/** The kernel looks for a neighbour for three seconds. Then it drops the connection that waits for it. */
+/**
+ * Maximum number of counter snapshots. The kernel looks for a neighbour for three seconds.
+ * Then it drops the connection that waits for it.
+ */
 const looks = 5
-/** Milliseconds between two looks, and for everything after the last one. */
+/** Milliseconds between two snapshots, and milliseconds left for everything after the last one. */
 const [interval, reserve] = [1_000, 1_500]
 
 /**
  * Finds a neighbour that does not answer ARP while connections get lost because of that: a client that the switch separates
  * from this host, or a gateway that does not exist. Such connections leave no trace but a counter.
- * @param links the interfaces on which answers may leave
+ * `links` are the interfaces on which responses may leave.
  */
 export async function findLostAnswers(
   links: readonly string[],

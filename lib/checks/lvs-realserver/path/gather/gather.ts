@@ -1,3 +1,8 @@
+/**
+ * Collects what may stop packets on a real server: routes, rp_filter, neighbour entries, drop counters, IPv6 settings and
+ * open files.
+ */
+
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 import { familyOf, parseAddress } from '#core/address.ts'
 import { isInSubnet } from '#core/subnet.ts'
@@ -37,17 +42,17 @@ interface PathRequest {
   readonly interfaces: readonly Interface[]
   /** Names of the interfaces to the directors, by VIP. */
   readonly facing: Readonly<Record<string, readonly string[]>>
-  /** The kernel accepts packets for the VIP. */
+  /** True if the kernel accepts packets for the VIP. */
   readonly isLocal: (vip: string) => boolean
-  /** What the check finds out about the sockets in the meantime: it may look for `waitingSeconds`. */
+  /** The socket facts, which are collected in parallel. That may take `waitingSeconds`. */
   readonly sockets: Promise<Outcome<SocketFacts>>
   /** All processes that may serve the ports, if they are known. */
   readonly suspects?: Promise<readonly number[] | undefined>
 }
 
-/** Follows packets from the interface to the socket, and the answers back to clients. */
+/** Follows packets from the interface to the socket, and the responses back to clients. */
 export async function gatherPath(request: PathRequest, probes: Probes, whole: Deadline): Promise<PathFacts> {
-  // Without the answers to these questions, the check still reports everything else.
+  // If these probes time out, the check still reports everything else.
   const deadline = withinSeconds(Math.max(5, whole.seconds / 2), whole)
   const { targets, interfaces, facing, isLocal } = request
   const began = deadline.elapsed()
@@ -116,17 +121,17 @@ export async function gatherPath(request: PathRequest, probes: Probes, whole: De
   return { ...facts, rises: compareCounters(first, await readCounters(probes)) }
 }
 
-/** Routers between two hosts of the internet. The default is 64. */
+/** Minimum TTL: enough for the routers between two hosts of the internet. The default is 64. */
 const minTtl = 30
 
 function unlessEmpty<T>(list: readonly T[]): readonly T[] | undefined {
   return list.length > 0 ? list : undefined
 }
 
-/** The time between two looks at the counters. */
+/** Milliseconds between two snapshots of the counters. */
 const lookingMs = 1000
 
-/** The setting may drop packets, and such packets have been dropped since the start of the host: worth a second look. */
+/** True if a second snapshot is worthwhile: the setting may drop packets, and such packets have been dropped since the boot. */
 function mayDrop({ family, leaves }: Beyond, counters: Counters): boolean {
   const names =
     leaves !== undefined
@@ -135,7 +140,7 @@ function mayDrop({ family, leaves }: Beyond, counters: Counters): boolean {
   return names.every(name => (counters.get(name) ?? 0) > 0)
 }
 
-/** The addresses of this real server behind NAT, each once, with a VIP of its family. */
+/** Lists the addresses of this real server behind NAT, each once, with a VIP of its family. */
 function listBehindNat({ targets, gateways, interfaces }: PathRequest): BehindNat[] {
   // Options do not name the address of this host: it is that in the network of the gateway.
   const near = interfaces.flatMap(({ addresses }) =>
@@ -155,7 +160,10 @@ function listBehindNat({ targets, gateways, interfaces }: PathRequest): BehindNa
   return [...found.values()]
 }
 
-/** Interfaces that clients of other networks may use in vain: the default route is missing, or rp_filter expects them elsewhere. */
+/**
+ * Finds interfaces on which clients of other networks may get no response: the default route is missing, or rp_filter
+ * expects them elsewhere.
+ */
 async function findBeyond(
   served: readonly Served[],
   { find, refusing, hasPolicies }: Routing,
@@ -168,7 +176,7 @@ async function findBeyond(
   const found = [...links.values()].map(async ({ address, link: { name: link } }): Promise<Beyond[]> => {
     const family = familyOf(address)
     const leaves = find(family === 4 ? '0.0.0.0' : '::')?.device
-    // Then the counters may show answers to banned hosts, or another table has the default route.
+    // Then the counters may show responses to banned hosts, or another table has the default route.
     if (leaves === undefined) return refusing.has(family) || hasPolicies ? [] : [{ family, link }]
     if (leaves === link || family === 6) return []
     const rpFilter = await readSetting(link, 'rp_filter', probes)
@@ -178,17 +186,17 @@ async function findBeyond(
   return (await Promise.all(found)).flat()
 }
 
-/** undefined if the table is at most half full, or if this host does not track connections. */
+/**
+ * Returns the usage of the connection tracking table; undefined if it is at most half full, or if this host does not track
+ * connections.
+ */
 async function findCrowdedConntrack(probes: Probes): Promise<PathFacts['conntrack']> {
   const { count, max } = (await readConntrack(probes)) ?? {}
   if (!count?.ok || !max?.ok || max.value <= 0 || count.value * 2 <= max.value) return undefined
   return { count: count.value, max: max.value }
 }
 
-/**
- * Why IPv6 VIPs cannot work on this host; undefined if IPv6 is on.
- * @param links the interfaces to the directors
- */
+/** Finds out why IPv6 VIPs cannot work on this host; undefined if IPv6 is on. `links` are the interfaces to the directors. */
 async function findMissingIpv6(
   missing: readonly string[],
   { likely, interfaces }: PathRequest,
@@ -221,10 +229,10 @@ async function findMissingIpv6(
   return { vips, disabled: Object.fromEntries(off), narrow: Object.fromEntries(narrow) }
 }
 
-/** An address behind NAT. Its VIP stands for clients in the network of the VIP. */
+/** An address behind NAT. Its VIP represents clients in the network of the VIP. */
 type BehindNat = Served & { readonly vip: string | undefined }
 
-/** @param served with DR and TUN: the VIPs that are in use here */
+/** Looks up the paths of representative clients. `served` has the VIPs that are in use here with DR and TUN. */
 async function gatherClientPaths(
   served: readonly Served[],
   behindNat: readonly BehindNat[],
@@ -235,7 +243,8 @@ async function gatherClientPaths(
 ): Promise<readonly ClientPath[]> {
   if (served.length + behindNat.length === 0) return []
   const clients = await readClients(probes, deadline)
-  // Behind NAT this host's own connections have the same address. Clients wait, or a newer route has taken them from the interface.
+  // Behind NAT, this host's own connections have the same address.
+  // So only clients count that wait, or that a newer route leads to another interface.
   const isTaken = ({ address, served: used }: Client) => {
     const [route, own] = [routing.find(address), behindNat.find(each => each.address === used)]
     return route !== undefined && route.prefix > 0 && route.device !== own?.link.name
@@ -263,7 +272,10 @@ async function gatherClientPaths(
   })
 }
 
-/** A scan leaves half-open connections too, but not those of earlier clients. */
+/**
+ * True if each of a few earlier clients has several half-open connections.
+ * A scan leaves half-open connections too, but not from earlier clients.
+ */
 function doAllWait(earlier: readonly Client[], all: readonly Client[]): boolean {
   const waits = ({ address, served }: Client) =>
     all.filter(each => each.address === address && each.served === served && each.waitsFor !== undefined)
@@ -271,7 +283,7 @@ function doAllWait(earlier: readonly Client[], all: readonly Client[]): boolean 
   return earlier.length > 0 && earlier.length <= fewClients && earlier.every(waits)
 }
 
-/** The main table shows the whole way: the client is in the network of the interface, and nothing else decides. */
+/** True if the main table shows the whole path: the client is in the network of the interface, and nothing else decides. */
 function isPlain(
   { isNear, special, waitsFor, link }: ChosenClient,
   interfaces: readonly Interface[],
@@ -286,13 +298,16 @@ function isPlain(
   )
 }
 
-/** The route to the address, if it is not the default route. */
+/** Returns the network of the route to the address, unless it is the default route. */
 function findSpecial(address: string, { find }: Routing): string | undefined {
   const route = find(address)
   return route === undefined || route.prefix === 0 ? undefined : route.network
 }
 
-/** Behind NAT, clients near the directors are the ones that a second network card or a special route takes away. */
+/**
+ * Returns VIPs as substitutes for the clients in their networks.
+ * Behind NAT, these are the clients that a second network card or a special route diverts.
+ */
 function nearVips(behindNat: readonly BehindNat[], routing: Routing): ChosenClient[] {
   const { find, hasPolicies } = routing
   return behindNat.flatMap(({ address, link, vip }) => {
@@ -306,7 +321,7 @@ function nearVips(behindNat: readonly BehindNat[], routing: Routing): ChosenClie
   })
 }
 
-/** The main routing tables, read from /proc: they answer most questions without a process for each address. */
+/** The main routing tables, read from /proc. They serve most lookups without a process for each address. */
 interface Routing {
   /** The most specific route; undefined without one, or if the table cannot be read. */
   readonly find: (address: string) => RouteEntry | undefined
@@ -316,7 +331,7 @@ interface Routing {
   readonly refusing: ReadonlySet<4 | 6>
 }
 
-/** @param addresses those of the services: the check needs only the routes of their families */
+/** Reads the routing tables for the address families of the services in `addresses`. */
 async function readRouting(
   addresses: readonly string[],
   probes: Pick<Probes, 'readFile' | 'readFileStart'>,
@@ -337,7 +352,7 @@ async function readRouting(
 /** States of neighbours that have answered, or that need not. `FAILED` may be from last week. */
 const present = ['REACHABLE', 'STALE', 'DELAY', 'PROBE', 'NOARP']
 
-/** Asks the kernel what it does with the packets of clients, and with the answers. */
+/** Returns a function that looks up what the kernel does with the packets of a client, and with the responses. */
 function makeAsker(
   interfaces: readonly Interface[],
   probes: Probes,
@@ -349,8 +364,8 @@ function makeAsker(
     askIp(['-j', 'route', 'get', ...words], parseRouteGet, probes, deadline)
 
   /**
-   * The state of a neighbour. If it is not known to be there, ping makes the kernel look for it. The kernel never looks for a
-   * permanent entry, so there only an answer counts.
+   * Returns the state of a neighbour. If it is not known to be there, a ping makes the kernel resolve it.
+   * The kernel never resolves a permanent entry, so there only a response to the ping counts.
    */
   const findNeighbour = async (address: string, device: string): Promise<string | undefined> => {
     const find = async (all: ReturnType<typeof readNeighbours>) => {

@@ -6,12 +6,13 @@ import type { Probes } from '#probe/probes.ts'
 import type { Target } from '../../facts.ts'
 import type { ListeningProcess, OpenFiles, PathFacts } from '../facts.ts'
 
-/** The most open files that are counted. */
+/** Maximum number of open files to count. */
 const countLimit: number = 200_000
 
 /**
- * Processes of the service that have hardly any file descriptor left. Only root and the door can see this.
- * @param suspects ss looks at each connection of each process. It need not run if none of these is busy.
+ * Finds processes of the service that have hardly any file descriptor left.
+ * Only root and the privileged helper can see this.
+ * If none of the `suspects` is near its limit, ss need not run: it examines each connection of each process.
  */
 export async function findBusyProcesses(
   targets: readonly Target[],

@@ -17,11 +17,11 @@ interface ClientLoss {
   readonly rule: 'vrf' | 'rp-filter' | 'no-route-back'
   readonly text: Phrase
   readonly action: Action
-  /** Obstacles with the same cause are reported once: `gateway 192.0.2.1`. */
+  /** Losses with the same cause are reported once: `gateway 192.0.2.1`. */
   readonly cause: string
 }
 
-/** Without its default route, the kernel does not know the gateway. */
+/** The hint for a missing default route. Without that route, the kernel does not know the gateway. */
 export const findGateway: Action = inspect(
   'Find the gateway in the network settings, then add the default route again',
   `grep -rsiw -e gateway -e via ${Object.values(networkFolders).join(' ')} /etc/systemd/network /etc/NetworkManager /etc/sysconfig`,
@@ -45,7 +45,7 @@ export function judgeClientPaths(paths: readonly ClientPath[]): Finding[] {
   })
 }
 
-/** Nothing on this host stops the answers, but no client confirms them. */
+/** Reports responses that no client confirms, although nothing on this host stops them. */
 export function judgeHalfOpen(paths: readonly ClientPath[] = []): Finding[] {
   const path = paths.find(({ allWait, isBehindNat }) => allWait && !isBehindNat)
   if (path === undefined) return []
@@ -61,18 +61,21 @@ export function judgeHalfOpen(paths: readonly ClientPath[] = []): Finding[] {
   ]
 }
 
-/** Behind NAT, the topic `gateway` judges the way back, unless a route drops the answers to a known client. */
+/**
+ * True if this file reports on the path.
+ * Behind NAT, the topic `gateway` judges the return path, unless a route drops the responses to a known client.
+ */
 function isJudgedHere({ isBehindNat, isKnown, special, answer }: ClientPath): boolean {
   return !isBehindNat || (isKnown && special !== undefined && !answer.ok)
 }
 
-/** Somebody has blocked a few clients from elsewhere: this is done on purpose. */
+/** True if a route blocks only a few clients of other networks. Such a ban is intended. */
 function isBan({ answer, isNear, special, clients, all, isBehindNat, waitsFor }: ClientPath): boolean {
   if (isBehindNat) return waitsFor !== undefined
   return !answer.ok && special !== undefined && !isNear && clients * 2 < Math.max(all, 4)
 }
 
-/** The kernel drops packets of the client before the service sees them. */
+/** Returns the cause if the kernel drops packets of the client before the service sees them. */
 function judgeArrival(path: ClientPath): ClientLoss | undefined {
   const { arrival, answer, link, served, vrf, rpFilter } = path
   if (arrival === undefined || (arrival.ok && arrival.value.type === 'local')) return undefined
@@ -108,8 +111,8 @@ function judgeArrival(path: ClientPath): ClientLoss | undefined {
 }
 
 /**
- * The answer leaves by another interface than the one on which the packet has arrived. Containers of this host are clients
- * too: they are at the other interface, and when they have ended, nobody is.
+ * True if the response leaves by another interface than the one on which the request has arrived.
+ * Containers of this host do not count: they are clients at the other interface, and when they have ended, nobody is there.
  */
 function leadsAway(path: ClientPath): boolean {
   const { answer, link, isNear, waitsFor } = path
@@ -117,12 +120,12 @@ function leadsAway(path: ClientPath): boolean {
   return answer.value.gateway !== undefined || (isLost(path) && (isNear || waitsFor !== undefined))
 }
 
-/** Nobody receives the answer. */
+/** True if nobody receives the response. */
 function isLost({ nextHop, isDead }: ClientPath): boolean {
   return isDead === true || isUnanswered(nextHop)
 }
 
-/** The answers do not leave this host, or leave it for nowhere. */
+/** Returns the cause if the responses do not leave this host, or leave it for a dead end. */
 function judgeAnswer(path: ClientPath): ClientLoss | undefined {
   const { answer, client, served, link, nextHop, isDead, special } = path
   const [rule, who] = ['no-route-back', nameClients(path)] as const
@@ -143,7 +146,7 @@ function judgeAnswer(path: ClientPath): ClientLoss | undefined {
     return { rule, cause: `${type} ${special ?? 'rule'}`, text, action }
   }
   const { type, device = 'nowhere', gateway } = answer.value
-  // The VIP has the prefix length of a network: judgeNetmasks() reports this.
+  // The VIP has the prefix length of a network: `judgeNetmasks` reports this.
   if (type === 'local') return undefined
   // Without the client that waits, nothing proves that the entry is wrong: many hosts ignore ping.
   if (isPermanent(nextHop) && path.waitsFor !== undefined) {

@@ -14,13 +14,13 @@ import { countRefused, type Ipv6Facts, type LostAnswers, type OpenFiles, type Pa
 import { report } from '../rules.ts'
 import { findGateway, judgeClientPaths } from './client-paths.ts'
 
-/** Where packets stop on this host, in the order of their way. */
+/** Reports where packets stop on this host, grouped by the stage of their path. */
 export function judgePath(
   path: PathFacts = { ways: [], beyond: [] },
   targets: readonly Target[],
 ): Record<'arriving' | 'serving' | 'leaving', readonly Finding[]> {
   const found = [...judgeClientPaths(path.ways), ...judgeBeyond(path)]
-  // What has a cause already needs no second statement.
+  // Lost responses need no second finding if their cause is already reported.
   if (found.length === 0 && path.lost !== undefined) found.push(judgeLost(path.lost))
   const isAnswer = ({ rule }: Finding) => rule === 'no-route-back'
   return {
@@ -34,7 +34,7 @@ export function judgePath(
   }
 }
 
-/** Each router on the way takes one. */
+/** Reports a default TTL that is too low. Each router on the path subtracts one. */
 function judgeTtl({ ttl }: PathFacts): Finding[] {
   if (ttl === undefined) return []
   const text = `net.ipv4.ip_default_ttl is ${ttl}: answers get lost after ${count(ttl, 'router')}, and a director with NAT is one too`
@@ -42,7 +42,7 @@ function judgeTtl({ ttl }: PathFacts): Finding[] {
   return [report('short-ttl', text, { values: { ttl }, actions })]
 }
 
-/** Each connection needs a file descriptor. */
+/** Reports a process that has few or no file descriptors left. Each connection needs one. */
 function judgeFiles({ pid, name, open, most }: OpenFiles): Finding {
   const isFull = open >= most
   const effect = isFull ? 'it cannot accept connections' : 'without a free one it cannot accept connections'
@@ -55,7 +55,10 @@ function judgeFiles({ pid, name, open, most }: OpenFiles): Finding {
   })
 }
 
-/** Without IPv6 the kernel has removed the VIPs, and often the address of the real server with them. */
+/**
+ * Reports why IPv6 does not work on this host.
+ * Without IPv6, the kernel has removed the VIPs, and often the address of the real server with them.
+ */
 function judgeIpv6({ vips, disabled, narrow, lacking }: Ipv6Facts, targets: readonly Target[]): Finding {
   // With an address of its own, this host passes the health checks.
   const clients = impactOf(targets.some(({ vip = '' }) => vips.includes(vip)) && lacking === undefined)
@@ -118,7 +121,10 @@ function judgeConntrack({ conntrack, rises }: PathFacts): Finding[] {
   ]
 }
 
-/** The neighbour is a client in the network of this host, or the gateway of other clients: the kernel does not show which. */
+/**
+ * Reports responses that get lost because a neighbour does not answer ARP.
+ * The neighbour is a client in the network of this host, or the gateway of other clients: the kernel does not show which.
+ */
 function judgeLost({ neighbour, link, connections }: LostAnswers): Finding {
   const text = say`answers to clients get lost: ${thisHost} sends them to ${neighbour}, which does not answer ARP on ${link} (${count(connections, 'connection')} just now)`
   return report('no-route-back', text, {
@@ -130,7 +136,7 @@ function judgeLost({ neighbour, link, connections }: LostAnswers): Finding {
   })
 }
 
-/** Clients of other networks, none of which has ever had an answer: only counters show them. */
+/** Reports dropped packets of clients in other networks. None of them has ever had a response, so only the counters show them. */
 function judgeBeyond({ beyond, rises, ways }: PathFacts): Finding[] {
   if (rises === undefined) return []
   return beyond.flatMap(({ family, link, leaves, rpFilter }) => {
@@ -146,7 +152,7 @@ function judgeBeyond({ beyond, rises, ways }: PathFacts): Finding[] {
         actions: [setSysctls([looseRpFilter(link)])],
       })
     }
-    // Programs of this host also ask for routes: only a dropped connection shows a client without a route.
+    // Programs of this host also look up routes: only a dropped connection shows a client without a route.
     const refused = Math.min(countRefused(rises), rises[family === 4 ? 'OutNoRoutes' : 'Ip6OutNoRoutes'] ?? 0)
     if (refused <= 0) return []
     const text = say`${thisHost} has no IPv${family} default route: answers to other networks do not leave (${count(refused, 'connection')} just now)`

@@ -1,17 +1,23 @@
 import type { Pool } from '#balancers/tree.ts'
 
-/** What a tree does not show. One director only knows `held`, and `unused` from its options. */
+/**
+ * Context for judging the pools of a proxy, which its `Tree` does not show.
+ * A single director only knows `held`, and `unused` from its options.
+ */
 export interface Circumstances {
-  /** The services whose clients this director has. */
+  /** The services whose VIP this director holds, so that it has their clients. */
   readonly held: ReadonlySet<string>
-  /** The pools that the site file calls unused, and those that earlier looks have seen in use. */
+  /** The pools that the site file calls unused. `used` has those that earlier snapshots have shown in use. */
   readonly unused?: ReadonlySet<string>
   readonly used?: ReadonlySet<string>
-  /** The director with the clients lacks this pool too, or its agent is silent. So the fault is not one of the standby. */
+  /**
+   * True if the director with the clients has lost this pool too, or its agent does not respond.
+   * Then the fault is not specific to the standby.
+   */
   readonly isLostEverywhere?: (pool: Pool) => boolean
-  /** What has a downtime: its websites, or else all its servers. */
+  /** Returns what is in a scheduled downtime: the websites of the pool, or else all its servers. */
   readonly findDowntime?: (pool: Pool) => 'website' | 'servers' | undefined
-  /** A request through the VIP may reach it. */
+  /** True if a test request through the VIP may reach the pool. */
   readonly mayBeAsked?: (pool: Pool) => boolean
 }
 

@@ -1,4 +1,7 @@
-/** The verdicts on a tree. The check of one director and the model of the whole cluster share them. */
+/**
+ * Evaluates the backend pools of HAProxy or nginx.
+ * The check of one director and the model of the whole cluster share this code.
+ */
 
 import { joinWords, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import type { Balancer } from '#balancers/balancer.ts'
@@ -33,7 +36,7 @@ import {
   nameServices,
 } from './words.ts'
 
-/** `empty` has the findings about pools without a server. */
+/** Returns the findings about the pools of a proxy. `empty` has those about pools without a usable server. */
 export function judgePools(
   tree: Tree,
   balancer: Balancer,
@@ -106,7 +109,7 @@ function judgeDown(pools: readonly Pool[], balancer: Balancer, circumstances: Ci
   })
 }
 
-/** `. app1 serves all clients` */
+/** Says which servers get the clients instead: `. app1 serves all clients`. */
 function describeRest(pools: ReadonlySet<Pool>): string {
   const [[left = []] = [], ...others] = groupAlike(
     [...pools].map(each => listServing(each)),
@@ -118,7 +121,10 @@ function describeRest(pools: ReadonlySet<Pool>): string {
   return `. ${withVerb(listNames(left), 'serves', 'serve', 2)} all clients`
 }
 
-/** Writes that go to several leaders are lost, or contradict each other. */
+/**
+ * Reports pools in which several servers pass the health check for the leader.
+ * Writes that go to several leaders are lost, or contradict each other.
+ */
 export function judgeLeaders(
   pools: readonly Pool[],
   { name }: Balancer,
@@ -153,29 +159,29 @@ export function judgeLeaders(
   })
 }
 
-/** A website whose pool has no usable server is down, whether the servers are dead, drained or without an address. */
-
+/** What is known about whether clients use a pool. */
 type Use =
   | 'used'
-  /** Its counters show neither a server nor a client. */
+  /** The counters of the pool show neither a server nor a client. */
   | 'never used'
-  /** It has no counters, and nothing else shows a server or a client. */
+  /** The pool has no counters, and nothing else shows a server or a client. */
   | 'unknown'
-  /** The site file calls it unused. */
+  /** The site file calls the pool unused. */
   | 'declared'
-  /** The same, but it has had clients. */
+  /** The site file calls the pool unused, but it has had clients. */
   | 'disputed'
 
 /** Empty pools with the same servers. */
 interface Loss {
   readonly pools: NonEmpty<Pool>
   readonly about: About
-  /** Their services lead nowhere else. */
+  /** The services of these pools lead to no other pool. */
   readonly isWhole: boolean
   readonly use: Use
   readonly websites: readonly string[]
 }
 
+/** Reports pools without a usable server. Their websites are down, whether the servers are dead, drained or without an address. */
 function judgeEmpty(empty: readonly Pool[], tree: Tree, circumstances: Circumstances): Finding[] {
   const targets = new Map<string, Set<string | undefined>>()
   for (const { services, routes } of tree.websites)
@@ -199,7 +205,7 @@ function judgeEmpty(empty: readonly Pool[], tree: Tree, circumstances: Circumsta
   })
 }
 
-/** Beside a dead server, those with another role are not at fault. */
+/** Returns the servers that explain an empty pool. If one is dead, those with another role are not at fault. */
 function listSuspects({ servers }: Pool): readonly Server[] {
   const hasDead: boolean = servers.some(each => each.alive === 'no' && !isPaused(each))
   return hasDead ? servers.filter(({ whyUnused }) => whyUnused !== 'other role') : servers
@@ -211,7 +217,10 @@ function describeCause(server: Server, { needs }: Pool): string {
   return needs === 'leader' ? 'not the leader' : 'another role'
 }
 
-/** @param isWhole without counters, the only pool of a port is expected to have clients */
+/**
+ * Classifies whether clients use a pool.
+ * `isWhole` is true if it is the only pool of its port: without counters, such a pool is expected to have clients.
+ */
 function findUse(
   { name, hadServer, hadClient }: Pool,
   isWhole: boolean,

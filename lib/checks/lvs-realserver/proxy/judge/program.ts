@@ -1,3 +1,5 @@
+/** Evaluates one HAProxy or nginx on a director: its pools, duplicate instances, connection limits, and failed reloads. */
+
 import { count, formatCount, joinWords, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import { findBalancer } from '#balancers/balancers.ts'
 import type { ProgramFacts } from '#balancers/program.ts'
@@ -75,7 +77,10 @@ function judgeLimits({ name, pools, full = [] }: ProgramFacts, held: ReadonlySet
   return [...limits, ...queues]
 }
 
-/** A frontend without a maxconn has that of the process, so one finding stands for both. */
+/**
+ * Reports connection limits that are nearly reached.
+ * A frontend without a maxconn has that of the process, so one finding covers both.
+ */
 function judgeHeadroom({ name, reload, pools, full = [], nearlyFull = [] }: ProgramFacts): Finding[] {
   const { ofPools = [], ofProxy = [] } = Object.groupBy(nearlyFull, ({ scope }) =>
     scope === 'pool' ? 'ofPools' : 'ofProxy',

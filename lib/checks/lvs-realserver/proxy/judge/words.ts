@@ -1,3 +1,5 @@
+/** Texts and hints for the findings about the backends of HAProxy and nginx. */
+
 import { joinWords, plural, quoteWord } from '@lvs/plugin/text'
 import { type Contrast, describeDefect, locateDefect } from '#balancers/defect.ts'
 import { isUsable, type Pool, type Server, splitAddress } from '#balancers/tree.ts'
@@ -62,7 +64,7 @@ function adviseOnCheck(
   return fix(texts[of])
 }
 
-/** @param all those with the same defect get the same advice */
+/** Returns the hint for a backend that is down. It also covers the servers in `all` that have the same defect. */
 export function adviseOnDefect(
   { name, address, defect, contrast }: Server,
   all: readonly Server[],

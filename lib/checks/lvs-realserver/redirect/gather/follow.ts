@@ -1,3 +1,5 @@
+/** Traces the request of a client through the firewall rules of a real server, to find out whether and where they redirect it. */
+
 import { familyOf, isOfLoopback, parseAddress } from '#core/address.ts'
 import { findDoubt } from '#parsers/firewall/doubt.ts'
 import { findTranslation, follow, followMark, type Stop } from '#parsers/firewall/follow.ts'
@@ -12,8 +14,9 @@ import { hasAddress, isTunnel, listGlobal } from '../../interfaces/director-link
 type Links = Pick<LocalFacts, 'interfaces' | 'facing'>
 
 /**
- * Where the rules send the clients of a service. `unclear`: they may redirect them, and the result names the rule as not checked.
- * @param way whether this host has the address, and whether another routing table makes it local
+ * Returns where the rules send the clients of a service.
+ * `unclear`: they may redirect them, and the result names the rule as not checked.
+ * `way` says whether this host has the address, and whether another routing table makes it local.
  */
 export function findRedirect(
   target: Target,
@@ -59,7 +62,10 @@ function describeRequest(target: Target, isLocal: boolean, host: Links): Packet 
   }
 }
 
-/** `this host`, `port 8080`, `192.0.2.21`, `:8080`, `[2001:db8::21]:8080`. Of a range, the first one stands for all. */
+/**
+ * Parses the destination of a redirect: `this host`, `port 8080`, `192.0.2.21`, `:8080`, `[2001:db8::21]:8080`.
+ * Of a range, only the first value is used.
+ */
 function readDestination(stop: Stop, packet: Packet, host: Links): Redirect {
   const { to = '' } = stop
   const chain = nameChain(stop)

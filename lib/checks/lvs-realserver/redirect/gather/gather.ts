@@ -25,8 +25,8 @@ interface Redirects {
 }
 
 /**
- * A real server needs neither the VIP nor a socket on its port, if the packet filter redirects the clients.
- * A host that has both costs nothing here.
+ * Finds firewall redirects for services whose VIP or socket is missing: with a redirect, a real server needs neither.
+ * A host that has both needs no probe here.
  */
 export async function gatherRedirects(
   targets: readonly Target[],
@@ -95,7 +95,10 @@ export async function gatherRedirects(
   }
 }
 
-/** @param routed VIPs that another routing table makes local */
+/**
+ * Traces each target through the firewall rules, if they were read.
+ * `routed` has the VIPs that another routing table makes local.
+ */
 async function followRules(
   targets: readonly Target[],
   lacksVip: (target: Target) => boolean,
@@ -120,12 +123,12 @@ function hasSocket(target: Target, sockets: readonly Socket[]): boolean {
   return sockets.some(each => servesAddress(each, { ...service, address: address ?? each.address }) !== 'no')
 }
 
-/** SSH, DHCP, RPC, NTP, SNMP, and the agents of monitoring systems. */
+/** Ports that are unlikely targets of a redirect: SSH, DHCP, RPC, NTP, SNMP, and the agents of monitoring systems. */
 const systemPorts: readonly number[] = [22, 68, 111, 123, 161, 5665, 5666, 6556, 9100, 10050]
 
 /**
- * The socket to which an unread rule may lead. It is a usual one if it has the port of the service, that of its health check, or
- * one such as 8080 for 80.
+ * Guesses the socket to which an unread rule may lead.
+ * `isUsual` is true if it has the port of the service, that of its health check, or one such as 8080 for 80.
  */
 function guessSocket(
   { service, checkPort }: Target,

@@ -1,4 +1,4 @@
-/** What every user can see of rules that redirect clients. */
+/** Finds indirect signs of firewall rules that redirect clients, for a user who may not read the rules. */
 
 import { type Deadline, remaining, withinSeconds } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
@@ -17,8 +17,8 @@ import type { UnreadRules } from '#shared/packet-filter/facts.ts'
 import { compareCounters, readCounters } from '../../path/gather/counters.ts'
 
 /**
- * undefined if this host has no such rule. Containers share the modules, but each has its own tracked connections.
- * @param socket that of the service
+ * Estimates from the kernel modules and connection tracking whether redirect rules exist; undefined if this host has none.
+ * Containers share the modules, but each has its own tracked connections. `socket` is that of the service.
  */
 export async function findSigns(
   socket: Socket | undefined,
@@ -34,7 +34,7 @@ export async function findSigns(
   return isBuiltIn || isUsed('xt_nat', 'nft_nat') ? 'possible' : undefined
 }
 
-/** NAT needs that. If the host has had no connection lately, the check makes one. */
+/** True if this host tracks connections, which NAT requires. If it has had no connection recently, the check makes one. */
 async function tracksConnections(
   socket: Socket | undefined,
   probes: Probes,
@@ -50,7 +50,7 @@ async function tracksConnections(
   return second?.ok === true && second.value > 0
 }
 
-/** Those of the VIPs that are local in another routing table, as for TPROXY. */
+/** Returns those of the VIPs that are local in another routing table, as for TPROXY. */
 export async function findPolicyRoutes(
   vips: readonly string[],
   probes: Probes,
@@ -64,7 +64,10 @@ export async function findPolicyRoutes(
   return (await Promise.all(found)).flat()
 }
 
-/** Those for which the kernel chooses such a route without any mark. The check does not follow their packets. */
+/**
+ * Returns the VIPs for which the kernel chooses a local route of another table without any mark.
+ * The check does not follow their packets.
+ */
 export async function selectLocal(
   vips: readonly string[],
   probes: Probes,
@@ -83,10 +86,16 @@ export async function isForwarding(probes: Probes): Promise<boolean> {
 }
 
 const counters: readonly string[] = ['InAddrErrors', 'Ip6InAddrErrors', 'PassiveOpens']
-/** A client without an answer repeats its first packet after one second, and after two more. */
+/**
+ * The schedule for snapshots of the drop counters.
+ * A client without a response repeats its first packet after one second, and after two more.
+ */
 const looks = { intervalMs: 1_000, withoutLoss: 3, most: 5, reserveMs: 3_000 } as const
 
-/** Packets that this host drops just now because it lacks their address. undefined if they are too few to be clients. */
+/**
+ * Counts the packets that this host is dropping because it lacks their address. undefined if they are too few to come from
+ * clients.
+ */
 export async function countDropped(probes: Probes, deadline: Deadline): Promise<number | undefined> {
   const sum = (values: Readonly<Record<string, number>>): number =>
     (values.InAddrErrors ?? 0) + (values.Ip6InAddrErrors ?? 0)

@@ -6,19 +6,19 @@ export interface Flaw {
   readonly interpreter?: string
 }
 
-/** `kernel`: systemd runs it. `caller`: a shell runs it, and reads it itself if it lacks `#!`. `shell`: as in `sh SCRIPT`. */
+/**
+ * What starts a script. `kernel`: systemd runs it. `caller`: a shell runs it, and reads it itself if it lacks `#!`.
+ * `shell`: as in `sh SCRIPT`.
+ */
 export type Runner = 'kernel' | 'caller' | 'shell'
 
-/** The program in the first line. With env: the name that env searches. */
+/** Returns the program in the `#!` line. With env: the name that env searches. */
 export function readInterpreter(text: string): string | undefined {
   const [, program, word] = /^#![ \t]{0,20}(\S{1,255})(?:[ \t]{1,20}(\w\S{0,99}))?/.exec(text) ?? []
   return program?.endsWith('/env') && word !== undefined && !word.includes('=') ? word : program
 }
 
-/**
- * The flaws that the file alone shows.
- * @param text in latin1
- */
+/** Finds why a script cannot run, as far as its content and mode show. `text` is in latin1. */
 export function findTextFlaw(text: string, mode: number, runner: Runner): Flaw | undefined {
   const interpreter = readInterpreter(text)
   // Python and Perl accept CR LF, but the kernel does not in the first line.

@@ -1,4 +1,6 @@
-/** The part of the shell's language that start scripts use. Words keep their quotes and variables. */
+/** A small parser for the part of the shell's language that start scripts use. */
+
+/** A node of the syntax tree. Words keep their quotes and variables. */
 export type Statement =
   | Command
   /** `&&` and `||` make a statement depend on the one before. */
@@ -25,7 +27,7 @@ const blank = /(?:[ \t]|\\\n){0,2000}(?:#[^\n]*)?/y
 const endsList = /^(?:then|else|elif|fi|do|done|esac|\}|\)|;;|)$/
 const deepest = 40
 
-/** undefined if the text has a mistake, or syntax that this parser does not know. */
+/** Parses a shell script; undefined if the text has a mistake, or syntax that this parser does not know. */
 export function parseShell(text: string, isBash: boolean): Statement | undefined {
   try {
     return new Parser(text, isBash).readUntil('')
@@ -41,7 +43,7 @@ class Parser {
   #at = 0
   #line = 1
   #depth = 0
-  /** Empty at the end. */
+  /** The current token; empty at the end of the text. */
   #token = ''
   #isWord = false
   #endOfDocument: string | undefined

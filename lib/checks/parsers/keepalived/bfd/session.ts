@@ -1,3 +1,5 @@
+/** Reads the bfd_instance blocks of keepalived.conf, and reports those that keepalived ignores. */
+
 import { countBytes } from '#core/bytes.ts'
 import type { Mark } from '#core/mark.ts'
 import type { BlockDraft, Value, Written } from '../keyword.ts'
@@ -54,7 +56,10 @@ export const source = oneWord<SessionDraft>('an IP address', (draft, word, keywo
   else draft.source = place
 })
 
-/** The VRRP process reads it, and its complaint is that of the others. */
+/**
+ * The value of `weight` in a bfd_instance.
+ * The VRRP process reads it, but its problems are reported with those of the other settings.
+ */
 export const weight: Value<SessionDraft> = {
   expected: 'a number from -253 to 253, and perhaps reverse',
   take: (draft, statement) => {
@@ -67,7 +72,7 @@ export const weight: Value<SessionDraft> = {
   },
 }
 
-/** Ends a bfd_instance. keepalived ignores one without a neighbour, and one that has the ends of another. */
+/** Ends a bfd_instance. keepalived ignores one without a neighbour, and one that has the same addresses as another. */
 export function closeSession(draft: SessionDraft, { names, sessions, report }: BfdWorld): void {
   const {
     name: { text: name, mark },

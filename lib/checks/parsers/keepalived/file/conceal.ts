@@ -1,3 +1,5 @@
+/** Masks passwords and keys in the diagnostics about keepalived.conf, which may quote its lines. */
+
 import { clean, joinPhrases, type Phrase, quote } from '@lvs/plugin/text'
 import { partsOf } from '#core/phrase.ts'
 import type { Diagnostic } from '../diagnostic.ts'
@@ -5,13 +7,13 @@ import { looksLikeKeyword } from './known-words.ts'
 import type { Line, Lines } from './lines.ts'
 import { hidden } from './secrets.ts'
 
-/** A quotation in a sentence, together with the quotes inside it. */
+/** Matches a quotation in a sentence, together with the quotes inside it. */
 const quotation = /(?<![^\s(])'.*?'(?=[\s,.:;)]|$)/g
-/** keepalived cuts words at many characters, so a sentence may contain any such piece of a secret. */
+/** Matches a piece of a word. keepalived cuts words at many characters, so a sentence may contain any such piece of a secret. */
 const piece = /[\w\x80-\u2025\u2027-\uffff]+\u2026?/g
-/** A word with digits or capitals inside. Our own sentences have none. */
+/** Matches a word with digits or capitals inside. The fixed texts of the diagnostics have none. */
 const odd = /^(?=.{4})(?=.*[a-z]).+(?:[\dA-Z]|[^ -~])|^\d+[a-z].{2}/
-/** Only so many places of a problem are shown. */
+/** Maximum number of related positions of a problem that are shown. */
 const placeLimit = 20
 
 /** Hides the secrets of the lines that a problem is about in all its sentences, names and values. */
@@ -25,7 +27,7 @@ export function conceal<Found extends Diagnostic<string, Phrase>>(diagnostic: Fo
         ? pieces.values().some(each => each.startsWith(word.slice(0, -1)))
         : pieces.has(word),
     )
-  // In our own words, a gap would reveal a password that is a plain word.
+  // Masking a password that is a plain word in the fixed texts would reveal it.
   const known = lines.secrets.filter(secret => /[^A-Za-z_]/.test(secret))
   const shownBefore = new Set<string>()
   const hiddenWords = new Set<string>()
@@ -59,7 +61,7 @@ export function conceal<Found extends Diagnostic<string, Phrase>>(diagnostic: Fo
   const sentence = joinPhrases(
     partsOf(text).map(part => (typeof part === 'string' ? hide(part) : { parts: [part] })),
   )
-  // A short word may be one of our own, unless it is the name of a definition.
+  // A short word may be part of the fixed text, unless it is the name of a definition.
   const hideAgain = (words: string) =>
     hideOdd(words).replace(piece, (word, at: number, all: string) =>
       shownBefore.has(word) && (word.length > 2 || /[${]/.test(all.charAt(at - 1))) ? hidden : word,

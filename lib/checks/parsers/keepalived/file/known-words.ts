@@ -6,8 +6,8 @@ import { rootKeywords } from '../keywords/root.ts'
 let keywords: ReadonlyMap<string, string> | undefined
 
 /**
- * The keyword that a word is, or is a typo of: `lb_kind` for `lb_knd`, `LB-KIND` and `lb.kind`. Any other word at the
- * beginning of a line may be a password.
+ * Returns the keyword that a word is, or is a typo of: `lb_kind` for `lb_knd`, `LB-KIND` and `lb.kind`.
+ * Any other word at the beginning of a line may be a password.
  */
 export function guessKeyword(written: string, typos?: number): string | undefined {
   keywords ??= new Map(

@@ -1,3 +1,5 @@
+/** Looks up the lines of keepalived.conf that diagnostics point to, and shows them without their secrets. */
+
 import { decodeBytes } from '#core/bytes.ts'
 import type { Mark } from '#core/mark.ts'
 import { renderSnippet } from '#core/snippet.ts'
@@ -11,11 +13,11 @@ import { hidden, maskSecrets, type TextRange } from './secrets.ts'
 export interface Line {
   readonly text: string
   readonly secret: TextRange | undefined
-  /** Its parts that may be secret, as written and as keepalived reads them. */
+  /** The parts of the line that may be secret, as written and as keepalived reads them. */
   readonly secrets: readonly string[]
   /** All its other parts. */
   readonly others: readonly string[]
-  /** Of a line with an unknown keyword: the part that may be secret, and the rest. No definition makes it public. */
+  /** For a line with an unknown keyword: the part that may be secret, and the rest. No definition makes it public. */
   readonly foreign: readonly string[]
 }
 
@@ -28,14 +30,17 @@ export interface Lines {
 
 type Files = Pick<ConfigFiles, 'sources' | 'configId' | 'version'>
 
-/** No pair of directors has more secrets than this. */
+/** Maximum number of secrets to mask. No pair of directors has more. */
 const secretLimit = 300
-/** A sequence may repeat a line very often, but only the first mistakes are shown. */
+/**
+ * Maximum number of expansions of one line to examine.
+ * A sequence may repeat a line very often, but only the first mistakes are shown.
+ */
 const repetitionLimit = 1_000
 
 /**
- * Most configurations have no mistakes, so the work begins when somebody asks for a line.
- * @param strangers the words that keepalived does not know
+ * Creates the lookup of lines. It works lazily, because most configurations have no mistakes.
+ * `strangers` are the positions of the words that keepalived does not know.
  */
 export function createLines(
   configs: readonly Files[],
@@ -97,10 +102,10 @@ function memoize<T>(make: (key: string) => T): (key: string) => T {
   return key => known.getOrInsertComputed(key, make)
 }
 
-/** Bytes of a line that are looked at. keepalived reads a longer line in several parts, and these count too. */
+/** Maximum number of bytes of a line to examine. keepalived reads a longer line in several parts, and these count too. */
 const maxLength = 4096
 
-/** The secret of a line, and the rest. */
+/** Splits a line into its secret and the rest. */
 function split(text: string, secret: TextRange | undefined): string[] {
   if (secret === undefined) return ['', text.slice(0, maxLength)]
   const own: string = text.slice(secret.start, secret.end)
@@ -114,7 +119,7 @@ function split(text: string, secret: TextRange | undefined): string[] {
   return parts.map(part => part.slice(0, maxLength))
 }
 
-/** The line of a mark without its secrets, and carets below the mark. */
+/** Returns the line of a mark without its secrets, and a line with carets below the mark. */
 export function showLine(mark: Mark, lines: Lines): readonly string[] {
   const found = lines.find(mark)
   if (found === undefined) return []

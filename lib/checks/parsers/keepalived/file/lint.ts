@@ -1,3 +1,8 @@
+/**
+ * Checks the raw bytes of keepalived's configuration files: encoding, line ends, line length, comment characters inside
+ * words, and characters that only look like ASCII.
+ */
+
 import { count, quote, quoteWord } from '@lvs/plugin/text'
 import { fix, inspect, runCommand } from '#core/action.ts'
 import { decodeBytes } from '#core/bytes.ts'
@@ -29,7 +34,7 @@ export function lintFiles(sources: Sources, version: string): Diagnostic[] {
   ]
 }
 
-/** Returns the files whose lines are not worth a report, named as in marks. */
+/** Returns the paths of the files that are UTF-16 or binary. Reports about their lines are useless. */
 export function unreadableFiles(diagnostics: readonly Diagnostic[]): Set<string> {
   return new Set(
     diagnostics.flatMap(({ rule, mark }) =>
@@ -68,7 +73,7 @@ function lintFile(file: SourceFile, changes: Changes): Diagnostic[] {
 
 function note(found: Map<Rule, Diagnostic[]>, rule: Rule, about: Omit<Diagnostic, 'rule'>): void {
   const list = found.getOrInsert(rule, [])
-  // The others are only counted.
+  // Beyond the limit, only the length of the list matters.
   list.push(list[placesLimit] ?? { rule, ...about })
 }
 
@@ -86,13 +91,13 @@ function limitPlaces(diagnostics: readonly Diagnostic[]): Diagnostic[] {
 
 interface Seen {
   readonly found: Map<Rule, Diagnostic[]>
-  /** keepalived ignores lines that are too long or contain a NUL. */
+  /** True if this version of keepalived ignores lines that are too long or contain a NUL. */
   readonly ignoresBroken: boolean
   crlf: number
   lines: number
 }
 
-/** A line of these characters needs no further check if it has no comment. */
+/** Matches a line of printable ASCII. Such a line needs no further check if it has no comment. */
 const plain = /^[\t -~]*$/
 
 function lintLine(file: SourceFile, text: string, seen: Seen): void {
@@ -128,7 +133,7 @@ function describeLongLine(
   text: string,
   { lines, ignoresBroken }: Seen,
 ): Omit<Diagnostic, 'rule'> {
-  // keepalived only uses the last part if it ignores all that fill its buffer.
+  // A version that ignores broken lines drops each part that fills its buffer, and uses only the last part.
   const start = ignoresBroken ? text.length - (text.length % bufferLimit) : bufferLimit
   const tail = text.slice(start)
   const shown = quote(
@@ -194,6 +199,7 @@ function describeByteOrderMark(file: SourceFile): [Rule, Omit<Diagnostic, 'rule'
   return ['byte-order-mark', { ...about, text }]
 }
 
+/** Reports a comment character (# or !) in the middle of a word, where it cuts off the rest of the word. */
 function findCutWord(text: string, comment: number) {
   const before = text[comment - 1]
   if (comment >= text.length || before === undefined || /[\s{}"]/.test(before)) return undefined
@@ -202,8 +208,8 @@ function findCutWord(text: string, comment: number) {
   const word = text.slice(start, comment)
   const isPassword = /^\s*auth_pass\s/.test(text)
   const [, tail = ''] = /^[!#]+(\S*)/.exec(text.slice(comment)) ?? []
-  // Such a line probably has a comment on purpose. A blank or another script follows the comment character
-  // (`weight 1# more`), or a number or an address precedes it.
+  // The comment is probably intended if a blank or non-ASCII text follows the comment character (`weight 1# more`), or if a
+  // number or an address precedes it.
   if (!isPassword && (/^(?:$|[\x80-\xff])/.test(tail) || /^[\d.:/]+$/.test(word))) return undefined
   return describeCutWord(text, comment, isPassword ? undefined : word)
 }
@@ -272,7 +278,10 @@ function lintEncoding(file: SourceFile): Diagnostic | undefined {
 /** Number of bytes that decide which kind of file it is. */
 const sample = 4096
 
-/** Returns the name that iconv uses. Without a byte order mark, every second byte of Latin text is NUL. */
+/**
+ * Returns iconv's name for the encoding if the text is UTF-16.
+ * Without a byte order mark, every second byte of Latin text is NUL.
+ */
 function detectUtf16(text: string): string | undefined {
   if (text.startsWith('\xff\xfe') || text.startsWith('\xfe\xff')) return 'UTF-16'
   const head = text.slice(0, sample - (text.length % 2))

@@ -1,4 +1,7 @@
-/** Characters in keepalived.conf that only look like ASCII, and the problems that they cause. */
+/**
+ * Finds lookalikes in keepalived.conf (characters that only look like ASCII, such as a no-break space) and the problems that
+ * they cause.
+ */
 
 import { findLookalikes, type Lookalike, quoteWord, toAscii, writeFix } from '@lvs/plugin/text'
 import { type Action, fix } from '#core/action.ts'
@@ -15,17 +18,17 @@ const ruleOfKind = {
 } as const
 
 export interface Pasted extends Lookalike {
-  /** The offset and the bytes in the line. */
+  /** Byte offset of the character in the line. */
   readonly start: number
   readonly bytes: string
-  /** Undefined if the character may be part of a name: then only a problem that it causes counts. */
+  /** The rule that reports the character. Undefined if it may be part of a name: then only a problem that it causes is reported. */
   readonly rule: (typeof ruleOfKind)[Lookalike['kind']] | undefined
 }
 
-/** Bytes. Another rule reports a longer line. */
+/** Number of bytes of a line that are searched. Another rule reports a longer line. */
 const maxLength = 1024
 const maxPerLine = 100
-/** Each problem is compared with each of these lines. */
+/** Maximum number of lines with lookalikes to keep, because each problem is compared with each of them. */
 const maxSuspects = 1_000
 const fullWidth = /[\u3001-\u3011\uff01-\uff64]/
 /** The start of a value that must be ASCII, although keepalived accepts any bytes. */
@@ -48,8 +51,8 @@ function breaksArguments(before: string, text: string, { kind, index }: Lookalik
 }
 
 /**
- * Finds the lookalikes of a line, and corrects them. Comments, texts in double quotes, the punctuation of Chinese
- * words, and full-width characters in secrets do not count.
+ * Returns the lookalikes of a line, and the line with ASCII in their place.
+ * Ignores comments, texts in double quotes, the punctuation of Chinese words, and full-width characters in secrets.
  */
 export function findPasted(line: string): { readonly found: Pasted[]; readonly corrected: string } {
   const end: number = Math.min(findComment(line).comment, maxLength)
@@ -108,7 +111,7 @@ type LineRange = [first: number, last: number]
 const rangesOfFiles = new WeakMap<SourceFile, ReadonlyMap<string, LineRange>>()
 
 /**
- * The lines that one sed command may correct together, by the number of a line and the bytes of a lookalike.
+ * Returns the line ranges that one sed command may correct, keyed by the line number and the bytes of a lookalike.
  * A range ends before a line that has this character in a comment, a quoted text or a secret.
  */
 function findRanges(file: SourceFile): Map<string, LineRange> {
@@ -128,7 +131,10 @@ function findRanges(file: SourceFile): Map<string, LineRange> {
   return ranges
 }
 
-/** A command is only safe for characters that no name or Chinese text needs. */
+/**
+ * Returns the hint that corrects a lookalike.
+ * It has a sed command only for characters that no name or Chinese text needs, because the command is unsafe for others.
+ */
 export function fixPasted(pasted: Pasted, file: SourceFile, line: number): Action {
   const { character, bytes, ascii } = pasted
   const advice: string = writeFix(pasted)
@@ -178,7 +184,7 @@ export function blamePasted(
   const placeOf = ({ mark }: Diagnostic): string => `${mark?.file}:${mark?.line}`
   const remaining = new Set(diagnose(correctedSources).map(each => each.rule + placeOf(each)))
   const caused = new Set(diagnostics.filter(each => !remaining.has(each.rule + placeOf(each))))
-  // A lookalike in a name is probably innocent, unless a problem points at it.
+  // A lookalike in a name is probably not the cause, unless a problem points at it.
   const likely = new Set(suspects.values().filter(({ pasted }) => pasted.rule ?? isStructure(pasted)))
   for (const each of caused) {
     const suspect: Suspect | undefined = suspects.get(placeOf(each))

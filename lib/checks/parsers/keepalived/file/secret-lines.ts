@@ -1,17 +1,22 @@
+/**
+ * Finds secrets in keepalived.conf that one line alone does not reveal: in authentication blocks, in continuation lines, and
+ * after unknown keywords. Excerpts in the output mask them.
+ */
+
 import { decodeBytes } from '#core/bytes.ts'
 import type { Mark } from '#core/mark.ts'
 import { guessKeyword, looksLikeKeyword, withoutAccents } from './known-words.ts'
 import { findSecret, type TextRange } from './secrets.ts'
 
-/** What the lines before say about a line: it is in a block with secrets, or it continues a secret. */
+/** What the preceding lines show about a line: it is in a block with secrets, or it continues a secret. */
 type Context = 'block' | 'continued'
 
 const heading = /(?<![\w/.$-])(?:authenti\w{0,12}|auth_hmac)\b/i
-/** Settings in these blocks without a secret. */
+/** Matches the settings of an auth_hmac block that contain no secret. */
 const plain =
   /^(?:active_key\s+\d{1,3}|time_window\s+\d{1,3}|mode\s+(?:enforce|permissive|receive-only)|anti_replay\s+(?:time|monotonic)|key\s+\d{1,3}\s+"?file:\S+)$/
 
-/** Makes a function that finds the secret in one of these lines, by its index. */
+/** Returns a function that finds the secret in one of the lines, given its index. */
 export function findSecretLines(lines: readonly string[]): (at: number) => TextRange | undefined {
   let contexts: ReadonlyMap<number, Context> | undefined
   return at => {
@@ -25,17 +30,23 @@ export function findSecretLines(lines: readonly string[]): (at: number) => TextR
   }
 }
 
-/** Braces, fixed values, small numbers and addresses. The last ones may follow a key of ldirectord. */
+/**
+ * Matches values that are safe to print: braces, fixed values, small numbers and addresses.
+ * An address may follow a key of ldirectord.
+ */
 const plainValue =
   /^(?:[{}]*|[:=]|DR|NAT|TUN|TCP|UDP|PASS|MASTER|BACKUP|w?(?:rr|lc)|\d{1,3}|(?:[a-z]+=)?\d{1,3}(?:\.\d{1,3}){3}(?:[/:]\d{1,5})?|[\da-f]*:[\da-f]*:[\da-f:/]*)$/
-/** Also in a script other than Latin, or the id of a director. */
+/** Matches a word that has the form of a keyword, also in a script other than Latin, or the id of a director (`@name`). */
 const keywordForm =
   /^(?:[a-z]+(?:_[a-z\d]+)*|[A-Z]+(?:_[A-Z]+)+|[A-Za-z]{0,20}[\xc6-\xff][A-Za-z\x80-\xff]{0,40}|@\w+)$/
 
-/** A keyword before its value, with punctuation or a pasted character between them. */
+/** Matches a keyword that is joined to its value by punctuation or a non-ASCII character. */
 const gluedKeyword = /^([\w.-]+)(?:[:=;,\x80-\xff]+|$)/
 
-/** A line with an unknown keyword may come from anywhere. Only a word like a keyword and plain values are shown. */
+/**
+ * Returns the part to mask in a line with an unknown keyword.
+ * Such a line may come from anywhere, so only a keyword-like word and plain values are printed.
+ */
 export function findForeignPart(line: string, { column, length }: Mark): TextRange | undefined {
   // A mark ends with the first byte of its last character.
   const marked: number = column - 1 + length
@@ -91,7 +102,10 @@ function looksLikeBlock(content: string): boolean {
   return /^(?:virtual|track|unicast|vrrp|real|static|global|bfd)_/.test(content)
 }
 
-/** People break long lines as in a shell, although keepalived does not allow it. */
+/**
+ * True if the line continues a secret of the previous line.
+ * People break long lines as in a shell, although keepalived does not allow it.
+ */
 function continues(previous: string, content: string, context: Context | undefined): boolean {
   const isBroken =
     previous.endsWith('\\') ||

@@ -1,3 +1,5 @@
+/** Finds and masks the passwords, keys and script arguments in a line of keepalived.conf, so that the line can be printed. */
+
 /** Replaces a secret, whatever its length. */
 export const hidden = '********'
 
@@ -7,7 +9,10 @@ export interface TextRange {
   readonly end: number
 }
 
-/** keepalived reads only half as much of a line. The rest counts as secret, so that no pattern gets a long text. */
+/**
+ * Number of characters of a line that are searched. keepalived reads only half as many.
+ * The rest counts as secret, so that no pattern runs on a long text.
+ */
 const maxLength = 2048
 
 /**
@@ -30,20 +35,23 @@ const beforeSecrets: readonly RegExp[] = [
   /(?<![^ \t{#!])\$\w+[ \t]*=[ \t]*|~LST[ \t]*\([^,()]*,/,
 ]
 
-/** A space that only people read as one, in bytes or decoded. It separates a secret too. */
+/**
+ * Matches a Unicode space, in bytes or decoded.
+ * keepalived does not read it as a blank, but people do, so a secret may follow it.
+ */
 const pastedSpace =
   /\xc2\xa0|\xe2\x80[\x80-\x8a\xaf]|\xe3\x80\x80|(?<![\x80-\xff])\xa0|[\u2000-\u200a\u202f\u3000]/g
 
 /** A full-width brace alone, in bytes or decoded. */
 const pastedBrace = /^(?:\xef\xbd[\x9b\x9d]|[\uff5b\uff5d])$/
 
-/** `notify_up "/bin/x a b" USER GROUP` */
+/** Matches a script line that ends with a user and a group, which are not secret: `notify_up "/bin/x a b" USER GROUP`. */
 const account = /^([ \t]*(?:notify|quorum_)\w*[ \t]+"[^"]*")(?:[ \t]+[a-z_][a-z\d_.-]*){1,2}[ \t\r]*$/
 
 /**
- * The part of a line of keepalived.conf that may contain a secret. It reaches to the end of the line: a password may contain
- * blanks, braces and comment characters.
- * @param from the lines before show that a secret begins here at the latest
+ * Returns the part of a line of keepalived.conf that may contain a secret.
+ * It reaches to the end of the line: a password may contain blanks, braces and comment characters.
+ * `from` is the latest offset at which the secret begins, if the preceding lines show one.
  */
 export function findSecret(line: string, from = maxLength): TextRange | undefined {
   const head = line.slice(0, maxLength).replace(pastedSpace, found => ' '.repeat(found.length))
@@ -58,7 +66,7 @@ export function findSecret(line: string, from = maxLength): TextRange | undefine
   return start < end && !pastedBrace.test(line.slice(start, end)) ? { start, end } : undefined
 }
 
-/** A line of keepalived.conf, or a part of one, without its secrets. */
+/** Returns a line of keepalived.conf, or a part of one, with its secret masked. */
 export function maskSecrets(line: string, secret = findSecret(line)): string {
   return secret === undefined ? line : line.slice(0, secret.start) + hidden + line.slice(secret.end)
 }

@@ -1,6 +1,7 @@
 import type { BlockDraft, Written } from '../keyword.ts'
 import type { Account, GlobalModel, Script, SyncDaemon } from '../model.ts'
 
+/** The global settings, as collected while global_defs and the top-level keywords are read. */
 export interface GlobalDraft extends BlockDraft {
   routerId?: Written<string>
   strict?: Written<boolean>

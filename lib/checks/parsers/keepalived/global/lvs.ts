@@ -1,3 +1,5 @@
+/** Parses the LVS settings of global_defs: lvs_sync_daemon and lvs_timeouts. */
+
 import { parseAddress } from '#core/address.ts'
 import { countBytes } from '#core/bytes.ts'
 import { getOwn } from '#core/own-value.ts'
@@ -25,7 +27,7 @@ const numbers: Readonly<Record<string, readonly [number, number]>> = {
   ttl: [1, 255],
 }
 
-/** `lvs_sync_daemon INTERFACE [[inst] INSTANCE] [id N] …`: lvs_syncd_handler() of keepalived's global_parser.c. */
+/** Parses `lvs_sync_daemon INTERFACE [[inst] INSTANCE] [id N] …`, as lvs_syncd_handler() in keepalived's global_parser.c does. */
 export const syncDaemon: Value<GlobalDraft> = {
   expected: 'an interface, and perhaps inst, id, maxlen, port, ttl and group, each with its value',
   take: (draft, { keyword, words: [head, device, ...options] }) => {
@@ -124,7 +126,7 @@ function readOldForm(at: number, word: Word, read: Options, report: Report): voi
   report(rule, word.mark, text, 'Write id before the number')
 }
 
-/** `lvs_timeouts tcp N tcpfin N udp N` */
+/** Parses `lvs_timeouts tcp N tcpfin N udp N`. */
 export const timeouts: Value<GlobalDraft> = {
   expected: 'tcp, tcpfin and udp, each with seconds',
   take: (draft, statement) => {

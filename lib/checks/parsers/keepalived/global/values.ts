@@ -1,4 +1,4 @@
-/** The settings of global_defs that are more than one plain value: see keepalived's global_parser.c. */
+/** Parsers for the settings of global_defs that are more than one plain value. See keepalived's global_parser.c. */
 
 import { quote } from '@lvs/plugin/text'
 import { countBytes } from '#core/bytes.ts'
@@ -121,7 +121,7 @@ export const emailAddresses: Value<GlobalDraft> = {
   },
 }
 
-/** This cannot check whether a processor exists, as that depends on the host. */
+/** Parses a list of CPU numbers. It cannot check whether a CPU exists, as that depends on the host. */
 export const processors: Value<GlobalDraft> = {
   expected: 'numbers of processors',
   take: (draft, { keyword, words }) => {
@@ -138,7 +138,7 @@ export const processors: Value<GlobalDraft> = {
   },
 }
 
-/** A switch that older versions turn on whatever word follows it. */
+/** Returns the parser of an on/off setting that keepalived before 2.3.0 turns on, whatever word follows it. */
 export function lateSwitch(into?: 'strict'): Value<GlobalDraft> {
   const later = onOff<GlobalDraft>(into)
   return {
@@ -159,8 +159,8 @@ export function lateSwitch(into?: 'strict'): Value<GlobalDraft> {
 const includeChecks = ['read', 'match', 'wildcard_match', 'brace_match']
 
 /**
- * keepalived expects `read`, although its manual names it `readable`. It uses one word, and reads the
- * others as repetitions of it.
+ * Parses include_check. keepalived expects `read`, although its manual names it `readable`.
+ * It uses one word, and reads the others as repetitions of it.
  */
 export const includeCheck: Value<GlobalDraft> = {
   expected: `one of ${includeChecks.join(', ')}, or nothing for all`,

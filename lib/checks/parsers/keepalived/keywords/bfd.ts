@@ -14,9 +14,9 @@ import { milliseconds, onOff, signed, whole } from '../value.ts'
 const hopLimit: Keyword<SessionDraft> = exitsWithout(whole(1, 255, 'ttl'), { strict: true })
 
 /**
- * Keywords of a bfd_instance: init_bfd_keywords() of keepalived's bfd_parser.c. The VRRP and the checker
- * process know the same keywords, but only use `weight`, `vrrp` and `checker`. If the name or the address of
- * neighbor_ip is missing, it crashes (SIGSEGV), even with -t.
+ * Keywords of a bfd_instance: init_bfd_keywords() of keepalived's bfd_parser.c.
+ * The VRRP and the checker process know the same keywords, but only use `weight`, `vrrp` and `checker`.
+ * If the name or the address of neighbor_ip is missing, keepalived crashes (SIGSEGV), even with -t.
  */
 const session: Keywords<SessionDraft> = {
   source_ip: exitsWithout(source),

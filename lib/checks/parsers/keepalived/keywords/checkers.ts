@@ -85,7 +85,7 @@ const url: Keywords<UrlDraft> = {
   regex_stack: { value: text(undefined, 2) },
 }
 
-/** If no url has a path, 2.2.7 crashes (SIGSEGV), even with -t: see closeHttp(). */
+/** Keywords of HTTP_GET. If no url has a path, 2.2.7 crashes (SIGSEGV), even with -t: see `closeHttp`. */
 const http: Keywords<CheckerDraft> = {
   ...connection,
   /** The name of `retry` before 2.0.0. */
@@ -144,7 +144,7 @@ const bfd: Keywords<CheckerDraft> = {
   alpha: { value: onOff('alpha') },
 }
 
-/** These checkers have no timer: another part of keepalived notifies them of changes. */
+/** Options of the checkers that have no timer: another part of keepalived notifies them of changes. */
 const untimed = { connects: false, timed: false }
 
 /** Checkers of a real server: see keepalived's check_*.c. */

@@ -95,14 +95,14 @@ const olderNames: ReadonlyMap<string, string> = new Map([
   ...[...'rmwba'].map(letter => [`include${letter}`, 'include'] as const),
 ])
 
-/** What to do with a keyword that only later versions know. */
+/** Returns the advice for a keyword that only later versions know: write its older name, or remove it. */
 export function adviseOlder(word: string): string {
   return olderNames.has(word) ? `write ${olderNames.get(word)}` : 'remove it'
 }
 
 /**
- * Words of older versions. keepalived works the same without them: they had no effect, or it has a default. Its own manual
- * has spread the misspelling lvs_sync_daemon_inteface.
+ * Keywords of older versions that can be ignored: they had no effect, or keepalived has a default.
+ * keepalived's own manual has spread the misspelling lvs_sync_daemon_inteface.
  */
 const harmless: readonly string[] = [
   'lvs_id',
@@ -113,14 +113,14 @@ const harmless: readonly string[] = [
   'lvs_sync_daemon_inteface',
 ]
 
-/** Whether keepalived loses nothing when it ignores the line of such a word. */
+/** True if the word is an obsolete keyword whose line keepalived can ignore without any loss. */
 export function isHarmless(word: string): boolean {
   return harmless.includes(word)
 }
 
 /**
- * Returns the advice for such a word. Lines of ldirectord are `word=value` or `word = value`, so an `=` and the
- * text after it do not count.
+ * Returns what to write instead of a keyword of another program, a fork or an older version.
+ * Lines of ldirectord are `word=value` or `word = value`, so an `=` and the text after it do not count.
  */
 export function adviseForeign(word: string): string | undefined {
   const name = word.split('=', 1)[0] ?? ''

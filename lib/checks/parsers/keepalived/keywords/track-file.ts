@@ -4,7 +4,7 @@ import { text } from '../value.ts'
 import type { World } from '../vrrp/draft.ts'
 import { closeWatched, initialFile, openTracked, type TrackedDraft, trackedWeight } from '../vrrp/tracked.ts'
 
-/** add_track_file_keywords() of keepalived's track_file.c. */
+/** Keywords of a track_file block: add_track_file_keywords() of keepalived's track_file.c. */
 const lines: Keywords<TrackedDraft> = {
   file: ignoredWithout(text('subject'), { repeated: 'first' }),
   weight: ignoredWithout(trackedWeight, { repeated: 'first', instead: 1 }),

@@ -90,7 +90,7 @@ const realServer: Keywords<RealServerDraft> = {
   ...checkerKeywords,
 }
 
-/** init_check_keywords() of keepalived's check_parser.c. */
+/** Keywords of a virtual_server: init_check_keywords() of keepalived's check_parser.c. */
 const virtualServer: Keywords<VirtualServerDraft> = {
   ...common,
   ip_family: exitsWithout(family),

@@ -70,7 +70,7 @@ const common: Keywords<InstanceDraft | GroupDraft> = {
   notify_priority_changes: { value: onOff() },
 }
 
-/** init_vrrp_keywords() of keepalived's vrrp_parser.c. */
+/** Keywords of a vrrp_instance: init_vrrp_keywords() of keepalived's vrrp_parser.c. */
 const instance: Keywords<InstanceDraft> = {
   ...common,
   use_vmac: { value: vmac },

@@ -1,6 +1,6 @@
 import type { ConfigRules } from '../config-rule.ts'
 
-/** Lines of any block that keepalived does not use as written, although the result is the same. */
+/** Rules for lines of any block that keepalived does not use as written, although the result is the same. */
 export const harmlessRules = {
   'no-effect': {
     state: 'advice',

@@ -1,6 +1,9 @@
 import type { ConfigRules } from '../config-rule.ts'
 
-/** Settings that cannot have the effect that the administrator expects: lib/checks/parsers/keepalived/lint-model.ts. */
+/**
+ * Rules for valid settings that cannot have the effect that the administrator expects:
+ * lib/checks/parsers/keepalived/lint-model.ts.
+ */
 export const meaningRules = {
   'empty-configuration': {
     state: 'CRITICAL',

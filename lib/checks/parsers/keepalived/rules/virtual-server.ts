@@ -78,7 +78,7 @@ export const virtualServerRules = {
     when: 'a virtual server has the same real server twice',
   },
   'port-mismatch': {
-    // The server may listen on both ports. Only the checks that ask it can show an outage.
+    // The server may listen on both ports. Only checks that connect to it can show an outage.
     state: 'WARNING',
     breaks: ['health check', 'forwarding'],
     when: 'a real server or sorry server with DR or TUN has another port than its virtual server, and no health check asks the port that gets the traffic',

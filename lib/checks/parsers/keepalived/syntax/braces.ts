@@ -1,3 +1,8 @@
+/**
+ * Diagnoses missing and stray braces in keepalived.conf.
+ * keepalived only counts braces, so this file uses indentation and keywords to find the block that lacks one.
+ */
+
 import { count, quote } from '@lvs/plugin/text'
 import { type Action, fix, inspect } from '#core/action.ts'
 import type { Mark } from '#core/mark.ts'
@@ -54,9 +59,8 @@ export function describeStrayBrace(
 }
 
 /**
- * Reports blocks without a closing brace, but only if a process suffers from it. The process is still inside
- * the block at the end, loses another block, or finds keywords of another block. Bad indentation alone is not a
- * mistake.
+ * Reports blocks without a closing brace, but only if one of keepalived's processes is affected: it is still inside the
+ * block at the end, loses another block, or finds keywords of another block. Bad indentation alone is not a mistake.
  */
 export function findUnclosedBlocks(
   lines: readonly TextLine[],
@@ -171,18 +175,18 @@ interface Suspect {
    * lines.
    */
   readonly seen: number
-  /** `virtual_server 192.0.2.10 80` */
+  /** The text before the opening brace, such as `virtual_server 192.0.2.10 80`. */
   readonly title: string
   readonly mark: Mark
 }
 
 interface Open extends Omit<Suspect, 'seen'> {
   readonly indent: number
-  /** undefined for an unknown block, which may contain any word. */
+  /** The keywords that the block allows. Undefined for an unknown block, which may contain any word. */
   readonly keywords: Keywords | undefined
 }
 
-/** keepalived nests its blocks four deep. These limits bound the work for broken files. */
+/** Limits that bound the work for broken files. keepalived nests its blocks only four deep. */
 const depthLimit = 20
 const suspectLimit = 50
 
@@ -249,8 +253,8 @@ function findHomeOfLine(stack: readonly Open[], line: TextLine): number | undefi
 }
 
 /**
- * A closing brace ends the innermost block. If it is the first character of its line, it ends the outer block
- * with the same indentation.
+ * Handles a closing brace: it ends the innermost block. If the brace begins its line, it ends the outer block with the same
+ * indentation, and the blocks inside that one count as unclosed.
  */
 function close(
   lines: readonly TextLine[],

@@ -1,11 +1,16 @@
+/**
+ * Limits the memory that the expansion of keepalived.conf may use.
+ * Sequences, definitions and includes multiply: a few bytes can stand for gigabytes.
+ */
+
 import { listFiles, type Sources } from '../sources.ts'
 import type { TextLine } from './text-line.ts'
 
 export const configLimits = { generated: 30_000, realServers: 40_000 } as const
 
 /**
- * Sequences, definitions and includes multiply: a few bytes can stand for gigabytes. So reading has a budget, roughly in
- * bytes of memory. It is enough for `configLimits`, if a generated line has five words and 30 characters.
+ * Returns the budget for expanding these files, roughly in bytes of memory.
+ * It is enough for `configLimits` if a generated line has five words and 30 characters.
  */
 export function budgetFor(sources: Sources): number {
   const sizes = new Map(listFiles(sources).map(({ identity, text }) => [identity, text.length]))
@@ -15,12 +20,12 @@ export function budgetFor(sources: Sources): number {
   )
 }
 
-/** The cost of looking at a text, or of copying it. */
+/** Returns the cost of scanning or copying a text. */
 export function costOfReading(text: string): number {
   return 40 + text.length
 }
 
-/** The cost of a line that becomes a statement, with its words and their marks. */
+/** Returns the cost of storing a line as a statement, with its words and their marks. */
 export function costOfKeeping({ text, columns }: TextLine): number {
   const gaps = text.match(/\s+|"/g)?.length ?? 0
   // A long list of columns leaves shorter copies behind while it grows.

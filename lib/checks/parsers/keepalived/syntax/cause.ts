@@ -1,3 +1,5 @@
+/** Groups a syntax mistake with the errors that follow from it, so that they are reported as one diagnostic. */
+
 import { quote } from '@lvs/plugin/text'
 import type { Diagnostic } from '../diagnostic.ts'
 import { maskSecrets } from '../file/secrets.ts'

@@ -1,3 +1,5 @@
+/** Folds the diagnostics that follow from a missing closing brace into the diagnostic of that brace. */
+
 import type { Mark } from '#core/mark.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { Parsed } from '../parse.ts'

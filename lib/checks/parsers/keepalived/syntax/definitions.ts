@@ -1,3 +1,5 @@
+/** Parses and substitutes the `$NAME=value` definitions of keepalived.conf, as keepalived does. */
+
 import { quote } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import type { Diagnostic } from '../diagnostic.ts'
@@ -14,7 +16,8 @@ export type Definitions = Map<string, Definition>
 /** Size of keepalived's line buffer. keepalived does not replace a definition if the line would not fit. */
 const lineLimit = 1024
 /**
- * Nobody writes this many definitions on one line, but a definition that uses itself reaches the limit at once.
+ * Maximum number of replacements in one line.
+ * Nobody writes this many, but a definition that uses itself reaches the limit at once.
  * keepalived would read such a line forever.
  */
 const replaceLimit = 500
@@ -59,7 +62,7 @@ export interface Substituted {
   /** The further lines of a multi-line definition that was at the end of the line. */
   readonly more: readonly string[]
   readonly changed: boolean
-  /** Each replacement copies the line. */
+  /** The cost for the memory budget. Each replacement copies the line. */
   readonly cost: number
   readonly diagnostics: readonly Diagnostic[]
 }
@@ -119,9 +122,7 @@ export function describeLoop(line: TextLine): Diagnostic {
   }
 }
 
-/**
- * Reports uses that keepalived does not replace: misspelt, never defined, or followed by the wrong character.
- */
+/** Reports each `$NAME` that keepalived does not replace: misspelt, never defined, or followed by the wrong character. */
 export function findUndefined(line: TextLine, definitions: Definitions): Diagnostic[] {
   const all = [...line.text.matchAll(/\$(?:\{([A-Za-z_]\w*)[^{}]{0,60}\}|([A-Za-z_]\w*))/g)]
   // `sh -c 'test $x'` has variables of the shell.

@@ -1,3 +1,8 @@
+/**
+ * Preprocesses keepalived.conf as keepalived does: resolves `@id` conditions, `$NAME` definitions, ~SEQ and ~LST sequences,
+ * and includes.
+ */
+
 import { quote, quoteWord } from '@lvs/plugin/text'
 import { fix, inspect, runCommand } from '#core/action.ts'
 import { expandBraces } from '#core/brace-list.ts'
@@ -168,8 +173,8 @@ function replaceDefinitions(state: State, line: TextLine): Substituted {
 }
 
 /**
- * keepalived's built-in definitions. Nobody can predict a random number, so the smallest possible one replaces
- * it.
+ * Returns the value of one of keepalived's built-in definitions.
+ * `_RANDOM` cannot be predicted, so it gives its smallest possible value.
  */
 function builtIn(state: State, name: string, parameters: string): string | undefined {
   // The environment of keepalived is unknown here. Its value is a word that is neither a path nor a number.
@@ -212,7 +217,7 @@ function openInclude(state: State, line: TextLine): boolean {
   return true
 }
 
-/** Only a mistake nests files this deep. */
+/** Reports includes that are nested deeper than `depthLimit`. Only a mistake does that. */
 function describeTooDeep(line: TextLine): Diagnostic {
   return {
     rule: 'too-much',
@@ -242,8 +247,9 @@ export function readInclude(line: TextLine, changes: Changes): Include | undefin
 }
 
 /**
- * Describes what keepalived does if a file is missing. If the letter requires the file, it reads on and then
- * exits. The letter `m` requires a file with a plain name, but allows a pattern without a match.
+ * Describes what keepalived does if a file is missing.
+ * If the letter after `include` requires the file, keepalived reads on and then exits.
+ * The letter `m` requires a file with a plain name, but allows a pattern without a match.
  */
 function effectOf(keyword: string, letters: RegExp): string {
   return isRequired(keyword, letters)
@@ -255,7 +261,7 @@ function isRequired(keyword: string, letters: RegExp): boolean {
   return letters.test(keyword.slice('include'.length))
 }
 
-/** With these letters, keepalived does not start if it skips a file. */
+/** The letters after `include` with which keepalived does not start if it skips a file. */
 const needsRegularFile: RegExp = /[rmwba]/
 
 export function describeInclude(

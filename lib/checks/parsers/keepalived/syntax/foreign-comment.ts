@@ -1,14 +1,16 @@
+/** Recognizes comments in keepalived.conf that do not begin with # or !, and that keepalived therefore reads as words. */
+
 import { fix } from '#core/action.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { Report } from '../report.ts'
 import type { Word } from '../tree.ts'
 
-/** Whether a word begins a comment in the style of another language, or a note in another script than that of keywords. */
+/** True if a word begins a comment in the style of another language (`//`, `--`, `;`), or a note in a non-Latin script. */
 export function beginsComment(word: string): boolean {
   return /^(?:\/\/|--|;|[^\s -~]{2})/.test(word)
 }
 
-/** It does not quote the comment, which may contain a password. */
+/** Reports a comment that lacks `#`. The message does not quote the comment, which may contain a password. */
 export function describeForeignComment({ mark }: Word): Diagnostic {
   return {
     rule: 'foreign-comment',
@@ -18,7 +20,7 @@ export function describeForeignComment({ mark }: Word): Diagnostic {
   }
 }
 
-/** For a comment after a value. */
+/** Reports a comment that lacks `#` and follows a value. */
 export function reportForeignComment(report: Report, word: Word): void {
   const { rule, mark, text, hint } = describeForeignComment(word)
   report(rule, mark, text, hint)

@@ -1,3 +1,5 @@
+/** The stack of line sources (files, sequences and multi-line definitions) from which `expand` reads keepalived.conf. */
+
 import { formatCount } from '@lvs/plugin/text'
 import { inspect } from '#core/action.ts'
 import type { Diagnostic } from '../diagnostic.ts'
@@ -84,7 +86,7 @@ function readMade(state: State, frame: Exclude<Frame, { kind: 'file' }>): TextLi
   return frame.sequence.line
 }
 
-/** Adds diagnostics until there are too many to read. */
+/** Adds diagnostics, unless `diagnosticLimit` is reached. */
 export function report(state: State, diagnostics: readonly Diagnostic[]): void {
   if (state.diagnostics.length < diagnosticLimit) state.diagnostics.push(...diagnostics)
 }

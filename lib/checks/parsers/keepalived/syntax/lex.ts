@@ -1,3 +1,5 @@
+/** Removes comments from the lines of keepalived.conf and splits the lines into words and braces, as keepalived does. */
+
 import { fix } from '#core/action.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { Word } from '../tree.ts'
@@ -7,7 +9,7 @@ import { isBlank, markOf, replaceIn, sliceLine, type TextLine, trimEnd } from '.
 /** A line without its comment and without the blanks around its content. */
 export interface Decommented {
   readonly line: TextLine
-  /** A `"` is not closed. */
+  /** True if a `"` is not closed. */
   readonly unterminated: boolean
 }
 
@@ -27,7 +29,10 @@ export function decomment(line: TextLine, changes: Changes): Decommented {
   return { line: kept, unterminated }
 }
 
-/** Where the comment of a line begins, and the first backslash before it that escapes a `#` or `!`. Offsets count from 0. */
+/**
+ * Returns the offset at which the comment of a line begins, and that of the first backslash before it that escapes a `#` or
+ * `!`. Offsets count from 0.
+ */
 export function findComment(text: string): {
   readonly comment: number
   readonly backslash: number | undefined
@@ -63,7 +68,7 @@ function scan(text: string, endsAtComment: boolean) {
   return { start, end, escapes, comment, unterminated: quoted, continued }
 }
 
-/** The white space that parts words: isspace() in the C locale. */
+/** True for white space that separates words: isspace() in the C locale. */
 function isSpace(text: string, at: number): boolean {
   const code = text.charCodeAt(at)
   return code === 32 || (code >= 9 && code <= 13)

@@ -1,3 +1,8 @@
+/**
+ * Reports words that keepalived does not know in their block, and suggests a fix: another block, another spelling or a newer
+ * version.
+ */
+
 import { nearest, quote } from '@lvs/plugin/text'
 import { type Action, fix, inspect } from '#core/action.ts'
 import type { Diagnostic } from '../diagnostic.ts'
@@ -10,7 +15,7 @@ import { type Mistake, titleOfStatement } from './cause.ts'
 import { beginsComment, describeForeignComment } from './foreign-comment.ts'
 import type { Reading, Stranger } from './reading.ts'
 
-/** Collects the strangers of all processes, one for each line, in the order of the lines. */
+/** Returns the unknown keywords that any of keepalived's processes finds, one for each line, in the order of the lines. */
 export function collectStrangers(readings: readonly Reading[]): Stranger[] {
   const all = readings.flatMap(each => each.strangers)
   return keepFirst(all, ({ at }) => at).sort((a, b) => a.at - b.at)
@@ -26,7 +31,7 @@ export function isDisplaced(stranger: Stranger, places: KeywordBlocks): boolean 
   return word.text === '}' || places.has(word.text) || isValue(word.text)
 }
 
-/** The first version of keepalived that knows the word in this place. */
+/** Returns the first version of keepalived that knows the word in this place. */
 function findSince({ word: { text }, keywords, version }: Stranger): string | undefined {
   return Object.hasOwn(keywords, text) ? keywords[text]?.since : findLaterSyntax(text, version)
 }
@@ -49,7 +54,7 @@ export const extraBrace = {
   hint: [fix('Remove it, or add the { that is missing above')],
 } as const
 
-/** A translated web page turns `priority 100` into `优先级 100`. */
+/** True if the line looks like a setting with a translated keyword. A translated web page turns `priority 100` into `优先级 100`. */
 function isTranslated({ word, words: [, value] }: Stranger): boolean {
   return /^[^ -~]/.test(word.text) && /^[ -~]+$/.test(value?.text ?? '')
 }

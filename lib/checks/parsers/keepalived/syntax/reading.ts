@@ -1,3 +1,8 @@
+/**
+ * Parses the expanded lines of keepalived.conf into statements and blocks, as one of keepalived's processes does.
+ * Each process skips the blocks of the others, so each has its own result.
+ */
+
 import { quote } from '@lvs/plugin/text'
 import { fix, inspect } from '#core/action.ts'
 import type { Mark } from '#core/mark.ts'
@@ -12,6 +17,7 @@ import { changes, isNewer, newestVersion, noteSince } from '../version.ts'
 import { unmatchedQuote, type WordLine } from './lex.ts'
 import { markOf, type TextLine } from './text-line.ts'
 
+/** A diagnostic with the index of its line. */
 export interface Remark {
   readonly at: number
   readonly diagnostic: Diagnostic
@@ -26,9 +32,9 @@ export interface Stranger {
   readonly keywords: Keywords
   /** The enclosing blocks, outermost first. */
   readonly path: readonly Statement[]
-  /** A brace follows. keepalived reads the lines after it as part of the enclosing block. */
+  /** True if a brace follows. keepalived reads the lines after it as part of the enclosing block. */
   readonly opens: boolean
-  /** The version of keepalived that does not know it. */
+  /** The version of keepalived that does not know the word. */
   readonly version: string
 }
 
@@ -53,7 +59,7 @@ export interface Reading {
   readonly unclosed: number
 }
 
-/** Limits each list, as a broken file can cause any number of remarks. */
+/** Maximum length of each list of problems, as a broken file can cause any number of them. */
 const remarkLimit = 500
 
 type Mutable<T> = { -readonly [Name in keyof T]: T[Name] }
@@ -73,7 +79,7 @@ interface State {
   depth: number
   /** Number of open braces in the block to skip; -1 before its first brace. */
   skip: number
-  /** The process skips this block because keepalived refuses it. */
+  /** True if the process skips this block because keepalived refuses it. */
   refusing: boolean
 }
 
@@ -331,7 +337,10 @@ function describeMissingBrace(header: TextLine, exits: boolean): Diagnostic {
   }
 }
 
-/** A keepalived that is newer than our tables may know this word. A known keyword and its typos are still mistakes. */
+/**
+ * True if the word may be a keyword of a keepalived that is newer than the keyword tables.
+ * A known keyword and its typos are still mistakes.
+ */
 function mayBeLaterKeyword({ text }: Word, version: string): boolean {
   return (
     isNewer(version, newestVersion) &&
@@ -341,7 +350,7 @@ function mayBeLaterKeyword({ text }: Word, version: string): boolean {
   )
 }
 
-/** The word may be a password, so the sentence does not quote it. */
+/** Reports a word that a newer keepalived may know. The word may be a password, so the message does not quote it. */
 function describeLaterKeyword({ mark }: Word, version: string): Diagnostic {
   return {
     rule: 'keyword-not-checked',

@@ -1,3 +1,5 @@
+/** Parses ~SEQ and ~LST, with which keepalived repeats a line of its configuration. */
+
 import { quote } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import type { Diagnostic } from '../diagnostic.ts'
@@ -27,7 +29,10 @@ export function readSequence(line: TextLine): Sequence | Diagnostic | undefined 
   return found ?? describeInvalid(line)
 }
 
-/** The first versions with sequences fail at hexadecimal ones, definitions as limits, braces, and addresses in a list. */
+/**
+ * Reports a ~SEQ that the first versions with sequences misread: hexadecimal ones, definitions as limits, braces, and
+ * addresses in a list.
+ */
 export function findEarlyLimit(line: TextLine): Diagnostic[] {
   if (!/^~SEQ(?:x|[^)]*\$|.*[{}]|[^)]*\)\s*[\dA-Fa-f]*[.:])/s.test(line.text)) return []
   const text = `this sequence does not work ${noteSince('readsLists')}: keepalived misreads the line`

@@ -71,7 +71,10 @@ export function explainStructure(
   return [...causes.map(toDiagnostic), ...(isIntact ? others.map(excuseExtraBrace) : others)]
 }
 
-/** A closing brace that ends a block too early displaces the following lines. Without such lines, it only is one too many. */
+/**
+ * Downgrades an extra closing brace to `no-effect`. A brace that ends a block too early displaces the following lines.
+ * If no line is displaced, the brace is only superfluous.
+ */
 function excuseExtraBrace(diagnostic: Diagnostic): Diagnostic {
   if (diagnostic.rule !== 'extra-brace') return diagnostic
   const text = 'this closing brace ends no block: keepalived ignores it'

@@ -82,7 +82,7 @@ export function fromBits(bits: bigint, family: 4 | 6): string {
   return family === 4 ? groups.join('.') : formatIpv6(groups.map(Number))
 }
 
-/** fe80::/10 */
+/** True for an address in fe80::/10. */
 export function isLinkLocal(address: string): boolean {
   return /^fe[89ab][0-9a-f]:/.test(address)
 }

@@ -1,3 +1,5 @@
+/** Parses numbers and booleans in keepalived.conf as keepalived does, including its treatment of malformed values. */
+
 import { quote } from '@lvs/plugin/text'
 import type { Word } from '../tree.ts'
 

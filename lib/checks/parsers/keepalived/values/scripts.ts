@@ -1,3 +1,5 @@
+/** Parses the lines of keepalived.conf that name a script: the program, its arguments, and the user that runs it. */
+
 import { decodeBytes } from '#core/bytes.ts'
 import { getOwn } from '#core/own-value.ts'
 import type { BlockDraft, Value } from '../keyword.ts'
@@ -36,8 +38,8 @@ export function refuseScript(
 }
 
 /**
- * A program that runs when a state changes. A user and a group may follow it.
- * @param rule for a program that keepalived cannot read
+ * Returns the parser for a notify script, which runs when a state changes. A user and a group may follow the program.
+ * `rule` is reported if keepalived cannot read the program.
  */
 export function notify(rule: ParserRule): Value<BlockDraft & { readonly scripts: Script[] }> {
   return {
@@ -128,8 +130,8 @@ type ScriptWords =
       readonly problem: string
       readonly isEmpty?: true
       /**
-       * Set if keepalived cannot split the line as a whole. It does not check that for a vrrp_script or a misc_path, and
-       * crashes.
+       * Set if keepalived cannot split the line as a whole.
+       * keepalived does not check that for a vrrp_script or a misc_path, and crashes.
        */
       readonly unsplit?: true
     }

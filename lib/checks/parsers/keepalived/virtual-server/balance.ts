@@ -1,4 +1,4 @@
-/** Lines of a virtual_server that control how it balances, from check_parser.c of keepalived. */
+/** Parses the lines of a virtual_server that control how it balances. See check_parser.c of keepalived. */
 
 import { advise, quote } from '@lvs/plugin/text'
 import { schedulers as known } from '../../ipvs/schedulers.ts'
@@ -38,7 +38,8 @@ export const forwarding: Value<BlockDraft & { method?: Method | undefined }> = {
 }
 
 /**
- * A flag of the sh or mh scheduler. It needs the scheduler in a line above, see lbflags_handler() of check_parser.c.
+ * Returns the parser for a flag of the sh or mh scheduler.
+ * The scheduler must be set in a line above: see lbflags_handler() of check_parser.c.
  */
 export function hashFlag(of: 'sh' | 'mh' | undefined, bit?: 1 | 2): Value<VirtualServerDraft> {
   return {
@@ -89,7 +90,7 @@ export const persistence: Value<VirtualServerDraft> = {
   },
 }
 
-/** The weight of a real server, or the default for those of a virtual server. */
+/** Returns the parser for the weight of a real server, or for the default weight in a virtual server. */
 export function weight(min: number): Value<RealServerDraft | VirtualServerDraft> {
   return changedBy('readsLargeWeights', whole(min, 65_535, 'weight'), whole(min, signedMax, 'weight'))
 }
@@ -97,7 +98,7 @@ export function weight(min: number): Value<RealServerDraft | VirtualServerDraft>
 const exampleMask = 'Write a mask such as 255.255.255.0'
 
 /**
- * persistence_granularity: a mask for IPv4, a prefix length for IPv6. keepalived decides by the family known so far.
+ * Parses persistence_granularity: a mask for IPv4, a prefix length for IPv6. keepalived decides by the family known so far.
  * Like ipvsadm and the kernel, it accepts any IPv4 address in any form as a mask: pgr_handler() of check_parser.c.
  */
 export const granularity = oneWord<VirtualServerDraft>(

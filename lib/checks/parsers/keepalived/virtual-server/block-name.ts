@@ -3,7 +3,7 @@ import { type Statement, textOf } from '../tree.ts'
 import { inBlock, type Owner } from '../value.ts'
 import type { SocketAddress } from '../values/address.ts'
 
-/** The first two words after the keyword: an address and a port, `fwmark 5`, `group WEB`. */
+/** Returns the name of a block, which is the first two words after its keyword: an address and a port, `fwmark 5`, `group WEB`. */
 export function nameBlock({ words }: Pick<Statement, 'words'>): string {
   return textOf(words.slice(1, 3))
 }

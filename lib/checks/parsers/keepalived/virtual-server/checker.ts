@@ -1,3 +1,5 @@
+/** Parses what all health check blocks of a real_server (TCP_CHECK, HTTP_GET and others) have in common. */
+
 import { quote } from '@lvs/plugin/text'
 import { countBytes } from '#core/bytes.ts'
 import type { Keyword, Keywords } from '../keyword.ts'
@@ -10,13 +12,10 @@ import type { CheckerDraft, CheckerKind, RealServerDraft } from './draft.ts'
 
 type Close = (draft: CheckerDraft, statement: Statement) => void
 
-/** Most kinds connect to the real server, and keepalived runs them at intervals. */
+/** Defaults for a kind of health check. Most kinds connect to the real server, and keepalived runs them at intervals. */
 const defaultKind: CheckerKind = { connects: true, timed: true, retry: 1, delayBeforeRetry: 1 }
 
-/**
- * Creates the row of a check.
- * @param special how this kind differs from most others
- */
+/** Returns the entry of the keyword table for one kind of health check. `special` says how this kind differs from `defaultKind`. */
 export function check(
   keywords: Keywords<CheckerDraft>,
   close: Close,

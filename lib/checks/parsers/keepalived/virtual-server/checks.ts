@@ -1,4 +1,4 @@
-/** Lines that belong to one kind of check, and functions for the end of its block. */
+/** Parses the lines that belong to one kind of health check, and validates each kind at the end of its block. */
 
 import { count } from '@lvs/plugin/text'
 import type { Mark } from '#core/mark.ts'
@@ -124,7 +124,7 @@ export function closeSmtp(draft: CheckerDraft, statement: Statement): void {
 
 const connectionKeywords = ['connect_ip', 'connect_port', 'connect_timeout', 'bindto', 'bind_port', 'bind_if']
 
-/** Whether a block has its own settings for connections. */
+/** True if the block has its own connection settings. */
 function connects({ taken }: CheckerDraft): boolean {
   return connectionKeywords.some(keyword => taken.has(keyword))
 }
@@ -156,8 +156,8 @@ export const dnsName = oneWord<CheckerDraft>('a name without empty labels', (dra
 // UDP_CHECK: check_udp.c.
 
 /**
- * Bytes in hexadecimal, from read_hex_str() of keepalived's lib/parser.c.
- * @param digits matches valid bytes
+ * Returns the parser for bytes in hexadecimal, like read_hex_str() of keepalived's lib/parser.c.
+ * `digits` matches the valid text.
  */
 export function hexadecimal(digits: RegExp, into: 'payload' | 'reply'): Value<CheckerDraft> {
   return {
@@ -166,7 +166,7 @@ export function hexadecimal(digits: RegExp, into: 'payload' | 'reply'): Value<Ch
       const [first] = words
       const text = textOf(words)
       const isValid = first === undefined || digits.test(text)
-      // keepalived needs a reply even if it cannot read which.
+      // keepalived requires a reply even if it cannot parse the expected bytes.
       draft[into] = isValid ? joinBytes(text) : into === 'reply' ? '' : undefined
       if (isValid) return true
       return refuseLine(draft, first.mark, `${keyword} is not hexadecimal`, 'Write hexadecimal digits')
@@ -174,7 +174,7 @@ export function hexadecimal(digits: RegExp, into: 'payload' | 'reply'): Value<Ch
   }
 }
 
-/** `7 0a 0b0c` is `070a0b0c`: a single digit is a byte, too. */
+/** Normalizes hexadecimal bytes: `7 0a 0b0c` becomes `070a0b0c`. A single digit is a byte, too. */
 function joinBytes(text: string): string {
   const bytes = text.split(/\s+/).flatMap(word => word.match(/..?/g) ?? [])
   return bytes.map(byte => byte.padStart(2, '0').toLowerCase()).join('')
@@ -210,7 +210,7 @@ export const miscPath: Value<CheckerDraft> = {
   },
 }
 
-/** 0 means the time of delay_loop. */
+/** Stores misc_timeout. 0 means the time of delay_loop. */
 export function takeMiscTimeout(draft: CheckerDraft, value: number, mark: Mark): void {
   draft.timeout = value === 0 ? undefined : { value, mark }
 }

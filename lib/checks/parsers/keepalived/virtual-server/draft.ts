@@ -1,3 +1,8 @@
+/**
+ * Drafts of virtual servers, real servers and health checks: the mutable objects that collect their settings while
+ * keepalived.conf is parsed.
+ */
+
 import type { Mark } from '#core/mark.ts'
 import type { Protocol } from '#core/service.ts'
 import type { Tunnel } from '#core/tunnel.ts'
@@ -62,7 +67,7 @@ export interface TimingDraft extends BlockDraft {
   virtualHost?: Written<string> | undefined
 }
 
-/** What a virtual server balances. */
+/** The traffic that a virtual server balances: an address and a port, a firewall mark, or a virtual_server_group. */
 export type Front =
   | { readonly kind: 'address'; readonly address: string; readonly family: 4 | 6; readonly port: number }
   | { readonly kind: 'fwmark'; readonly fwmark: number }
@@ -138,9 +143,9 @@ export interface RealServerDraft extends ServerDraft, TimingDraft {
 
 /** The properties that differ between kinds of checks. */
 export interface CheckerKind {
-  /** It connects to a server, by default to the real server. */
+  /** True if the check connects to a server, by default to the real server. */
   readonly connects: boolean
-  /** keepalived runs it at intervals. */
+  /** True if keepalived runs the check at intervals. */
   readonly timed: boolean
   readonly retry: number
   /** In seconds; undefined means the time of delay_loop. */
@@ -180,7 +185,7 @@ export interface CheckerDraft extends TimingDraft {
   payload?: string
   /** Hexadecimal digits, and `x` for any; empty for any reply. */
   reply?: string
-  /** The check changes the weight of the real server. */
+  /** True if the check changes the weight of the real server. */
   dynamic?: Written<boolean>
   minimum?: Written<number>
   maximum?: Written<number>

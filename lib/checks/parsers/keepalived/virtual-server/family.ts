@@ -1,3 +1,5 @@
+/** Determines the address family (IPv4 or IPv6) of a virtual_server block, and checks that its servers match it. */
+
 import { endOf, type Note } from '../report.ts'
 import type { Statement } from '../tree.ts'
 import { inBlock, oneWord, refuseWord } from '../value.ts'

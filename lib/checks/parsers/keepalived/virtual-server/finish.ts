@@ -1,3 +1,5 @@
+/** Turns the draft of a virtual server into its model. Applies keepalived's defaults and corrections, and reports them. */
+
 import type { Method, VirtualServer } from '../model.ts'
 import { reportIgnored } from '../value.ts'
 import { unsignedMax } from '../values/numbers.ts'
@@ -7,7 +9,7 @@ import { dropDuplicates, finishRealServer, type PortRule, weightOf } from './rea
 
 /**
  * Completes a virtual server after everything is read, like validate_check_config() of check_data.c.
- * @param byMark nftables gives its group one firewall mark
+ * `byMark` is true if nftables gives its group one firewall mark.
  */
 export function finishVirtualServer(
   draft: VirtualServerDraft,
@@ -189,7 +191,10 @@ function describePersistence(
   return { timeout, granularity: bits, ...(engine === undefined ? {} : { engine: engine.value }) }
 }
 
-/** DR and TUN cannot change ports, so keepalived does not forward to the port that a server is written with. */
+/**
+ * Reports servers whose port differs from that of the virtual server.
+ * DR and TUN cannot change ports, so the traffic does not go to the configured port.
+ */
 function checkPorts(draft: VirtualServerDraft, servers: readonly RealServerDraft[], method: Method): void {
   const { front, sorry, owner, report } = draft
   const servicePort: number | undefined = front.kind === 'address' ? front.port : portOfGroup(draft.group)

@@ -12,7 +12,10 @@ const methods: readonly Method[] = ['NAT', 'DR', 'TUN']
 
 type Forwarding = Pick<ServerDraft, 'method' | 'tunnel'>
 
-/** The tunnel of a server, unless it is IPIP. A server without a method inherits both from its virtual server. */
+/**
+ * Returns the tunnel of a server, unless it is IPIP.
+ * A server without a method inherits method and tunnel from its virtual server.
+ */
 export function tunnelOf(server: Forwarding, outer: Forwarding): { readonly tunnel?: Tunnel } {
   const { method, tunnel } = server.method === undefined ? outer : server
   return method === 'TUN' && tunnel !== undefined && tunnel.type !== 'ipip' ? { tunnel } : {}

@@ -8,9 +8,7 @@ import { readUnsigned, unsignedMax } from '../values/numbers.ts'
 import { noteSince } from '../version.ts'
 import type { CheckerWorld, GroupEntry } from './draft.ts'
 
-/**
- * A virtual_server_group. keepalived removes an unusable one at the end of its block: vsg_handler() of check_parser.c.
- */
+/** Parses a virtual_server_group. keepalived removes an unusable one at the end of its block: vsg_handler() of check_parser.c. */
 export const groupEntries: Value<CheckerWorld> = {
   expected: 'ADDRESS PORT, ADDRESS-LAST PORT, ADDRESS/PREFIX PORT or fwmark NUMBER, a line each',
   take: ({ groups, removed, report }, statement) => {
@@ -123,7 +121,10 @@ function readMark(
 
 type AddressRange = { readonly first: bigint; readonly last: bigint } | { readonly problem: string }
 
-/** Old versions ignore a prefix length, and read only the first number of an address after the dash. */
+/**
+ * Returns the range as old versions read it: they ignore a prefix length, and read only the first number of an address after
+ * the dash.
+ */
 function cutRange(text: string, family: 4 | 6): string {
   return text.replace(/\/.*/s, '').replace(family === 4 ? /(-\d+)\..*/s : /(-[\dA-Fa-f]+):.*/s, '$1')
 }

@@ -1,3 +1,5 @@
+/** Parses the first line of a virtual_server block: an address and a port, `fwmark N` or `group NAME`. */
+
 import { quote } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import type { Mark } from '#core/mark.ts'

@@ -51,7 +51,10 @@ function reportUnchecked(
   report('unchecked', isAll ? mark : first.mark, text, hint, ...notes)
 }
 
-/** Somebody has copied a real_server block, and has not changed its connect_ip. */
+/**
+ * Reports a real server that has only the health checks of another one.
+ * Somebody has copied a real_server block, and has not changed its connect_ip.
+ */
 function reportCopied({ report, owner }: VirtualServerDraft, servers: readonly RealServer[]): void {
   const keyOf = ({ address, port, question }: Checker) => JSON.stringify([address, port, question])
   const elsewhere = servers.filter(({ address, checkers }) =>
@@ -70,7 +73,7 @@ function reportCopied({ report, owner }: VirtualServerDraft, servers: readonly R
   report('copied-check', check.mark, text, 'Remove connect_ip')
 }
 
-/** A browser opens six connections, and IPVS counts closed ones for two more minutes. */
+/** The lowest plausible uthreshold. A browser opens six connections, and IPVS counts closed ones for two more minutes. */
 const min = 6
 
 function reportNarrow({ report, mark, owner }: VirtualServerDraft, servers: readonly RealServer[]): void {
@@ -80,7 +83,7 @@ function reportNarrow({ report, mark, owner }: VirtualServerDraft, servers: read
   report('low-threshold', mark, text, 'Raise uthreshold, or remove it')
 }
 
-/** Seconds in which clients may meet a failed real server. The defaults of keepalived need less than five minutes. */
+/** Maximum seconds for which a failed real server may get clients. The defaults of keepalived need less than five minutes. */
 const patience = 900
 
 function reportSlow(draft: VirtualServerDraft, servers: readonly RealServer[]): void {
@@ -93,7 +96,7 @@ function reportSlow(draft: VirtualServerDraft, servers: readonly RealServer[]): 
   draft.report('slow-check', draft.delayLoop?.mark ?? draft.mark, text, hint)
 }
 
-/** The longest time until keepalived removes a failed real server. */
+/** Returns the maximum seconds until keepalived removes a failed real server. */
 function timeToFail({ delayLoop = 0, timeout = 0, retry = 0, delayBeforeRetry = 0 }: Checker): number {
   return delayLoop + timeout + retry * (delayBeforeRetry + timeout)
 }

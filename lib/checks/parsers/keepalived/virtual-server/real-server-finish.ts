@@ -1,3 +1,5 @@
+/** Turns the draft of a real server and its health checks into the model, with inherited settings and keepalived's defaults. */
+
 import type { Written } from '../keyword.ts'
 import { keepFirst } from '../merge.ts'
 import type { Checker, CheckerSource, Method, Page, Question, RealServer } from '../model.ts'
@@ -53,10 +55,13 @@ export function finishRealServer(
   }
 }
 
-/** The exit code 255, minus 2. */
+/** The highest weight that a dynamic MISC_CHECK can set: the exit code 255, minus 2. */
 const highestOfScript: number = 253
 
-/** Each script adds the difference between its own weight and the configured one (check_misc.c of keepalived). */
+/**
+ * Returns whether health checks change the weight of the real server, and the maximum if only scripts do.
+ * Each script adds the difference between its own weight and the configured one (check_misc.c of keepalived).
+ */
 function describeDynamicWeight(
   { checkers }: RealServerDraft,
   weight: number,
@@ -120,7 +125,7 @@ function finishChecker(checker: CheckerDraft, server: RealServerDraft, outer: Vi
 const usualHelo = 'smtpchecker.keepalived.org'
 const usualReplyLength = 255
 
-/** What a check sends, and which answer it expects; undefined if it only connects. */
+/** Returns what a health check sends and which response it expects. Undefined if it only connects. */
 function questionOf(
   checker: CheckerDraft,
   server: RealServerDraft,
@@ -155,7 +160,10 @@ function readProtocol(written: string = '1.0'): '1.0' | '1.0c' | '1.1' {
   return written === '1.0' || written === '1.1' ? written : '1.0c'
 }
 
-/** The host names of a page, as http_request() of check_http.c and ssl_connect() of check_ssl.c choose them. */
+/**
+ * Completes a url block with its Host header and TLS server name, as http_request() of check_http.c and ssl_connect() of
+ * check_ssl.c choose them.
+ */
 function finishPage(
   { host, status, ...page }: PageDraft,
   { virtualHost, sni, sniName }: CheckerDraft,

@@ -30,8 +30,8 @@ export function refuseRealServer(
 }
 
 /**
- * Creates the draft of a real_server. Returns undefined if keepalived refuses it. It inherits the forwarding method
- * only from lines above.
+ * Creates the draft of a real_server. Returns undefined if keepalived refuses it.
+ * The real server inherits the forwarding method only from lines above it.
  */
 export function openRealServer(outer: VirtualServerDraft, statement: Statement): RealServerDraft | undefined {
   const [{ mark }, word, port] = statement.words

@@ -28,7 +28,7 @@ export const sorryServer: Value<VirtualServerDraft> = {
   },
 }
 
-/** A setting of the sorry server. keepalived ignores it unless sorry_server is above it. */
+/** Returns the parser for a setting of the sorry server. keepalived ignores such a setting unless sorry_server is above it. */
 function ofSorry(
   take: (sorry: SorryDraft, draft: VirtualServerDraft, statement: Statement) => void,
 ): Value<VirtualServerDraft> {

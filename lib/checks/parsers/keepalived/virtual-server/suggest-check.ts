@@ -1,6 +1,7 @@
 /**
- * The health check to advise for real servers that have none. A check for another protocol fails, and empties the pool.
- * @param services as formatService() writes them
+ * Returns the health check to suggest for real servers that have none.
+ * It must fit the protocol: a check for another protocol fails, and empties the pool.
+ * `services` are in the form of `formatService`.
  */
 export function suggestCheck(services: readonly string[]): string {
   const [only, other] = new Set(services.map(suggestFor))
@@ -14,7 +15,7 @@ function suggestFor(service: string): string {
   if (service.startsWith('TCP')) return 'a health check such as TCP_CHECK'
   // keepalived has no check for SCTP.
   if (service.startsWith('SCTP')) return 'a MISC_CHECK that tests the service'
-  // By default, DNS_CHECK asks for the root zone, which an authoritative server refuses.
+  // By default, DNS_CHECK queries the root zone, which an authoritative server refuses.
   return service.endsWith(':53')
     ? 'a DNS_CHECK with a name that the server knows'
     : 'a UDP_CHECK or MISC_CHECK'

@@ -1,3 +1,8 @@
+/**
+ * Builds the virtual servers that keepalived adds to the kernel from the parsed blocks: links groups, expands ranges and
+ * merges duplicates.
+ */
+
 import { groupAlike } from '#core/group-alike.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { Keywords, Value } from '../keyword.ts'
@@ -23,7 +28,10 @@ function has({ block }: Statement, keyword: string, words: number): boolean {
   return block?.statements.some(each => each.keyword === keyword && each.words.length >= words) === true
 }
 
-/** Checks only need the names of tracked files and BFD instances. Other processes read the rest. */
+/**
+ * Records the name of a track_file block. Health checks only need the names of tracked files and BFD instances.
+ * Other processes read the rest.
+ */
 const trackedFile: Value<CheckerWorld> = {
   take: ({ files }, statement) => {
     const [, name] = statement.words
@@ -126,7 +134,10 @@ function linkGroup(draft: VirtualServerDraft): boolean {
   return true
 }
 
-/** keepalived treats the mark 0 as no mark, and creates a service for an address that nobody configured. */
+/**
+ * True, with a diagnostic, if the virtual server has the fwmark 0.
+ * keepalived treats it as no mark, and creates a service for an address that nobody configured.
+ */
 function isZeroMark({ front, statement, mark, owner, report }: VirtualServerDraft): boolean {
   if (front.kind !== 'fwmark' || front.fwmark !== 0) return false
   const text = `${owner} has no effect: no packet carries the mark 0`
@@ -251,12 +262,15 @@ function findTargets(
   return known[family]
 }
 
-/** Thousands of virtual servers may use a group with thousands of entries. They share one list. */
+/**
+ * Caches the expanded targets of each group.
+ * Thousands of virtual servers may use a group with thousands of entries, so they share one list.
+ */
 const unrolled = new WeakMap<Group, { [Family in 4 | 6]?: readonly Target[] }>()
 
 /**
- * With nftables, keepalived uses one firewall mark for a group that contains only addresses: ipvs_cmd() of
- * ipvswrapper.c.
+ * True if the group contains only addresses.
+ * With nftables, keepalived uses one firewall mark for such a group: ipvs_cmd() of ipvswrapper.c.
  */
 function isByMark(group: Group): boolean {
   return group.entries.every(entry => entry.kind === 'address')
@@ -312,7 +326,7 @@ function reportRange(
 
 /** A range of services as numbers, to find overlaps. */
 interface ServiceSpan {
-  /** The same for all services that differ only in their address. */
+  /** A key that is the same for all services that differ only in their address. */
   readonly line: string
   readonly first: bigint
   readonly last: bigint

@@ -1,3 +1,5 @@
+/** Parses a line of virtual_ipaddress, virtual_ipaddress_excluded or static_ipaddress: an address with its options. */
+
 import { familyOf } from '#core/address.ts'
 import { countBytes } from '#core/bytes.ts'
 import { getOwn } from '#core/own-value.ts'
@@ -20,7 +22,7 @@ interface LineDraft {
   label?: string
   peer?: true
   broadcast?: true
-  /** The broadcast address is `+` or `-`: keepalived computes it from the prefix. */
+  /** True if the broadcast address is `+` or `-`: keepalived computes it from the prefix. */
   isComputed?: boolean
   scope?: boolean
   group?: Word
@@ -159,7 +161,7 @@ function readPrefix(word: Word, family: 4 | 6, report: Report): number {
   return value
 }
 
-/** Returns false if keepalived ignores the address. */
+/** Reads the options after an address. Returns false if keepalived ignores the address. */
 function readOptions(draft: LineDraft, words: readonly Word[], groups?: ReadonlySet<string>): boolean {
   const comment: number = words.findIndex(({ text }) => beginsComment(text))
   for (let at = 0; at < words.length; at++) {
@@ -218,7 +220,7 @@ function finish(draft: LineDraft, word: Word): void {
   if (draft.label !== undefined) remarkIdle(draft, word, 'an IPv6 address takes no label')
 }
 
-/** VIPs in the adverts. All must have the same family. */
+/** Parses virtual_ipaddress: the VIPs in the adverts. All must have the same family. */
 export const virtualAddresses: Value<InstanceDraft> = {
   expected: 'addresses, each with dev, label and others if needed',
   take: (draft, { block }) => {
@@ -236,7 +238,7 @@ export const virtualAddresses: Value<InstanceDraft> = {
   },
 }
 
-/** VIPs that are bound but not in the adverts. */
+/** Parses virtual_ipaddress_excluded: VIPs that are bound, but are not in the adverts. */
 export const excludedAddresses: Value<InstanceDraft> = {
   ...virtualAddresses,
   take: (draft, { block }) => {

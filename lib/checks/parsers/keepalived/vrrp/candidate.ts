@@ -1,3 +1,8 @@
+/**
+ * Collects for each VRRP instance the settings that decide which director becomes MASTER: priority, preemption, sync group
+ * and trackers.
+ */
+
 import { type Candidate, listTrackers, maxTrackers, plainProgram, type Watch } from '../candidate.ts'
 import type { Written } from '../keyword.ts'
 import type { Script, VrrpInstance } from '../model.ts'
@@ -10,7 +15,7 @@ import type { LinkedGroup } from './group.ts'
 
 const startCommand = /^(?:systemctl (?:re)?start (\w[\w.-]{0,59})|service (\w[\w.-]{0,59}) (?:re)?start)$/
 
-/** Adds to each instance what decides its elections. One with too many trackers gets nothing. */
+/** Adds `candidate`, the settings that decide its elections, to each instance. An instance with too many trackers gets none. */
 export function addCandidates(
   instances: readonly VrrpInstance[],
   world: World,
@@ -85,8 +90,8 @@ function countTracked(draft: StateDraft | undefined): number {
 }
 
 /**
- * All that an instance tracks, as vrrp_complete_instance() and sync_group_tracking_init() of keepalived's vrrp.c join it.
- * @param hasOwner a member of the group has priority 255
+ * Returns everything that an instance tracks, merged as vrrp_complete_instance() and sync_group_tracking_init() of
+ * keepalived's vrrp.c do. `hasOwner` is true if a member of the sync group has priority 255.
  */
 function listWatches(
   draft: InstanceDraft,
@@ -128,7 +133,10 @@ function listWritten(draft: StateDraft | undefined): Watch[] {
   )
 }
 
-/** checkWeights() reports these cases. */
+/**
+ * Marks a tracker that keepalived ignores because of priority 255 or a sync group, or sets the default weight of a file to
+ * 0. `checkWeights` reports these cases.
+ */
 function dropWeight(watch: Watch, isOwner: boolean, isUnweighted: boolean): Watch {
   const { kind, weight, isReversed } = watch
   // keepalived logs that it ignores the weight of an interface in a sync group, but it has registered that weight before.
@@ -139,7 +147,7 @@ function dropWeight(watch: Watch, isOwner: boolean, isUnweighted: boolean): Watc
   return { ...watch, ignoredFor: isOwner ? 'priority 255' : 'sync group' }
 }
 
-/** Its own interface, and those of its VIPs, routes and rules. */
+/** Returns the interfaces that an instance tracks implicitly: its own, and those of its VIPs, routes and rules. */
 function listImplied({ interface: own, vmacName, statement }: InstanceDraft): Watch[] {
   const lines = statement.block?.statements ?? []
   const tracksOwn = !lines.some(({ keyword }) => keyword === 'dont_track_primary')

@@ -1,3 +1,8 @@
+/**
+ * Computes the effective value of each setting of a vrrp_instance, and reports the settings that keepalived overrides or
+ * ignores.
+ */
+
 import type { Mark } from '#core/mark.ts'
 import type { Sourced, VrrpInstance } from '../model.ts'
 import { reportIgnored } from '../value.ts'
@@ -66,7 +71,7 @@ export function completeAuthentication(completing: Completing): VrrpInstance['au
   return undefined
 }
 
-/** With AH, an instance must receive an advert before it may become MASTER. */
+/** Changes state MASTER to BACKUP for auth_type AH: such an instance must receive an advert before it may become MASTER. */
 export function clearAhMaster(
   { draft, priority }: Completing,
   type: string | undefined,
@@ -104,7 +109,10 @@ export function completePreemption(
   return nopreempt
 }
 
-/** In strict mode only the owner of an address accepts packets for it. Version 2 does not allow accept there. */
+/**
+ * Returns the setting that makes keepalived drop packets to the VIPs, if there is one.
+ * In strict mode, only an instance with priority 255 accepts them by default, and version 2 does not allow `accept`.
+ */
 export function completeDrops({ draft, priority, version, strict }: Completing): VrrpInstance['drops'] {
   const { accept, mark } = draft
   if (priority === owner) return undefined
@@ -134,7 +142,7 @@ export function completeInterval({ draft, version }: Completing): Sourced<number
   return { ...given, value }
 }
 
-/** Checks settings of later versions that need another one. */
+/** Reports settings of later versions that have no effect without nopreempt or priority 255. */
 export function checkNeeds({ draft, priority }: Completing, nopreempt: Mark | undefined): void {
   const { expiredTimer, ignoresAdverts } = draft
   if (expiredTimer !== undefined && nopreempt === undefined) {

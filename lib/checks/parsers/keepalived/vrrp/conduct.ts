@@ -1,3 +1,8 @@
+/**
+ * Reads the less common settings that affect VRRP elections, such as down_timer_adverts and on/off options, from global_defs
+ * and from each instance.
+ */
+
 import { type Conduct, type Switch, switches, type Watch } from '../candidate.ts'
 import type { VrrpInstance } from '../model.ts'
 import type { Statement, Tree } from '../tree.ts'
@@ -12,7 +17,7 @@ export interface Defaults {
   readonly interfaceDelays: ReadonlyMap<string, Pick<Watch, 'downDelay' | 'upDelay'>>
 }
 
-/** These ignore a word such as `off`. */
+/** Options that are on whatever word follows them, even `off`. */
 const bare: readonly string[] = ['check_unicast_src', 'unicast_fault_no_peer', 'promote_secondaries']
 
 export function readDefaults(vrrp: Tree, parent: Tree | undefined, changes: Changes): Defaults {
@@ -50,7 +55,7 @@ export function readConduct(
   }
   const limitsTtl = listLines(lines, 'unicast_peer').some(({ words }) => words.length > 1)
   const unmodelled = {
-    // The session ends with the other director, if it leads there.
+    // The BFD session ends with the other director, if that is its peer.
     track_bfd: draft.tracks.bfd.length + (group?.tracks.bfd.length ?? 0) > 0,
     // The number of hops is unknown.
     min_ttl: limitsTtl && isOn('check_unicast_src'),

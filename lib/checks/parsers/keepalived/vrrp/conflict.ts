@@ -1,3 +1,5 @@
+/** Reports conflicts between VRRP settings: duplicate VRIDs, and trackers or weights that keepalived ignores. */
+
 import type { VrrpInstance } from '../model.ts'
 import { nameOf, type Report } from '../report.ts'
 import { reportIgnored } from '../value.ts'
@@ -24,7 +26,8 @@ export function checkRouterIds(
 }
 
 /**
- * Two instances conflict if they share a key. Unicast does not conflict with multicast, nor with other unicast peers.
+ * Returns keys such that two instances conflict if they share one.
+ * Unicast does not conflict with multicast, nor with other unicast peers.
  */
 function keysOf({ routerId, interface: device, ...instance }: VrrpInstance, family: 4 | 6): string[] {
   if (routerId === undefined) return []
@@ -116,7 +119,10 @@ export function checkDoubleTracks({ owner, tracks, report }: InstanceDraft, { gr
   }
 }
 
-/** keepalived always tracks the interface of an instance, so it ignores a track_interface line for it. */
+/**
+ * Reports a track_interface line for the instance's own interface.
+ * keepalived always tracks that interface, so it ignores the line.
+ */
 export function checkOwnInterface(draft: InstanceDraft): void {
   const { tracks, interface: own } = draft
   for (const { name, mark } of tracks.interface) {

@@ -1,3 +1,5 @@
+/** Drafts of the VRRP blocks: the mutable objects that collect their settings while keepalived.conf is parsed. */
+
 import type { Mark } from '#core/mark.ts'
 import type { BlockDraft, Written } from '../keyword.ts'
 import type { NamedInterface, Script } from '../model.ts'
@@ -39,15 +41,15 @@ interface TrackScript {
 /** How the failure of something changes the priority of an instance. 0 means that the instance enters FAULT state. */
 export interface Weight {
   readonly weight: number
-  /** Success has this effect instead of failure. */
+  /** True if success has this effect instead of failure. */
   readonly isReversed: boolean
-  /** Of a tracked file. */
+  /** The path of a tracked file. */
   readonly path?: string
-  /** Of a tracked process: its name, if that is one plain word. */
+  /** The name of a tracked process, if that is one plain word. */
   readonly looksFor?: string
-  /** Absent: the weight is a default. */
+  /** Where the weight is written. Absent if the weight is a default. */
   readonly weightMark?: Mark
-  /** Of a process: terminate_delay and fork_delay. */
+  /** terminate_delay and fork_delay of a tracked process. */
   readonly downDelay?: number
   readonly upDelay?: number
 }
@@ -85,16 +87,17 @@ export interface AddressLine {
   readonly prefix: number
   readonly device: Written<string> | undefined
   readonly label: string | undefined
-  /** keepalived puts the address on a separate vmac interface. */
+  /** True if keepalived puts the address on a separate vmac interface. */
   readonly vmac: boolean
   /**
-   * keepalived tells the kernel not to use it as a source address. This is the default for an IPv6 address with /128.
+   * True if keepalived tells the kernel not to use the address as a source address.
+   * This is the default for an IPv6 address with /128.
    */
   readonly deprecated: boolean
   readonly mark: Mark
 }
 
-/** The key lines of an auth_hmac block. They contain secrets. */
+/** A key line of an auth_hmac block. It contains secrets. */
 export interface KeyLine {
   readonly id: number | undefined
   readonly mark: Mark
@@ -102,7 +105,7 @@ export interface KeyLine {
   readonly problem?: string
   /** All words after the keyword. */
   readonly secrets: readonly string[]
-  /** undefined if the key is in a file. */
+  /** The key itself. Undefined if the key is in a file. */
   readonly bytes?: string
   readonly file?: string
 }
@@ -155,7 +158,7 @@ export interface InstanceDraft extends StateDraft {
   vrf?: Written<string>
   /** Keywords for which strict mode allows only one value, with their configured values. */
   readonly strictly: Map<string, Written<number>>
-  /** no_virtual_ipaddress: it needs no VIP. */
+  /** no_virtual_ipaddress: the instance needs no VIP. */
   withoutVips?: Written<boolean>
   readonly vips: AddressLine[]
   readonly excluded: AddressLine[]

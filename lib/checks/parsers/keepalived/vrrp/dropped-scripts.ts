@@ -1,12 +1,15 @@
 import type { Model } from '../model.ts'
 import { type Changes, changesOf } from '../version.ts'
 
-/** A bug of keepalived 2.1, which a distribution may have fixed. Only its log shows that. */
+/**
+ * True if this version may have the bug of keepalived 2.1 that drops tracked scripts in sync groups and at priority 255.
+ * A distribution may have fixed it, which only keepalived's log shows.
+ */
 export function mayDropScripts(changes: Changes): boolean {
   return changes.has('dropsGroupScripts') && !changes.has('keepsGroupScripts')
 }
 
-/** The names of the tracked scripts that this bug could affect. */
+/** Returns the names of the tracked scripts that keepalived 2.1 may drop: see `mayDropScripts`. */
 export function listDroppableScripts({ global, instances }: Model): ReadonlySet<string> {
   const trackers = mayDropScripts(changesOf(global.version))
     ? instances.flatMap(({ candidate }) => candidate?.trackers ?? [])

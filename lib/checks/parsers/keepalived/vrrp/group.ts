@@ -1,3 +1,5 @@
+/** Parses vrrp_sync_group blocks and links them to their instances. */
+
 import type { Value } from '../keyword.ts'
 import { endOf, quoted, type Report } from '../report.ts'
 import type { Statement, Word } from '../tree.ts'
@@ -60,7 +62,7 @@ export function linkGroups({ groups, instances, report }: World): LinkedGroup[] 
   })
 }
 
-/** Reports a group if only some members own their address. It finds the same cases as keepalived's vrrp_sync.c. */
+/** Reports a group in which only some members have priority 255. It finds the same cases as keepalived's vrrp_sync.c. */
 export function checkOwners({ group, members }: LinkedGroup, report: Report): void {
   let state: 'MASTER' | 'BACKUP' | undefined
   for (const { word, instance } of members) {

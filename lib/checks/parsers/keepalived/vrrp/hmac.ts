@@ -1,3 +1,5 @@
+/** Parses and validates the auth_hmac block of a vrrp_instance, with which keepalived signs its adverts. */
+
 import { count } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import { encodeBytes } from '#core/bytes.ts'
@@ -8,7 +10,7 @@ import { changedBy, oneOf } from '../value.ts'
 import { readUnsigned } from '../values/numbers.ts'
 import type { HmacDraft, InstanceDraft, KeyLine } from './draft.ts'
 
-/** Several auth_hmac blocks of an instance complete each other. */
+/** Returns the draft for an auth_hmac block. Several such blocks of an instance share one draft. */
 export function openHmac(draft: InstanceDraft, { words: [{ mark }] }: Statement): HmacDraft {
   const { owner, report } = draft
   draft.hmac ??= { owner, report, taken: new Map(), mark, keys: [] }
@@ -18,7 +20,7 @@ export function openHmac(draft: InstanceDraft, { words: [{ mark }] }: Statement)
 /** The lengths of a key in bytes that keepalived accepts. */
 const [shortest, longest] = [32, 64]
 
-/** No message may contain a word of this line: somebody may write the key where its id should be. */
+/** Parses a `key` line. No message may contain a word of this line: somebody may write the key where its id should be. */
 export const hmacKey: Value<HmacDraft> = {
   expected: `a number from 1 to 255, and a key of ${shortest} to ${longest} bytes`,
   take: ({ keys }, { words: [{ mark }, ...words] }) => {
@@ -59,8 +61,8 @@ export const hmacMode = changedBy<HmacDraft>(
 )
 
 /**
- * Checks the keys after everything is read, and returns what keepalived uses. Without a key for active_key it drops the
- * whole block: it neither signs its adverts nor verifies those of others.
+ * Checks the keys after everything is read, and returns the settings that keepalived uses.
+ * Without a key for active_key, keepalived drops the whole block: it neither signs its adverts nor verifies those of others.
  */
 export function completeHmac(instance: InstanceDraft, family: 4 | 6, strict: boolean): Hmac | undefined {
   const { hmac: draft, owner, report } = instance
@@ -95,7 +97,7 @@ export function completeHmac(instance: InstanceDraft, family: 4 | 6, strict: boo
 /** A key that keepalived does not use. */
 type Refused = Required<Pick<KeyLine, 'id' | 'mark' | 'problem'>>
 
-/** The first valid line of each id counts. */
+/** Splits the key lines into used and refused keys. The first valid line of each id counts. */
 function sortKeys({ keys: lines }: HmacDraft) {
   const keys = new Map<number, HmacKey>()
   const refused: Refused[] = []
@@ -108,7 +110,7 @@ function sortKeys({ keys: lines }: HmacDraft) {
   return { keys: [...keys.values()], refused }
 }
 
-/** The refused key that was meant to sign. */
+/** Returns the refused key that was meant to sign the adverts. */
 function findCause(refused: readonly Refused[], active: number | undefined): Refused | undefined {
   return active === undefined ? undefined : refused.find(({ id }) => id === undefined || id === active)
 }

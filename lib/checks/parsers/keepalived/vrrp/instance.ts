@@ -1,4 +1,4 @@
-/** A vrrp_instance, and its lines with special rules: see vrrp_parser.c of keepalived. */
+/** Parses a vrrp_instance, and those of its lines that have special rules. See vrrp_parser.c of keepalived. */
 
 import { fix, rollOut } from '#core/action.ts'
 import { countBytes, cutBytes } from '#core/bytes.ts'
@@ -104,7 +104,7 @@ export const nativeIpv6: Value<InstanceDraft> = {
   },
 }
 
-/** No message may show the password. */
+/** Parses auth_pass, of which keepalived uses the first 8 bytes. No message may show the password. */
 export const authPass = oneWord<InstanceDraft>('a password of at most 8 characters', (draft, word) => {
   const { text: value, mark } = word
   draft.authPass = { value: cutBytes(value, 8), mark }
@@ -138,7 +138,7 @@ export const syncDaemon: Value<InstanceDraft> = {
 
 const otherPriority = whole<InstanceDraft>(1, 254)
 
-/** timer_expired_backup, perhaps with the highest priority of the other directors. */
+/** Parses timer_expired_backup, which may have the highest priority of the other directors as its value. */
 export const expiredTimer: Value<InstanceDraft> = {
   ...otherPriority,
   take: (draft, statement, rules) => {

@@ -5,7 +5,10 @@ import { noteSince } from '../version.ts'
 import type { AddressLine, InstanceDraft, World } from './draft.ts'
 import type { LinkedGroup } from './group.ts'
 
-/** Without strict mode, an authentication block takes effect, and the other director rejects the adverts. */
+/**
+ * The hint for removing strict mode.
+ * Without strict mode, an authentication block takes effect, and the other director rejects the adverts.
+ */
 export const removeStrict =
   'Remove vrrp_strict or strict_mode. Also remove each authentication block that it disables, or both directors become MASTER'
 
@@ -48,7 +51,7 @@ function lintPrefix({ family, address, prefix, deprecated, mark }: AddressLine, 
   report('vip-prefix', mark, text, `Write: ${address}/128, or preferred_lft 0 after it`)
 }
 
-/** Reports once that keepalived cannot be upgraded on one director after the other. */
+/** Reports once that, with auth_hmac, a keepalived before 2.4.2 cannot be upgraded on one director after the other. */
 export function lintSignature(
   instances: readonly VrrpInstance[],
   { version }: GlobalModel,

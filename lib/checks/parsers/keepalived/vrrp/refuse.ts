@@ -1,3 +1,5 @@
+/** Finds VRRP blocks that keepalived skips as a whole: a missing or duplicate name, or a second list of members. */
+
 import { fix } from '#core/action.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { Keyword } from '../keyword.ts'

@@ -1,3 +1,5 @@
+/** Validates the lines of virtual_routes, static_routes, virtual_rules and static_rules. */
+
 import { familyOf } from '#core/address.ts'
 import { getOwn } from '#core/own-value.ts'
 import type { Value } from '../keyword.ts'
@@ -88,7 +90,7 @@ function numberOf({ words }: Statement, names: readonly string[]): number {
   return Number(words[at + 1]?.text)
 }
 
-/** If keepalived ignores the line, reports it and returns undefined. */
+/** Parses the words of a route or rule. If keepalived ignores the line, reports it and returns undefined. */
 function readWords({ words }: Statement, kind: Kind, report: Report): Read | undefined {
   const known = kind === 'route' ? routeWords : ruleWords
   const found = new Set<string>()
@@ -157,7 +159,7 @@ function judge(value: Word, operand: Operand): string | undefined {
   }
 }
 
-/** `default`, `any`, `all`, or an address with an optional prefix length; undefined for anything else. */
+/** Parses `default`, `any`, `all`, or an address with an optional prefix length. Returns undefined for anything else. */
 function parseNetwork(text: string): { family: 4 | 6 | undefined } | undefined {
   if (['default', 'any', 'all'].includes(text)) return { family: undefined }
   const [address = '', prefix] = text.split('/', 2)

@@ -1,4 +1,7 @@
-/** Other blocks outside instances that keepalived's VRRP process reads, from its vrrp_parser.c. */
+/**
+ * Parses the top-level blocks of the VRRP process that belong to no instance, such as static_ipaddress, track_group and
+ * garp_group. See keepalived's vrrp_parser.c.
+ */
 
 import type { BlockDraft, Value, Written } from '../keyword.ts'
 import { endOf, quoted } from '../report.ts'
@@ -22,7 +25,7 @@ export function openTrackGroup({ report, trackGroups }: World, { words: [, name]
   return { owner: '', taken: new Map(), report }
 }
 
-/** The members of a track_group. It does not matter here whether these instances exist. */
+/** Parses the members of a track_group. It does not matter here whether these instances exist. */
 export const trackMembers: Value<BlockDraft> = {
   expected: 'names of vrrp_instance blocks',
   take: (_draft, { block }) => block !== undefined && block.statements.length > 0,

@@ -1,3 +1,5 @@
+/** Parses the track_* lists of an instance or a sync group, such as track_script and track_interface. */
+
 import type { Value } from '../keyword.ts'
 import type { TrackedInterface, TrackedScript } from '../model.ts'
 import { quoted } from '../report.ts'
@@ -17,7 +19,7 @@ const capped: readonly TrackKind[] = ['script', 'interface']
 
 const noWeight: Weight = { weight: 0, isReversed: false }
 
-/** Things that an instance or a sync group tracks, from vrrp_track.c and track_file.c of keepalived. */
+/** Returns the parser for one kind of track list. See vrrp_track.c and track_file.c of keepalived. */
 export function tracks(kind: TrackKind): Value<StateDraft> {
   return {
     expected: `names, each with weight and a number if needed`,

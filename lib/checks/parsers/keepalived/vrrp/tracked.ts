@@ -1,3 +1,5 @@
+/** Parses the blocks that define what can be tracked: vrrp_script, vrrp_track_process and track_file. */
+
 import type { Mark } from '#core/mark.ts'
 import type { BlockDraft, Value, Written } from '../keyword.ts'
 import type { Account, Script } from '../model.ts'
@@ -21,7 +23,7 @@ export interface TrackedDraft extends BlockDraft {
   readonly name: Word
   readonly world: World
   weight: number
-  /** Its weight is followed by `reverse`. */
+  /** True if `reverse` follows the weight. */
   isReversed: boolean
   /** The process or file to track. */
   subject?: Written<string>
@@ -34,8 +36,8 @@ export interface TrackedDraft extends BlockDraft {
 }
 
 /**
- * Creates the draft of such a block.
- * @param weight the default weight
+ * Returns the function that creates the draft of a vrrp_script, vrrp_track_process or track_file.
+ * `weight` is the default weight.
  */
 export function openTracked(weight: number) {
   return (world: World, { keyword, words: [, name] }: Statement): TrackedDraft | undefined => {
@@ -61,7 +63,7 @@ export const trackedScript: Value<TrackedDraft> = {
   },
 }
 
-/** The interval and the timeout of a vrrp_script. */
+/** Returns the parser for the interval or the timeout of a vrrp_script. */
 export function scriptTime(into?: 'interval'): Value<TrackedDraft> {
   const wholeSeconds = whole<TrackedDraft>(0, 4294, into)
   const decimals = seconds<TrackedDraft>(0, 4294, into, 3)
@@ -77,7 +79,7 @@ export const trackedUser: Value<TrackedDraft> = {
 
 const weightHint = 'Write a number from -253 to 253'
 
-/** keepalived uses the weight even if it is out of range. */
+/** Parses the weight of a vrrp_script. keepalived uses the weight even if it is out of range. */
 export const scriptWeight: Value<TrackedDraft> = {
   expected: 'a number from -253 to 253, and perhaps reverse',
   take: (draft, statement) => {
@@ -91,7 +93,7 @@ export const scriptWeight: Value<TrackedDraft> = {
   },
 }
 
-/** The weight of a process or file. keepalived only detects that it was set if it differs from the default. */
+/** Parses the weight of a process or file. keepalived only detects that it was set if it differs from the default. */
 export const trackedWeight: Value<TrackedDraft> = {
   expected: 'a number from -254 to 254, and perhaps reverse',
   take: (draft, statement, rules) => {

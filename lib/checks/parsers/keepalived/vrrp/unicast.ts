@@ -1,4 +1,4 @@
-/** unicast_* and mcast_*: the source and destination of adverts, from vrrp_parser.c and vrrp_data.c of keepalived. */
+/** Parses unicast_* and mcast_*, the source and destination of adverts. See vrrp_parser.c and vrrp_data.c of keepalived. */
 
 import { multicastFamily } from '../global/values.ts'
 import type { Value } from '../keyword.ts'
@@ -10,7 +10,7 @@ import { readUnsigned } from '../values/numbers.ts'
 import { noteSince } from '../version.ts'
 import type { InstanceDraft } from './draft.ts'
 
-/** Marks a keyword that makes the instance send unicast. */
+/** Wraps the parser of a keyword that makes the instance send unicast. */
 export function asksForUnicast(value: Value<InstanceDraft>): Value<InstanceDraft> {
   return {
     ...value,

@@ -1,4 +1,4 @@
-/** use_vmac and use_ipvlan give an instance a separate interface. From vrrp_parser.c of keepalived. */
+/** Parses use_vmac and use_ipvlan, which give an instance a separate interface. See vrrp_parser.c of keepalived. */
 
 import { countBytes } from '#core/bytes.ts'
 import type { Mark } from '#core/mark.ts'
@@ -137,8 +137,8 @@ export function checkVmac(draft: InstanceDraft, family: 4 | 6): void {
 }
 
 /**
- * Takes the first free name, like create_vmac_name() of keepalived's vrrp.c: `vrrp.51`, then `vrrp1.51`. IPv6 tries `vrrp6.51`
- * second.
+ * Returns and reserves the first free name for a vmac interface, like create_vmac_name() of keepalived's vrrp.c:
+ * `vrrp.51`, then `vrrp1.51`. IPv6 tries `vrrp6.51` second.
  */
 export function nameVmac(
   { owner, routerId, world: { vmacNames } }: InstanceDraft,
@@ -156,5 +156,5 @@ export function nameVmac(
   return name
 }
 
-/** Only a forged file has more instances with one virtual_router_id. */
+/** Maximum number of names to try. Only a forged file has more instances with one virtual_router_id. */
 const maxNames: number = 1_000

@@ -11,11 +11,11 @@ export interface LogEntry {
   readonly priority?: number
   /** undefined if the entry has no readable message. */
   readonly text: string | undefined
-  /** It began with the time that keepalived writes with --log-console and --log-file. */
+  /** True if the message began with the time that keepalived writes with --log-console and --log-file. */
   readonly isConsole?: boolean
 }
 
-/** The rows of one entry, and what they mean; no entry if their format is unknown. */
+/** The raw text of one entry, and the parsed entry. `entry` is undefined if the format is unknown. */
 export interface Row {
   readonly raw: string
   readonly entry: LogEntry | undefined
@@ -23,7 +23,7 @@ export interface Row {
 
 const levels = ['emerg', 'alert', 'crit', 'err', 'warn', 'notice', 'info', 'debug']
 
-/** `3`, `err` or `ERROR`: 0 to 7, as in syslog(3). */
+/** Parses a priority such as `3`, `err` or `ERROR` to 0 to 7, as in syslog(3). */
 export function readPriority(word: string | undefined): number | undefined {
   if (word === undefined) return undefined
   if (/^[0-7]$/.test(word)) return Number(word)
@@ -41,7 +41,7 @@ export function withoutColours(text: string): string {
 
 const children: Readonly<Record<string, LogChild>> = { vrrp: 'vrrp', healthcheckers: 'checkers', bfd: 'bfd' }
 
-/** `journalctl -o with-unit` shows the unit instead of the tag. */
+/** Matches the syslog tag of keepalived. `journalctl -o with-unit` shows the unit instead of the tag. */
 const keepalivedTag =
   /^(?:\/\S{0,100}\/)?[Kk]eepalived(?:_(?<child>vrrp|healthcheckers|bfd))?(?:_(?<instance>[\w.-]{1,130})|(?:@\S{1,60})?\.service)?$/
 

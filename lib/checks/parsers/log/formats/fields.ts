@@ -1,9 +1,11 @@
+/** Parses log entries that consist of named fields, such as JSON from journalctl, Docker or a log shipper. */
+
 import type { LogClock } from '../clock.ts'
 import { type LogEntry, readPid, readPriority, withoutColours } from './entry.ts'
 import { readStamp } from './stamp.ts'
 import { readOutput, readTextLine, withMessage } from './text-line.ts'
 
-/** The names that journalctl, Docker, rsyslog, syslog-ng, Fluentd, Vector, Filebeat, Loki and GELF use, in lower case. */
+/** The field names that journalctl, Docker, rsyslog, syslog-ng, Fluentd, Vector, Filebeat, Loki and GELF use, in lower case. */
 const names = {
   message: ['message', 'msg', 'log', 'short_message', 'line', 'body'],
   time: [
@@ -36,10 +38,10 @@ const names = {
   priority: ['priority', 'syslogseverity', 'severity', 'log.syslog.severity.code'],
 } as const
 
-/** Names in lower case; those of nested objects with dots. */
+/** The fields of an entry, by their names in lower case. The names of nested fields are joined with dots. */
 export type LogFields = ReadonlyMap<string, string>
 
-/** undefined if the text is not a JSON object. */
+/** Parses a JSON object into flat fields. Returns undefined if the text is not one JSON object. */
 export function readJsonFields(text: string): LogFields | undefined {
   if (!text.trimEnd().endsWith('}')) return undefined
   // If a piece between two entries is missing, the rest may be one valid object.
@@ -62,7 +64,10 @@ function flatten(object: object, path: string, depth = 0): [string, string][] {
   })
 }
 
-/** journalctl prints a text as a list of bytes if it is not UTF-8 or contains control characters. A repeated field is a list. */
+/**
+ * Returns the text of a journal field. journalctl prints a text as a list of bytes if it is not UTF-8 or contains control
+ * characters. A repeated field is a list.
+ */
 export function readJournalValue(value: unknown): string | undefined {
   if (typeof value === 'string') return value
   if (!Array.isArray(value)) return undefined
@@ -73,8 +78,8 @@ export function readJournalValue(value: unknown): string | undefined {
 }
 
 /**
- * The entry of a format with named fields; undefined if it has no time.
- * @param given its time, if that is not one of the fields
+ * Builds a log entry from named fields. Returns undefined if it has no time.
+ * `given` is its time, if that is not one of the fields.
  */
 export function readFields(
   fields: LogFields,

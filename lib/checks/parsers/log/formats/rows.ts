@@ -4,9 +4,9 @@ import { type LogFields, readFields, readJsonFields } from './fields.ts'
 import { readStamp } from './stamp.ts'
 import { readTextLine, skimLine } from './text-line.ts'
 
-/** The rest of a longer line is not read. Structured data may precede the message. */
+/** Maximum length of a line; the rest is not read. Structured data may precede the message. */
 const maxLineLength = 8_000
-/** Docker splits its lines at 16 KiB. */
+/** Maximum length of a JSON entry. Docker splits its lines at 16 KiB. */
 const maxJsonLength = 100_000
 const maxRowsOfEntry = 500
 
@@ -18,7 +18,7 @@ const criPart = /^\S{20,40} (stdout|stderr) ([FP]) /
 
 /**
  * Splits a log into its entries. Each entry may have another format, because people change the format of a log.
- * @param skims only the time of the usual lines of other programs is needed
+ * With `skims`, only the time of the usual lines of other programs is parsed.
  */
 export function* readRows(text: string, clock: LogClock, skims: boolean): Generator<Row> {
   // A crash or a rotation with copytruncate leaves zeros in a file.
@@ -33,7 +33,7 @@ export function* readRows(text: string, clock: LogClock, skims: boolean): Genera
   }
 }
 
-/** Whether a search can read each row of this text alone. */
+/** True if the text has entries of several rows, so that a search cannot read each row alone. */
 export function hasBlocks(text: string): boolean {
   return /^(?:\{\r?$|__CURSOR=| {4}MESSAGE=)/m.test(text)
 }
@@ -46,7 +46,7 @@ function readRow(row: string, clock: LogClock): Row['entry'] {
   return fields && readFields(fields, clock)
 }
 
-/** The rows of an entry that has several. */
+/** Returns the rows of the entry that begins at `start`, if it has several. */
 function findBlock(rows: readonly string[], start: number): readonly string[] | undefined {
   const first = rows[start] ?? ''
   const takeWhile = (belongs: (row: string, before: string) => boolean) => {
@@ -76,7 +76,7 @@ function readBlock(rows: readonly string[], clock: LogClock): Row {
   return { raw, entry: fields && readFields(fields, clock, readStamp(first, clock)?.time) }
 }
 
-/** Rows such as `MESSAGE=text`. undefined if they are the rows of two entries. */
+/** Parses rows such as `MESSAGE=text`. Returns undefined if they belong to two entries. */
 function readAssignments(rows: readonly string[]): LogFields | undefined {
   const fields = new Map<string, string>()
   for (const row of rows) {

@@ -1,10 +1,15 @@
+/** Parses the timestamp at the start of a log line, in the formats of syslog daemons, journalctl and keepalived's console. */
+
 import { months } from '#core/days.ts'
 import { type LogClock, resolveTime } from '../clock.ts'
 import { monthNames } from './month-names.ts'
 
 /** The time at the beginning of a line, and the rest of the line. */
 export interface Stamped {
-  /** Computed on demand: the times of other programs rarely matter. undefined for an unknown month or an invalid date. */
+  /**
+   * Returns the time, or undefined for an unknown month or an invalid date.
+   * It is computed on demand, because the times of other programs rarely matter.
+   */
   readonly time: () => number | undefined
   /** `syslog`: host, tag and message follow. `console`: only the message follows, as in keepalived's own log files. */
   readonly style: 'syslog' | 'rfc5424' | 'console'
@@ -19,7 +24,7 @@ const year = String.raw`(?<year>(?:19|20)\d{2})`
 /** The length and the priority that the syslog protocol puts before a line. */
 const priority = String.raw`(?:(?:\d{1,5} )?<\d{1,3}>(?:(?<version>1) (?=\d{4}-))?)?`
 
-/** Minutes east of UTC. Some names have several meanings. */
+/** The offsets of time zones, in minutes east of UTC. Some names have several meanings. */
 const zones: Readonly<Record<string, readonly number[]>> = {
   ...{ Z: [0], UTC: [0], GMT: [0], WET: [0], WEST: [60], BST: [60], CET: [60], CEST: [120], EET: [120] },
   ...{ EEST: [180], MSK: [180], WAT: [60], CAT: [120], SAST: [120], EAT: [180], IDT: [180], PKT: [300] },
@@ -47,7 +52,7 @@ const stamps: readonly RegExp[] = [
   String.raw`(?<epoch>\d{10}(?:\.\d{1,9})?)`,
 ].map(stamp => new RegExp(String.raw`^${priority}\[?${stamp}\]?(?:[ \t]|$)`))
 
-/** In a flood, many lines have the same time. */
+/** Caches the last timestamp. In a flood, many lines have the same time. */
 let previous: { stamp: string; clock: LogClock; time: number | undefined } | undefined
 
 export function readStamp(line: string, clock: LogClock): Stamped | undefined {
@@ -107,7 +112,8 @@ function readOffsets(name: string | undefined, { offsets }: LogClock): readonly 
 let monthsByName: Map<string, Set<number>> | undefined
 
 /**
- * 1 to 12. Several if languages disagree: `lis` is November in Polish, but October in Croatian. None if it is unknown.
+ * Returns the possible months, 1 to 12, for a name. There are several if languages disagree:
+ * `lis` is November in Polish, but October in Croatian. There is none if the name is unknown.
  * An English name has only its English meaning, although `Jan` is June in Sesotho.
  */
 function readMonth(word: string): readonly number[] {

@@ -1,3 +1,8 @@
+/**
+ * Heuristics that recognize keepalived's messages in log text that could not be parsed, so that the check can report that it
+ * has missed lines.
+ */
+
 /** Messages that only keepalived writes. They reveal it in a format that the check does not know. */
 const messages = [
   String.raw`(?:VRRP_Instance)?\([^()\s]{1,200}\):? (?:[Ee]ntering (?:MASTER|BACKUP|FAULT)|Changing effective|Master received)`,
@@ -10,7 +15,7 @@ const aboutAdverts = String.raw`\([^()\s]{1,200}\):? [^\n(]{0,60}\b(?:advert|VRI
 const messageAnywhere = new RegExp(`${messages}|${aboutAdverts}`)
 const eachMessage = new RegExp(messages, 'g')
 const messageAtStart = new RegExp(`^(?:${messages})`)
-/** Its tag in any format, or the end of the time on its console. */
+/** Matches keepalived's tag in any format, or the end of the time on its console. */
 const tag =
   /Keepalived_(?:vrrp|healthcheckers|bfd)|[Kk]eepalived(?:\[\d|"[,\n}])|Keepalived(?:[:\t,;|'"\n]|$| \d)|:\d\d(?:\.\d{1,9})? \d{4}: /
 /** A time and the tag of keepalived, or the time on its console. */
@@ -45,7 +50,7 @@ export function containsLine(message: string): boolean {
   return (message.includes('Keepalived') && head.test(message)) || /:\d\d 20\d\d: \(/.test(message)
 }
 
-/** A role or a crash after other words, or the beginning of a line. */
+/** Matches a role or a crash after other words, or the start of a log line inside a message. */
 const misplaced =
   /(?<!^(?:VRRP_Instance)?\([^()\s]{1,200})\) Entering [A-Z]{5,6} STATE|(?<!^)pid \d+ exited due to|:\d\d(?:\.\d{1,9})? 20\d\d: |Keepalived\w{0,80}\[\d+\]: | std(?:out|err) [FP] /
 
@@ -54,7 +59,7 @@ export function isMixedUp(message: string): boolean {
   return misplaced.test(message)
 }
 
-/** Compressed or damaged data may contain anything. */
+/** True if the text has many control characters. Compressed or damaged data may contain anything. */
 export function isBinary(text: string): boolean {
   return (text.slice(0, 2_000).match(binary)?.length ?? 0) >= 8
 }

@@ -1,3 +1,5 @@
+/** Repeats the health checks of keepalived that use UDP: DNS_CHECK and UDP_CHECK. */
+
 import type { Deadline } from '@lvs/plugin'
 import type { Question } from '#parsers/keepalived/model.ts'
 import { matchesReply, usualUdpPayload } from '#parsers/keepalived/udp-check.ts'
@@ -16,7 +18,7 @@ const dnsErrors: Readonly<Record<number, string>> = {
   5: 'REFUSED',
 }
 
-/** Sends the query of a DNS_CHECK: dns_make_query() of check_dns.c. Any answer without an error counts. */
+/** Sends the query of a DNS_CHECK, like dns_make_query() of check_dns.c. Any response without an error code passes. */
 export async function askDns(
   { type, name }: Extract<Question, { kind: 'dns' }>,
   target: UdpTarget,
@@ -43,7 +45,7 @@ export async function askDns(
     : wrongAnswer(`the query for ${name} ${type} fails with ${dnsErrors[error] ?? error}`)
 }
 
-/** Sends the datagram of a UDP_CHECK, and compares the answer like check_udp_reply() of check_udp.c. */
+/** Sends the datagram of a UDP_CHECK, and compares the response like check_udp_reply() of check_udp.c. */
 export async function askUdp(
   { payload, reply }: Extract<Question, { kind: 'udp' }>,
   target: UdpTarget,

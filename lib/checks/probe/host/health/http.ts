@@ -1,3 +1,5 @@
+/** Repeats an HTTP_GET or SSL_GET health check of keepalived for one page. */
+
 import { type Deadline, remaining } from '@lvs/plugin'
 import { formatSize } from '@lvs/plugin/text'
 import { elsewhere, fix, inspect } from '#core/action.ts'
@@ -12,8 +14,8 @@ import { type FailedVerdict, failedWith, passed, unknown, type Verdict, wrongAns
 const maxAnswer = 4_000_000
 
 /**
- * Requests a page with exactly the bytes that keepalived sends (http_request() of check_http.c), and judges the answer like
- * http_handle_response(). An HTTP library would send HTTP/1.1, which some servers answer differently.
+ * Requests a page with exactly the bytes that keepalived sends (http_request() of check_http.c), and evaluates the response
+ * like http_handle_response(). An HTTP library would send HTTP/1.1, to which some servers respond differently.
  */
 export async function askPage(
   page: Page,
@@ -69,7 +71,7 @@ async function judgePage(
     const hint = mayNeedName
       ? [inspect(test, `openssl s_client -connect ${formatEndpoint(host, port)}`)]
       : undefined
-    // The hints of the probe name options of check_vip_service.
+    // Replace the hints of the probe, because they name options of check_vip_service.
     return failedWith({ ...reply, hint })
   }
   const { ended, isReset } = reply.value
@@ -108,7 +110,7 @@ async function judgePage(
   return page.hasRegex === true ? unknown('the check has a regular expression') : passed
 }
 
-/** Explains why keepalived finds no status in an answer that other HTTP clients accept (html.c of keepalived). */
+/** Explains why keepalived finds no status in a response that other HTTP clients accept (html.c of keepalived). */
 function findHeadFlaw({ head, start }: PageDigest): string | undefined {
   if (!/^HTTP\/\S+ +\d{3}\s/.test(start)) return undefined
   if (head !== undefined) return 'without the single spaces around its status that keepalived needs'
@@ -118,7 +120,7 @@ function findHeadFlaw({ head, start }: PageDigest): string | undefined {
     : `with more than the ${maxHeadBytes} bytes of headers that keepalived reads`
 }
 
-/** `200`, `200-299`, `200 or 301` */
+/** Formats status ranges, such as `200`, `200-299` or `200 or 301`. */
 function describeStatus(ranges: Page['status']): string {
   return ranges.map(([first, last]) => (first === last ? `${first}` : `${first}-${last}`)).join(' or ')
 }

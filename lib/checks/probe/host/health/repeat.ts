@@ -1,3 +1,5 @@
+/** Repeats a health check of keepalived from this host, to find out whether and why a real server fails it. */
+
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 import type { Checker } from '#parsers/keepalived/model.ts'
 import { singlePing } from '../../net/single-ping.ts'
@@ -10,8 +12,8 @@ type Asked = Pick<Checker, 'type' | 'question' | 'source'> & Partial<Pick<Checke
 type NeededProbes = Pick<Probes, 'tcp' | 'udp' | 'ping' | 'command'>
 
 /**
- * Repeats a health check of keepalived once, on one connection, and as keepalived does it. Of several pages it asks the first.
- * @param seconds the longest time, instead of connect_timeout
+ * Repeats a health check of keepalived once, on one connection, and as keepalived does it.
+ * Of several pages it requests only the first. `seconds` is the timeout, and replaces connect_timeout.
  */
 export async function repeatCheck(
   checker: Asked,
@@ -86,12 +88,12 @@ async function ping(
     : { result: 'failed', kind: 'timeout', cause: 'no-ping', text: 'no answer to ping' }
 }
 
-/** ping is missing, or this user may not run it. */
+/** True if ping is not installed, or if this user may not run it. */
 function isOurFault(kind: string): boolean {
   return kind === 'missing' || kind === 'denied'
 }
 
-/** The conversation of an SMTP_CHECK. keepalived reads only the first line of each answer. */
+/** Runs the dialogue of an SMTP_CHECK. keepalived reads only the first line of each response. */
 async function greet(
   helo: string,
   target: Target,
@@ -107,7 +109,10 @@ async function greet(
   return goodbye === undefined ? wrongAnswer('QUIT is not answered') : passed
 }
 
-/** keepalived also rejects the right status if no space follows it, as in a reply of several lines. */
+/**
+ * Builds the result for an unexpected SMTP reply.
+ * keepalived also rejects the right status if no space follows it, as in a reply of several lines.
+ */
 function wrongReply(lead: string, reply: string, status: string): Verdict {
   const word = /^[\x21-\x7e]{1,20}/.exec(reply)?.[0] ?? 'not SMTP'
   return wrongAnswer(`${lead} ${word}`, word.startsWith(status) ? `${status} and a space` : status)

@@ -16,7 +16,7 @@ export async function runScript(
   const isRoot = process.getuid?.() === 0
   const user = account?.user
   const asUser = ['--reuid', user ?? '', '--regid', account?.group ?? user ?? '', '--init-groups', '--']
-  // Behind the door, the script must not inherit the right to read each file.
+  // In the privileged helper, the script must not inherit the capability to read every file.
   const withoutRights = probes.door && ['--inh-caps=-dac_read_search', '--']
   const change = isRoot && user !== undefined && user !== 'root' ? asUser : withoutRights
   const result = await (change === undefined

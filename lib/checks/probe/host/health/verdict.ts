@@ -1,9 +1,12 @@
+/** The result of a health check of keepalived that this program has repeated, and the functions that build it. */
+
 import { type Action, type Hint, inspect } from '#core/action.ts'
 import type { Failure, FailureKind } from '../../outcome.ts'
 
 /**
- * Failures that their kind does not describe well enough. `silent`: the server does not react at all. `closed-port`: it refuses
- * the connection. `page`: the text begins with the path of a page. `no-host`, `several-hosts`, `misdelivered`: according to ARP.
+ * The cause of a failure, where its kind is not precise enough. `silent`: the server does not react at all.
+ * `closed-port`: it refuses the connection. `page`: the text begins with the path of a page.
+ * `no-host`, `several-hosts`, `misdelivered`: according to ARP.
  */
 export type FailureCause =
   | NonNullable<Failure['cause']>
@@ -15,7 +18,10 @@ export type FailureCause =
   | 'several-hosts'
   | 'misdelivered'
 
-/** These causes lie in the network. A client may get through by chance, so its success says nothing against the health check. */
+/**
+ * True if the cause is in the network.
+ * A client may then get through by chance, so its success does not prove the health check wrong.
+ */
 export function isProven(cause: string | undefined): boolean {
   return /^(?:no-host|several-hosts|misdelivered|no-own-route|no-route-at-router)$/.test(cause ?? '')
 }
@@ -25,10 +31,10 @@ export type Verdict =
   | { readonly result: 'passed' }
   | {
       readonly result: 'failed'
-      /** `answer`: the server answers, but not as expected. */
+      /** `answer`: the server responds, but not as expected. */
       readonly kind: FailureKind | 'answer'
       readonly cause?: FailureCause
-      /** `/health answers 404`, `connection refused` */
+      /** What went wrong, such as `/health answers 404` or `connection refused`. */
       readonly text: string
       readonly expected?: string
       readonly hint?: Hint
@@ -58,7 +64,7 @@ export function wrongAnswer(text: string, expected?: string): FailedVerdict {
   return { result: 'failed', kind: 'answer', text, expected }
 }
 
-/** Errors of this host, with a sentence about a real server. */
+/** Error codes that are caused by this host, each with a text and a next step. "It" in a text is the real server. */
 const ownErrors: Readonly<Record<string, readonly [text: string, action: Action]>> = {
   EINVAL: [
     'this host has a blackhole route to it',
@@ -70,15 +76,15 @@ const ownErrors: Readonly<Record<string, readonly [text: string, action: Action]
   ],
 }
 
-/** The verdict for a probe without an answer. */
+/** Converts the failure of a probe into the result of the health check. */
 export function failedWith({ kind, text, hint, cause, connection, code = '' }: Failure): Verdict {
   const own = ownErrors[code]
   if (own !== undefined) return { result: 'failed', kind, text: own[0], hint: [own[1]], code }
   const failed = { result: 'failed', kind, cause, text, hint } as const
-  // Their texts say how long the check waited, which depends on its own deadline.
+  // The next two texts are replaced: the originals say how long the check waited, which depends on its deadline.
   if (kind === 'timeout') return { ...failed, cause: 'silent', text: 'no answer' }
   if (cause === 'own-drops')
     return { ...failed, text: 'this host dropped its own packets (firewall, or full connection table)' }
-  // On an open connection, TLS has refused.
+  // If the connection was open, the refusal came from TLS, and the port is not closed.
   return kind === 'refused' && connection === undefined ? { ...failed, cause: 'closed-port' } : failed
 }

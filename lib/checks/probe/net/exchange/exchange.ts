@@ -1,4 +1,4 @@
-/** The shortest harmless exchange that shows whether a server serves its clients. */
+/** Runs the protocol handshake with PostgreSQL, MySQL, Redis or an SMTP server, and reports whether the server serves clients. */
 
 import { type Deadline, raceDeadline } from '@lvs/plugin'
 import { quote } from '@lvs/plugin/text'
@@ -14,6 +14,7 @@ import { askMysql } from './mysql.ts'
 import { askPostgresql } from './postgresql.ts'
 import { askRedis } from './redis.ts'
 
+/** For each protocol, the shortest harmless dialogue that shows whether a server serves its clients. */
 const dialogues: Readonly<Record<Protocol, (line: Line, exchange: Exchange) => Promise<Standing>>> = {
   postgresql: askPostgresql,
   mysql: askMysql,
@@ -27,7 +28,7 @@ export async function runExchange(
   deadline: Deadline,
 ): Promise<Outcome<Timed & { readonly connection: ConnectionFacts; readonly standing: Standing }>> {
   const { protocol, password } = exchange
-  // Loading takes longer than most answers, so it must not count as the time of the server.
+  // Loading a client library takes longer than most responses, so it must not count as the time of the server.
   if (protocol === 'postgresql' && password !== undefined) await import('pg')
   if (protocol === 'mysql' && (password ?? target.tls) !== undefined) await import('mysql2')
   const startsPlain: boolean = protocol === 'postgresql' || protocol === 'mysql'

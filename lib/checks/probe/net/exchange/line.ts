@@ -1,3 +1,8 @@
+/**
+ * The connection on which a protocol handshake runs.
+ * It limits the bytes that are read, starts TLS, and offers a stream to database client libraries.
+ */
+
 import type { Socket } from 'node:net'
 import { Duplex } from 'node:stream'
 import type { Deadline } from '@lvs/plugin'
@@ -12,28 +17,34 @@ import { closeCleanly, hangUp } from '../hang-up.ts'
 import { explainSocketError } from '../socket-error.ts'
 import type { Target } from '../target.ts'
 
-/** Why we stop reading an answer, in our own words. */
+/**
+ * An error whose message was written by this program.
+ * It says why a response is not read further, and quotes nothing from the server.
+ */
 export class OwnReason extends Error {}
 
-/** Of all answers together. Real servers send less than a tenth. */
+/** The size limit for all responses of a handshake together. Real servers send less than a tenth. */
 const maxBytes = 16_384
-/** The same with the answers about the condition of a database, and the time that these may take. */
+/** The size limit if the condition of a database is queried too. `conditionMs` is the time limit for these queries. */
 const maxConditionBytes = 131_072
 const conditionMs = 3_000
 
-/** The connection of one exchange. After a failure, its promises stay open, and `onFailure` ends the exchange. */
+/** The connection of one protocol handshake. After a failure, its promises never settle, and `onFailure` ends the handshake. */
 export class Line {
   facts: ConnectionFacts
   /** All that the server has sent since the last request. */
   heard: Buffer = Buffer.alloc(0)
   /** The result if the server closes the connection now. */
   known: Standing | undefined
-  /** The server has served the check at this time. No later failure changes that. */
+  /** Set when the server has served the check, with the time of that moment. No later failure changes this result. */
   served: { readonly standing: Standing; readonly elapsed: number } | undefined
-  /** The target demands TLS, but the server has none, or none that this host trusts. It must get no password. */
+  /**
+   * Set if the target demands TLS, but the server offers none, or none that this host trusts.
+   * Such a server must get no password.
+   */
   distrust: Failure | undefined
   lastWords: string | undefined
-  /** This host has needed so long to prepare TLS. */
+  /** The time that this host needed to prepare TLS. */
   ownMs: number = 0
   onFailure: (problem: Failure) => void = () => undefined
   readonly ownAddress: string
@@ -82,7 +93,7 @@ export class Line {
     return pause(milliseconds, this.#deadline)
   }
 
-  /** Turns on TLS if the server offers it, as the usual clients do. Only `target.tls` makes the certificate count. */
+  /** Turns on TLS if the server offers it, as the usual clients do. The certificate only matters if `target.tls` is set. */
   async secure(isOffered: boolean): Promise<void> {
     const { tls: demanded, host } = this.target
     if (!isOffered) {
@@ -110,7 +121,10 @@ export class Line {
       this.distrust = failure('untrusted', facts.tls.problem, facts.tls.hint, facts)
   }
 
-  /** A stream for a library. It gets only the permitted bytes, and its exceptions end only this exchange. */
+  /**
+   * Returns a stream for a client library.
+   * The library gets only the bytes within the limit, and its exceptions end only this handshake.
+   */
   lend(): Duplex {
     const stream = new Duplex({
       read: () => undefined,
@@ -129,7 +143,10 @@ export class Line {
     this.#state = 'left'
   }
 
-  /** The libraries for databases quote the server in their errors. */
+  /**
+   * Ends the handshake with an invalid response.
+   * The message of a database library is filtered, because it may quote the server.
+   */
   reportInvalid(error: unknown): void {
     const message: string = error instanceof Error ? error.message : 'an unknown error'
     const reason: string = error instanceof OwnReason ? message : admitMessage(message)
@@ -167,7 +184,7 @@ export class Line {
       undefined,
       this.facts,
     )
-    // The last answer may still be on its way through a library.
+    // A library may still be processing the last response.
     setImmediate(() => this.onFailure(problem))
   }
 

@@ -7,14 +7,20 @@ import { answerBytes } from '#parsers/greeting/mysql.ts'
 import type { Exchange } from '../target.ts'
 import type { Line } from './line.ts'
 
-/** mysql2 would break off the handshake with these plugins, and the server counts that. It does not count a wrong answer. */
+/**
+ * Dummy responses for authentication plugins with which mysql2 would abort the handshake.
+ * The server counts aborted handshakes, but not wrong responses.
+ */
 const authPlugins: ConnectionOptions['authPlugins'] = Object.fromEntries(
   [...answerBytes]
     .filter(([name]) => name !== 'sha256_password')
     .map(([name, bytes]) => [name, () => () => Buffer.alloc(bytes)]),
 )
 
-/** Without a password, the greeting is all that the server shows. hang-up.ts then completes the handshake. */
+/**
+ * Runs the MySQL handshake.
+ * Without a password, the greeting is all that the server shows, and hang-up.ts completes the handshake.
+ */
 export async function askMysql(line: Line, exchange: Exchange): Promise<Standing> {
   const offer: boolean | Standing = await line.read(heard => readMysqlGreeting(heard, line.ownAddress))
   if (typeof offer !== 'boolean') return offer

@@ -21,7 +21,10 @@ import { describeError, type Standing, serves } from '#parsers/exchange/standing
 import type { Exchange } from '../target.ts'
 import { type Line, OwnReason } from './line.ts'
 
-/** A setting of the role of the check does not concern the clients. */
+/**
+ * Queries whether the server is read-only.
+ * It ignores a setting for the role of the check, because that does not affect the clients.
+ */
 const readOnlyQuery: string = `SELECT pg_is_in_recovery() OR EXISTS (SELECT 1 FROM pg_settings
 WHERE name = 'default_transaction_read_only' AND setting = 'on' AND source NOT IN ('user', 'database user'))`
 
@@ -68,7 +71,7 @@ async function logIn(
     line.lastWords = terminate
     const { rows } = await client.query({ text: readOnlyQuery, rowMode: 'array' })
     const standing: Standing = { ...serves, isReadOnly: rows[0] && rows[0][0] === 't' }
-    // Without await, its errors do not reach the catch: the server has served.
+    // No await here: errors of these queries must not reach the catch, because the server has already served the check.
     return asksCondition
       ? line.addCondition(standing, () =>
           confirmStall(

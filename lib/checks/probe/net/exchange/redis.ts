@@ -11,7 +11,7 @@ import { type Standing, serves } from '#parsers/exchange/standing.ts'
 import type { Exchange } from '../target.ts'
 import type { Line } from './line.ts'
 
-/** Before version 7, INFO takes only one. */
+/** The sections of INFO to query. Before version 7, INFO takes only one at a time. */
 const sections: readonly string[] = ['server', 'clients', 'memory', 'stats', 'errorstats', 'replication']
 
 export async function askRedis(line: Line, { user, password, asksCondition }: Exchange): Promise<Standing> {

@@ -24,13 +24,13 @@ import {
 import { report } from '../../rules.ts'
 import { judgeDirectors, judgeHeldHere } from './directors.ts'
 
-/** What is wrong with the answers for a VIP; nothing if one director alone answers. */
+/** Reports what is wrong with the replies for a VIP. Returns nothing if one director alone responds. */
 export function judgeAnswers(asked: AskedVip): Finding[] {
   const findings = judgeOwners(asked)
   return findings.length > 0 || asked.round.gap === undefined ? findings : [explainGap(asked)]
 }
 
-/** The answers show no problem, but one may be missing. */
+/** Reports that a reply may have been missed, although the others show no problem. */
 function explainGap({ vip, round, names }: AskedVip): Finding {
   const isEarly = round.gap === 'first-answer'
   const reason = isEarly
@@ -112,7 +112,7 @@ function adviseRealServer({ vip, family }: VipFacts): Action[] {
   ]
 }
 
-/** Hosts that are no director and no real server, and virtual routers of other instances. */
+/** Reports responding hosts that are neither a director nor a real server, and virtual routers of other instances. */
 function judgeStrangers(asked: AskedVip): Finding[] {
   const { vip, place, owners, foreign, facts, names } = asked
   const strangers = owners.filter(({ kind }) => kind === 'unknown' || kind === 'this-host')
@@ -138,14 +138,17 @@ function judgeStrangers(asked: AskedVip): Finding[] {
   ]
 }
 
-/** One host answers, and it may be any director. */
+/**
+ * Evaluates a single responding host that may be any director.
+ * This is only reported if --owner names a unicast peer whose MAC on this interface is unknown.
+ */
 function judgeUnnamed(host: MacOwner, { place, facts, options, names }: AskedVip): Finding[] {
   const owner = facts.hosts.find(({ name, seenOn }) => name === options.owner && seenOn !== undefined)?.name
   if (owner === undefined) return []
   return [explainUnknown(host, names, `${clean(owner)}, whose MAC on ${place.interface} is`, place.interface)]
 }
 
-/** @param guess the directors that it may be: `lvs1, whose MAC is` */
+/** Reports a responding host that may be a director. `guess` names the candidates: `lvs1, whose MAC is`. */
 function explainUnknown({ mac, shown }: MacOwner, names: string, guess: string, device?: string): Finding {
   return report('director-unknown', say`${shown} answers for ${names}: perhaps ${guess} unknown`, {
     values: { macs: mac, interface: device },
@@ -156,7 +159,7 @@ function explainUnknown({ mac, shown }: MacOwner, names: string, guess: string, 
   })
 }
 
-/** `A answers for VIP, expected a director`, `A and B answer for VIP, expected only a director`. */
+/** Builds a text such as `A answers for VIP, expected a director` or `A and B answer for VIP, expected only a director`. */
 function describeWrong(
   vips: string,
   wrong: readonly MacOwner[],
@@ -180,14 +183,14 @@ function explainTwoHosts({ place, names }: AskedVip, hosts: readonly MacOwner[])
   })
 }
 
-/** Compares this host's neighbour entry, as it was before the first request, with the MAC that answers. */
+/** Compares this host's neighbour entry, as it was before the first request, with the MAC that responds. */
 function judgeNeighbourEntry({ vip, place, owners, facts, names, vips }: AskedVip): Finding[] {
   const { oldEntry, rounds = [] } = vip
   const [owner, ...others] = mergeRouters(owners, facts)
   // A wrong host or a second one is the problem to fix first.
   if (owner === undefined || others.length > 0 || isRealServer(owner)) return []
   const mac = oldEntry?.mac
-  // If that MAC answered in any round, the VIP has moved during the check.
+  // If that MAC responded in any round, the VIP has moved during the check.
   if (mac === undefined || rounds.some(round => macsOf(round).includes(mac))) return []
 
   const former = findOwner(mac, facts)
@@ -214,7 +217,10 @@ function judgeNeighbourEntry({ vip, place, owners, facts, names, vips }: AskedVi
   return reportStale('former holder', text, refresh, flush)
 }
 
-/** The neighbour table is older than the first request: if one VIP moved in between, others may have moved too. */
+/**
+ * True if the VIP may have moved during the check.
+ * The neighbour table is older than the first request: if one VIP moved in between, others may have moved too.
+ */
 function hasMoved({ rounds = [] }: VipFacts): boolean {
   return new Set(rounds.map(round => macsOf(round).join())).size > 1 || rounds.some(mayHaveMoved)
 }

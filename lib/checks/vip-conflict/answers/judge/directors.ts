@@ -19,7 +19,7 @@ import {
 import type { ConflictOptions } from '../../options.ts'
 import { report } from '../../rules.ts'
 
-/** Exactly one director should answer, and it should be that of --owner. */
+/** Checks that exactly one director responds, and that it is the one of --owner. */
 export function judgeDirectors(asked: AskedVip): Finding[] {
   const { place, round, owners, foreign, facts, names } = asked
   const rightful = owners.filter(each => isDirector(each) && !foreign.includes(each))
@@ -66,7 +66,7 @@ function senderOf(mac: string, facts: ConflictFacts): string | undefined {
   return source === undefined || sources.size > 1 ? undefined : directorAt(source, facts)
 }
 
-/** The check can compare the holder with --owner only if it knows that director. */
+/** Reports an --owner that names an unknown director. The check can only compare the VIP owner with a director that it knows. */
 export function judgeOwner({ hosts }: ConflictFacts, { owner }: ConflictOptions): Finding[] {
   const directors = hosts.filter(({ role }) => role === 'director').map(({ name }) => name)
   if (owner === undefined || directors.includes(owner)) return []
@@ -76,7 +76,7 @@ export function judgeOwner({ hosts }: ConflictFacts, { owner }: ConflictOptions)
   return [report('no-such-director', text, { values: { owner }, actions })]
 }
 
-/** This host holds the VIP itself, so no other host should answer. */
+/** Evaluates a VIP that this host holds itself, so that no other host should respond. */
 export function judgeHeldHere(asked: AskedVip): Finding[] {
   const { place, owners, facts, options, names } = asked
   const others = owners.filter(({ kind }) => kind !== 'this-host')
@@ -90,7 +90,7 @@ export function judgeHeldHere(asked: AskedVip): Finding[] {
   ]
 }
 
-/** `this host (lvs1)` */
+/** Names this host for output: `this host (lvs1)`. */
 export function showThisHost(facts: ConflictFacts): Phrase {
   const name = nameOfThisHost(facts)
   return name === undefined ? thisHost : placeholder('host', `this host (${clean(name)})`)
@@ -105,7 +105,7 @@ function explainDuplicate(others: readonly MacOwner[], { vip, place, facts, name
   const isServer = others.some(isRealServer)
   const [other] = others
   const roles = facts.hosts.flatMap(({ role, isThisHost }) => (isThisHost ? role : []))
-  // A host never hears its own answers.
+  // A host never receives its own replies.
   if (roles.join() === 'realserver' && others.length === 1 && others.every(isDirector)) {
     const text = say`${listOwners(others)} answers for ${names}, and this real server does too unless arptables prevents it`
     return report('duplicate-on-holder', text, {
@@ -127,7 +127,7 @@ function explainDuplicate(others: readonly MacOwner[], { vip, place, facts, name
   })
 }
 
-/** Duplicate address detection of IPv6: the kernel keeps the address, but does not use it. */
+/** Reports that duplicate address detection of IPv6 has failed. The kernel keeps the address, but does not use it. */
 function explainDadFailed({ place, facts, names, vips }: AskedVip): Finding {
   const { interface: device } = place
   const text = say`${showThisHost(facts)} does not use ${names} on ${device}: the kernel found a duplicate on another host`

@@ -1,3 +1,5 @@
+/** Sends the ARP or neighbour discovery requests for a VIP, in one or two rounds. */
+
 import { remaining } from '@lvs/plugin'
 import { familyOf } from '#core/address.ts'
 import { isInSubnet } from '#core/subnet.ts'
@@ -16,8 +18,8 @@ import { secondsOf, usualCount } from '../../plan.ts'
 import { findPlace } from './place.ts'
 
 /**
- * Asks which hosts hold a VIP: a second time unless exactly one does, because the VIP may be moving.
- * @param total the number of all VIPs
+ * Probes which hosts hold a VIP. It sends a second round unless exactly one does, because the VIP may be moving.
+ * `total` is the number of all VIPs.
  */
 export async function askForVip(
   vip: string,
@@ -44,13 +46,16 @@ export async function askForVip(
   return { ...facts, oldEntry, ...(await askAgain(vip, place.value, first.value, context)) }
 }
 
-/** The second round begins as late as after a complete first one, if the time allows it. */
+/** Waits so that the second round begins as late as after a complete first one, if the time allows it. */
 function waitForFailover(began: number, { options, deadline }: RequestContext): Promise<void> {
   const spare = remaining(deadline) - secondsOf(options.count) * 1000
   return pause(Math.max(0, Math.min(spare, began + options.count * 1000 - deadline.elapsed())), deadline)
 }
 
-/** A glance needs a process for each request. With more VIPs, starting them takes longer than it saves. */
+/**
+ * The maximum number of VIPs for a quick first round.
+ * It needs a process for each request, and with more VIPs, starting them takes longer than it saves.
+ */
 const maxGlances = 32
 
 function mayGlance(total: number, { options, deadline }: RequestContext): boolean {
@@ -58,7 +63,7 @@ function mayGlance(total: number, { options, deadline }: RequestContext): boolea
   return deadline.isHurried === true && options.count === usualCount && total <= maxGlances && hasTime
 }
 
-/** A glance replaces the first round. undefined if it does not work here. */
+/** Probes a VIP with a quick round instead of the usual first one. Returns undefined if that does not work here. */
 async function beginWithGlance(
   vip: string,
   place: VipPlace,
@@ -77,19 +82,22 @@ async function beginWithGlance(
   // Two hosts may share a virtual MAC.
   if (isClear(first, place) && first.replies <= request.count)
     return { place: success(place), rounds: [first] }
-  // Two MASTERs hear each other within one advert. A BACKUP takes over after 3.6, so before the second round ends.
+  // Two MASTERs hear each other within one advert. A BACKUP takes over after 3.6 intervals, so before the second round ends.
   const { interval = 1 } = instanceOf(vip, instances) ?? {}
   const settling = interval > 1 ? 1000 * usualCount : 1_500
   await pause(Math.max(0, began + settling - deadline.elapsed()), deadline)
   return askAgain(vip, place, first, context)
 }
 
-/** One host holds the VIP. This host does not answer its own requests. */
+/** True if exactly one host holds the VIP. This host does not reply to its own requests. */
 function isClear(round: Round, { held }: VipPlace): boolean {
   return macsOf(round).length === (held ? 0 : 1)
 }
 
-/** The VIP may move to or from this very host: before the second round, and during it. */
+/**
+ * Sends the second round.
+ * It reads the addresses of this host again, because the VIP may move to or from this host before or during that round.
+ */
 async function askAgain(
   vip: string,
   earlier: VipPlace,
@@ -116,10 +124,10 @@ async function findPlaceAgain(
   return [isSame ? found.value : earlier, now]
 }
 
-/** Seconds. The kernel itself gives up after three. */
+/** The seconds to wait for the ping. The kernel itself gives up after three. */
 const patience = 4
 
-/** Pings the VIP, so that the kernel looks for it, and reads its neighbour entry. */
+/** Pings the VIP, so that the kernel resolves it, and reads its neighbour entry. */
 async function askKernel(
   target: string,
   device: string,
@@ -133,7 +141,7 @@ async function askKernel(
   return { answered: reply.ok && reply.value.received > 0, entry }
 }
 
-/** A request from a VIP would move the clients of that VIP to this host. */
+/** Builds the request for arping. It must not be sent from a VIP, because that would move the clients of that VIP to this host. */
 function makeRequest(vip: string, place: VipPlace, context: RequestContext): ArpingRequest {
   return {
     address: vip,
@@ -156,7 +164,7 @@ function findSender(
   return instanceOf(sender, instances) === undefined ? sender : undefined
 }
 
-/** One round of requests for a VIP. */
+/** Sends one round of requests for a VIP. */
 export async function sendRequests(
   vip: string,
   place: VipPlace,
@@ -168,7 +176,7 @@ export async function sendRequests(
   if (!arping.ok) return arping
   const round = await askArp(arping.value, request, probes, deadline)
   if (!round.ok || round.value.gap !== 'first-answer') return round
-  // On a holder, one answer proves the conflict, unless it comes from another interface of this host.
+  // On the VIP owner, one reply proves the conflict, unless it comes from another interface of this host.
   const isOwn = (mac: string) => interfaces.ok && interfaces.value.some(each => each.mac === mac)
   const sender = findSender(vip, place, context)
   if (sender === undefined || (place.held && !macsOf(round.value).every(isOwn))) return round

@@ -28,7 +28,7 @@ interface ClusterFiles {
   readonly otherClusters: ConflictFacts['otherClusters']
 }
 
-/** Fails only if --config cannot be read. */
+/** Reads the files of --config, --peer and --neighbour. Fails only if --config cannot be read. */
 export async function readConfigFiles(
   { config, 'config-id': configId, 'no-keepalived': isDeclared, peer, neighbour }: ConflictOptions,
   probes: Probes,
@@ -66,7 +66,7 @@ interface OwnModel {
   readonly namespace?: string
 }
 
-/** undefined if keepalived runs. */
+/** Builds the model from the IPVS table, for --no-keepalived. Returns undefined if keepalived runs. */
 async function readTable(probes: Probes, deadline: Deadline): Promise<Outcome<OwnModel> | undefined> {
   const { lacksKeepalived, readWithoutKeepalived } = await import('#shared/other-servers/find.ts')
   if (!(await lacksKeepalived(true, probes))) return undefined
@@ -74,7 +74,11 @@ async function readTable(probes: Probes, deadline: Deadline): Promise<Outcome<Ow
   return success({ model, isOwn: true, isOfTable: true })
 }
 
-/** Commands of NRPE name the usual file on every director. If keepalived uses another one, its VIPs are the wrong ones. */
+/**
+ * Reads the file of --config.
+ * It fails if that is the default path while keepalived uses another file, because its VIPs would be the wrong ones.
+ * NRPE commands name the default file on every director.
+ */
 async function readOwn(
   config: string,
   configId: string | undefined,

@@ -6,7 +6,10 @@ import type { RequestContext } from '../../gather-context.ts'
 
 const fileLimit: number = 1_000
 
-/** The setup has reported each program that it could not install. An alarm would only repeat that for ever. */
+/**
+ * Turns a missing arping or ndisc6 into a gap if the setup could not install it.
+ * The setup has already reported that, and an alarm would only repeat it for ever.
+ */
 export async function excuseMissingProgram(
   facts: VipFacts,
   { options, probes }: RequestContext,

@@ -1,4 +1,7 @@
-/** A VIP outside the networks of a director need not be routed: one link can carry several subnets. */
+/**
+ * Finds VIPs that are on a link of a director, but outside its networks.
+ * Such a VIP need not be routed, because one link can carry several subnets.
+ */
 
 import { remaining } from '@lvs/plugin'
 import { macsOf } from '#parsers/arp/round.ts'
@@ -18,7 +21,7 @@ interface LinkedVip {
 
 /**
  * Sends one request for each VIP, on the interface that keepalived.conf gives it.
- * @param total the number of all VIPs, which need their time after this
+ * `total` is the number of all VIPs, for which time must remain afterwards.
  */
 export async function searchLinks(
   outside: readonly RoutedVip[],
@@ -37,7 +40,10 @@ export async function searchLinks(
   }
 }
 
-/** @param routers their MACs, by address and interface: many VIPs share one */
+/**
+ * Probes one VIP on its configured interface.
+ * `routers` caches the MACs of routers by address and interface, because many VIPs share one.
+ */
 async function searchLink(
   routed: RoutedVip,
   routers: Map<string, Promise<readonly string[]>>,
@@ -47,7 +53,7 @@ async function searchLink(
   const { instances, interfaces, probes, deadline } = context
   const instance = instanceOf(vip, instances)
   const device: string | undefined = instance?.devices?.[vip] ?? instance?.interface
-  // No client asks for a VIP on lo, so it does not matter who would answer.
+  // No client sends ARP requests for a VIP on lo, so it does not matter who would reply.
   if (held || device === undefined || !interfaces.ok) return routed
   const route = await readRoute(vip, probes, deadline)
   const place = choosePlace(vip, device, undefined, interfaces.value, route)
@@ -60,7 +66,7 @@ async function searchLink(
       : routers.getOrInsertComputed(`${gateway} ${device}`, () => findMacs(gateway, place.value, context)),
   ])
   if (!round.ok) return routed
-  // In a cloud, or with proxy ARP, the router answers for each address behind it.
+  // In a cloud, or with proxy ARP, the router replies for each address behind it.
   const isAnswered: boolean = macsOf(round.value).some(mac => !ofRouter.includes(mac))
   return isAnswered ? { vip, place } : { ...routed, askedOn: device }
 }

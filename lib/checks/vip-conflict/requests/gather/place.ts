@@ -11,13 +11,13 @@ import { forFirstReading } from '#probe/share.ts'
 import { allVipsOf, type InstanceFacts, instanceOf, type RoutedVip, type VipPlace } from '../../facts.ts'
 import type { RequestContext } from '../../gather-context.ts'
 
-/** Finds the interface to ask for a VIP on. */
+/** Finds the interface on which to probe a VIP. */
 export async function findPlace(
   vip: string,
   { options, interfaces, instances, links, probes, deadline }: Omit<RequestContext, 'neighbours' | 'arping'>,
 ): Promise<Outcome<VipPlace>> {
   if (!interfaces.ok) return interfaces
-  // The interface that holds the VIP decides, so no program needs to ask for the route.
+  // The interface that holds the VIP decides, so no program needs to look up the route.
   const isHeld: boolean = holdingsOf(vip, interfaces.value).some(each => usesArp(each.interface))
   const route: Outcome<Route> = isHeld
     ? success({ type: 'local', device: 'lo', gateway: undefined, source: vip })
@@ -27,9 +27,9 @@ export async function findPlace(
 }
 
 /**
- * Fails with `unreachable` if ARP does not work there.
- * @param named that of --interface
- * @param configured that of keepalived.conf. It counts for a link-local VIP, because no route leads to its network
+ * Chooses the interface for a VIP. Fails with `unreachable` if ARP does not work there.
+ * `named` is the interface of --interface.
+ * `configured` is that of keepalived.conf; it counts for a link-local VIP, because no route leads to its network.
  */
 export function choosePlace(
   vip: string,
@@ -41,7 +41,7 @@ export function choosePlace(
   const holdings = holdingsOf(vip, interfaces)
   const bound = holdings.filter(each => usesArp(each.interface))
   const isLinkLocal = vip.startsWith('fe80:') && configured !== undefined
-  // Another host with the same vmac would not answer its own MAC. So requests leave by the interface below the vmac.
+  // Another host with the same vmac would not reply to its own MAC. So requests leave by the interface below the vmac.
   const own = bound[0]?.interface
   const chosen =
     named ?? own?.below ?? own?.name ?? (isLinkLocal ? configured : chooseInterface(vip, interfaces, route))
@@ -74,8 +74,9 @@ function usesArp(each: Interface): boolean {
 }
 
 /**
- * The interface of the route. If the VIP is on this host or the right interface is down, the route leads elsewhere:
- * then it is the interface with an address in the same network.
+ * Returns the interface of the route to the VIP.
+ * If the VIP is on this host or the right interface is down, the route leads elsewhere.
+ * Then it returns the interface with an address in the same network.
  */
 function chooseInterface(
   vip: string,
@@ -118,7 +119,7 @@ function explainRoute(vip: string, route: Outcome<Route>): Outcome<never> {
 
 /**
  * Selects the VIPs that are outside the networks of this director by design, as in a cloud.
- * @param unreachable VIPs for which this host cannot send requests
+ * `unreachable` are the VIPs for which this host cannot send requests.
  */
 export function findRouted(
   unreachable: readonly string[],
@@ -142,8 +143,9 @@ export function findRouted(
 }
 
 /**
- * Sorts the VIPs of a director without VRRP. If one is on an interface in its network, clients find it by ARP, and no other
- * host may answer. A router brings the packets for the others, and several directors may have them.
+ * Splits the VIPs of a director without VRRP.
+ * If one is on an interface in its network (`announced`), clients find it by ARP, and no other host may reply.
+ * A router brings the packets for the `others`, and several directors may have them.
  */
 export async function sortOwnVips(
   vips: readonly string[],

@@ -28,14 +28,14 @@ import {
 } from '../request.ts'
 import { makeHider, readHttpSecrets, type Secrets } from './secrets.ts'
 
-/** All connections together keep so many pages of --max-body in memory. */
+/** All connections together keep at most this many pages of --max-body in memory. */
 const keptPages = 3
-/** With more connections, each has less memory for its headers. */
+/** With more connections than this, each gets less memory for its headers. */
 const manyConnections = 50
-/** Characters of the headers that become facts. */
+/** The maximum number of header characters that are kept in the facts. */
 const keptHead = 16_000
 const judgedHeaders = ['date', 'last-modified', 'location', 'content-length']
-/** Bytes of the URL of a redirect. All URLs of a chain stay in memory. */
+/** The maximum length of a redirect's URL, in bytes. All URLs of a chain stay in memory. */
 const maxUrl = 8_192
 
 /** Sends the request through the VIP, once or many times, and to each real server. */
@@ -136,7 +136,7 @@ async function followRedirects(
   }
 }
 
-/** /readyz and /livez of Kubernetes have a line for each part. */
+/** Finds the failed parts in a health page of Kubernetes. /readyz and /livez have a line for each part. */
 function findFailedParts(body: Buffer): string | undefined {
   const parts = body.toString('latin1', 0, 16_384).match(/^\[-\][\w/.-]{1,80} failed/gm)
   return parts === null ? undefined : listSome(parts, 2)
@@ -147,7 +147,7 @@ function explainFailure(failure: Failure, hops: readonly Redirect[]): Failure {
   return last === undefined ? failure : { ...failure, text: `redirected to ${last.to}: ${failure.text}` }
 }
 
-/** The first headers, as far as they fit into so many characters, and those that the judge needs. */
+/** Returns the first headers that fit into `characters`, and those that the evaluation needs. */
 function keepHeaders({ headers }: HttpReply, characters: number): HttpReply['headers'] {
   let room = characters
   return headers
@@ -168,9 +168,8 @@ function isSearched(options: HttpGiven): boolean {
 }
 
 /**
- * Searches an answer. Texts are compared as bytes, so that the encoding of the page does not matter; the pattern is tried
- * on the page as UTF-8.
- * @param ms the time for each pattern
+ * Searches a response. Texts are compared as bytes, so that the encoding of the page does not matter.
+ * A pattern is tried on the page as UTF-8. `ms` is the time limit for each pattern.
  */
 export async function search(
   reply: Pick<HttpReply, 'headers' | 'body' | 'found'>,
@@ -274,7 +273,7 @@ export function nextStep(
   }
 }
 
-/** Tells two requests apart: a POST and then a GET of the same URL are no circle. */
+/** Returns a key that identifies a request. A POST and then a GET of the same URL are no redirect loop. */
 function describeStep(step: HttpHop): string {
   return `${step.method} ${formatUrl(step)}`
 }
@@ -339,7 +338,7 @@ function buildHttpsRequest(options: HttpGiven, host: string, { tls }: Secrets): 
   return { ...buildTlsRequest(options, serverName, tls), protocols }
 }
 
-/** The place an answer redirects to, if the check follows it. A redirect that -e expects is the answer itself. */
+/** Returns the location of a redirect, if the check follows it. A redirect that -e expects is the final response. */
 function findRedirect(reply: HttpReply, options: HttpGiven): string | undefined {
   if (!followsRedirects(options) || !isRedirect(reply.status)) return undefined
   if (options.expect?.some(text => reply.statusLine.includes(text))) return undefined

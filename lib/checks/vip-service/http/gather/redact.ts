@@ -1,18 +1,17 @@
+/** Hides the secrets of a request in the server's response, because a server may echo them, also encoded or cut off. */
+
 import { clean } from '@lvs/plugin/text'
 
-/** Any other header may contain a credential. */
+/** The headers that contain no secret. Any other header may contain a credential. */
 const harmless =
   /^(?:host|accept.*|content-.*|user-agent|connection|cache-control|pragma|origin|range|x-forwarded-(?:for|host|port|proto))$/i
 const announcing = /pass|pw|secret|token|key|auth|sig|sess|sid/i
-/** So many letters and digits of a secret in a row do not occur by chance. */
+/** This many letters and digits of a secret in a row do not occur by chance. */
 const telling = 8
-/** Fewer are only hidden if they are a whole secret, and a whole word. */
+/** Shorter matches are only hidden if they are a whole secret, and a whole word. */
 const few = 4
 
-/**
- * The values of a request that may be secret.
- * @param forms queries and bodies, as `a=1&b=2` or JSON
- */
+/** Lists the values of a request that may be secret. `forms` are queries and bodies, as `a=1&b=2` or JSON. */
 export function listSentSecrets(
   headers: readonly (readonly [string, string])[],
   forms: readonly string[],
@@ -72,7 +71,7 @@ export function hideEchoes(secrets: readonly string[]): (text: string) => string
   }
 }
 
-/** The same for texts of an unknown protocol: any of their words may be the secret. */
+/** Like `hideEchoes`, for texts of an unknown protocol, where any word may be the secret. */
 export function hideWords(texts: readonly (string | undefined)[]): (text: string) => string {
   const words = texts.flatMap((text = '') => [text, ...text.split(/[\s"'=:,;]+/)])
   return hideEchoes(words.filter(word => word.trim() !== ''))
@@ -91,7 +90,10 @@ function encode(secret: string): string[] {
   ]
 }
 
-/** @param starts they only count where the text was cut */
+/**
+ * Marks in `isSecret` where the text contains parts of a secret.
+ * `starts`, the beginnings of secrets, only count where the text was cut.
+ */
 function markParts(
   text: string,
   parts: ReadonlySet<string>,

@@ -9,7 +9,10 @@ import {
 import { fix } from '#core/action.ts'
 import { failure, type Outcome, success } from '#probe/outcome.ts'
 
-/** The first line of a file that is neither empty nor a comment, without the blanks around it. No message shows it. */
+/**
+ * Returns the first line of a file that is neither empty nor a comment, without the blanks around it.
+ * No error message shows the line.
+ */
 export function findSecret(bytes: Buffer, path: string): Outcome<string> {
   const line: string | undefined = decodeSavedText(bytes)
     .split('\n')
@@ -31,7 +34,7 @@ export function findSecret(bytes: Buffer, path: string): Outcome<string> {
   return success(line)
 }
 
-/** Names the first lookalike that keeps a secret from having its form, as the end of a message. */
+/** Names the first lookalike character that keeps a secret from matching `form`, as the end of a message. */
 export function addPastedCause(secret: string, form: RegExp): string {
   const cause: string | undefined = blameLookalike(secret, plain => form.test(plain), true)
   return cause === undefined ? '' : `. It ${cause}`

@@ -17,7 +17,7 @@ export interface Secrets {
 const secretLimit = 65_536
 const printable = /^[\x21-\x7e]+$/
 
-/** Authorization headers and TLS files of an HTTP request. */
+/** Reads the authorization headers, the secret query and the TLS files of an HTTP request. */
 export async function readHttpSecrets(options: HttpGiven, probes: Probes): Promise<Outcome<Secrets>> {
   const tls = await readTlsFiles(options, probes)
   if (!tls.ok) return tls
@@ -37,7 +37,7 @@ export async function readHttpSecrets(options: HttpGiven, probes: Probes): Promi
   return success({ headers, query: query?.value.replace(/^\?/, ''), tls: tls.value })
 }
 
-/** Makes a function that hides all that may be a credential in the words of a server: it may repeat them. */
+/** Makes a function that hides possible credentials in a server's response, because the server may repeat them. */
 export async function makeHider(
   options: HttpGiven,
   secrets: Secrets,

@@ -8,7 +8,10 @@ import type { Addressee, AttemptVerdict } from '../../connection/judge.ts'
 import type { Conversation } from '../../facts.ts'
 import type { ServiceOptions } from '../../options.ts'
 
-/** Judges the days that the chain has left; undefined if nobody asks for them, or if no certificate was seen. */
+/**
+ * Evaluates the days until the certificate chain expires.
+ * Returns undefined if no threshold is given, or if no certificate was seen.
+ */
 export function judgeCertificate(
   { name, report }: Addressee,
   { connection, firstConnection = connection }: Conversation,
@@ -40,7 +43,7 @@ export function judgeCertificate(
   return { finding, reason }
 }
 
-/** `expired 3 days ago`, `expires in 4 days with its issuer 'R3'` */
+/** Describes the expiry: `expired 3 days ago`, `expires in 4 days with its issuer 'R3'`. */
 export function describeEnd(tls: TlsFacts): string {
   const issuer = tls.expiringIssuer && ` with its issuer ${quote(tls.expiringIssuer.subject)}`
   return `${describeDaysLeft(endOf(tls).daysLeft)}${issuer ?? ''}`
@@ -52,12 +55,15 @@ function describeDaysLeft(daysLeft: number): string {
 
 const rules = ['certificate-expires', 'certificate-untrusted']
 
-/** Only its certificate is wrong. */
+/** True if only the certificate of an attempt is wrong. */
 export function hasBadCertificate({ finding, tls }: AttemptVerdict): boolean {
   return finding.state !== 'OK' && tls !== undefined && rules.includes(finding.rule ?? '')
 }
 
-/** `1 of 2 certificates expired 3 days ago`; undefined if all connections got the same one, or if something else is wrong too. */
+/**
+ * Counts the bad certificates: `1 of 2 certificates expired 3 days ago`.
+ * Returns undefined if all connections got the same one, or if something else is wrong too.
+ */
 export function countCertificates(verdicts: readonly AttemptVerdict[]): string | undefined {
   const identify = ({ tls }: AttemptVerdict) =>
     `${tls?.subject} ${tls?.issuer} ${tls?.validFrom} ${tls?.validTo} ${tls?.expiringIssuer?.validTo}`

@@ -1,3 +1,5 @@
+/** Reports expiring or invalid certificates on some of the real servers behind a VIP. */
+
 import { severity, state, worst } from '@lvs/plugin'
 import { joinPhrases, joinWords, type Phrase, plural, say } from '@lvs/plugin/text'
 import { elsewhere, fix, inspect } from '#core/action.ts'
@@ -38,9 +40,10 @@ function reportCertificates(
 }
 
 /**
- * The certificates of the real servers are the problem, and nothing else. Often a renewed one was not copied to all of them. The
- * health checks of keepalived accept every certificate, so these real servers still get clients. Which of them the connections
- * through the VIP have reached makes no difference.
+ * Reports the certificates of the real servers, if they are the only problem.
+ * Often a renewed one was not copied to all of them.
+ * The health checks of keepalived accept every certificate, so these real servers still get clients.
+ * Which of them the connections through the VIP have reached makes no difference.
  */
 export function judgeCertificates(
   vip: readonly AttemptVerdict[],
@@ -79,13 +82,13 @@ function describe({ tls, reason, finding }: AttemptVerdict): string {
   return `a certificate that ${describeEnd(tls)}`
 }
 
-/** `192.0.2.21:443 has`, `192.0.2.21:443 and 192.0.2.22:443 have` */
+/** Begins a sentence: `192.0.2.21:443 has`, `192.0.2.21:443 and 192.0.2.22:443 have`. */
 function hasOf(servers: readonly RealServerVerdict[], still = false): Phrase {
   const names = listPhrases(servers.map(({ address, name }) => hostAt(address, name)))
   return say`${names} ${still ? 'still ' : ''}${plural(servers.length, 'has', 'have')}`
 }
 
-/** The verdict on a connection that has only read the certificate. */
+/** Evaluates a connection that has only read the certificate. */
 export function judgeSample(
   attempt: Conversation,
   options: HttpGiven | TcpGiven,
@@ -104,9 +107,9 @@ const findProcess = inspect(
 )
 
 /**
- * Adds what further connections through the VIP have seen. A single connection meets the one real server that has an old
- * certificate, or no TLS at all, only now and then.
- * @param answered the verdict without them
+ * Adds what the extra certificate connections through the VIP have seen.
+ * A single connection only sometimes reaches the one real server that has an old certificate, or no TLS at all.
+ * `answered` is the result without them.
  */
 export function judgeSamples(
   vip: VirtualService,

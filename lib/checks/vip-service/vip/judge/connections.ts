@@ -27,7 +27,7 @@ import type { ConnectionValues } from '../rules.ts'
 
 /** The service behind a VIP. */
 export interface VirtualService {
-  /** `192.0.2.10:80`, `192.0.2.10:53/udp` */
+  /** The name for output: `192.0.2.10:80`, `192.0.2.10:53/udp` */
   readonly name: string
   /** `192.0.2.10:53` */
   readonly endpoint: string
@@ -35,9 +35,9 @@ export interface VirtualService {
 }
 
 /**
- * The verdict on the connections through a VIP. Of several, the share that fails is judged by --failed-warning and
+ * Evaluates the connections through a VIP. Of several, the share that fails is compared with --failed-warning and
  * --failed-critical, but the result is never worse than the worst of the failures.
- * @param actions for a problem that has none of its own
+ * `actions` are used for a problem that has none of its own.
  */
 export function judgeConnections(
   vip: VirtualService,
@@ -60,7 +60,7 @@ export function judgeConnections(
   return group(vip.name, [judgeShare(vip, tried, options, actions), unasked])
 }
 
-/** A single failed connection is its own reason. */
+/** Adds the values `reason` and `symptom` to the finding of a single failed connection. */
 function addReason(finding: Finding, symptom: string): Finding {
   if (finding.kind === 'group')
     return { ...finding, children: finding.children.map(each => addReason(each, symptom)) }
@@ -69,14 +69,17 @@ function addReason(finding: Finding, symptom: string): Finding {
     : finding
 }
 
-/** Linux limits the rate of its ICMP errors, so a closed UDP port refuses only some datagrams. */
+/**
+ * True if some datagrams were refused and all others got no response.
+ * Linux limits the rate of its ICMP errors, so a closed UDP port refuses only some datagrams.
+ */
 export function isRefusedOverUdp(verdicts: readonly AttemptVerdict[]): boolean {
   const rules = verdicts.map(({ finding }) => finding.rule)
   const isUdp = isAboutUdp(verdicts[0]?.finding.about)
   return isUdp && rules.includes('refused') && rules.every(rule => rule === 'refused' || rule === 'no-answer')
 }
 
-/** What the connections through a VIP show about its clients, and why they fail. */
+/** Summarizes the connections through a VIP: the impact on clients, and the most frequent reason for failures. */
 export function sumUp(verdicts: readonly AttemptVerdict[]): {
   readonly clients: Impact
   readonly values: ConnectionValues
@@ -148,7 +151,7 @@ export function judgeShare(
   })
 }
 
-/** The shortest first. */
+/** Returns the response times, the shortest first. */
 function listTimes(verdicts: readonly AttemptVerdict[]): number[] {
   return verdicts.flatMap(({ seconds }) => seconds ?? []).toSorted((one, other) => one - other)
 }
@@ -158,7 +161,7 @@ export function findMedianTime(verdicts: readonly AttemptVerdict[]): number | un
   return times[Math.floor((times.length - 1) / 2)]
 }
 
-/** `192.0.2.10:80: 2 of 8 connections failed (connection refused)` */
+/** Describes the failures: `192.0.2.10:80: 2 of 8 connections failed (connection refused)`. */
 export function describeFailures(vip: string, verdicts: readonly AttemptVerdict[]): string {
   const tried = verdicts.filter(each => each.finding.state !== 'UNKNOWN')
   const failed = tried.filter(each => each.finding.state !== 'OK')
@@ -168,7 +171,7 @@ export function describeFailures(vip: string, verdicts: readonly AttemptVerdict[
   return `${vip}: ${failed.length} of ${count(tried.length, 'connection')} failed (${countReasons(failed)})`
 }
 
-/** `2 x connection refused, 1 x 404 Not Found`, the most frequent first; a single reason without its number. */
+/** Counts the reasons, the most frequent first: `2 x connection refused, 1 x 404 Not Found`. A single reason has no number. */
 function countReasons(failed: readonly AttemptVerdict[]): string {
   const groups = groupByFrequency(failed, ({ reason }) => reason)
   const counted = groups.map(([reason, { length }]) =>
@@ -177,7 +180,7 @@ function countReasons(failed: readonly AttemptVerdict[]): string {
   return shorten(counted.join(', '), 200)
 }
 
-/** The largest group comes first. */
+/** Groups items by key, the largest group first. */
 function groupByFrequency<T, Key>(items: readonly T[], keyOf: (item: T) => Key): [Key, T[]][] {
   return [...Map.groupBy(items, keyOf)].toSorted(([, a], [, b]) => b.length - a.length)
 }

@@ -1,3 +1,8 @@
+/**
+ * Explains failures on the path from this host to the VIP, and suggests the next steps.
+ * It also detects a check that has only reached a VIP on its own host.
+ */
+
 import { quoteWord } from '@lvs/plugin/text'
 import { type Action, elsewhere, inspect } from '#core/action.ts'
 import { type About, withoutMetrics } from '#core/finding.ts'
@@ -15,6 +20,7 @@ import type { Conversation, OwnVip } from '../../facts.ts'
 import type { ServiceOptions } from '../../options.ts'
 import { report } from '../../rules.ts'
 
+/** What the test requests show about the path from this host to the VIP. */
 export interface PathToVip {
   /** No connection through the VIP was made. */
   readonly isUnheard: boolean
@@ -24,7 +30,10 @@ export interface PathToVip {
   readonly isUdp: boolean
 }
 
-/** `no route to host` and `no answer` have a cause if the VIP should be on a link of this host, but nobody answers for it. */
+/**
+ * Replaces the error of an attempt, such as `no route to host` or `no answer`, with its cause: the VIP should be on a link
+ * of this host, but no host responds for it.
+ */
 export function nameCause<Attempt extends Conversation>(
   attempt: Attempt,
   hop: FirstHop | undefined,
@@ -35,7 +44,7 @@ export function nameCause<Attempt extends Conversation>(
   return { ...attempt, trouble: { ...trouble, text, hint: undefined } }
 }
 
-/** The packets stop at this host: neither the VIP nor a real server is at fault. */
+/** Reports that the packets stop at this host, so that neither the VIP nor a real server is at fault. */
 export function reportOwnNetwork(
   { text, hint }: OwnFault,
   vip: Finding,
@@ -46,7 +55,7 @@ export function reportOwnNetwork(
   return report('own-network', text, { about, actions: hint, metrics: vip.metrics, children })
 }
 
-/** What to do next if the VIP fails and the real servers were not asked. */
+/** Returns the next steps if the VIP fails and the real servers were not probed. */
 export function adviseNext(
   vip: string,
   verdicts: readonly AttemptVerdict[],
@@ -64,7 +73,7 @@ export function adviseNext(
   const add = 'If the VIP has real servers, add --realserver RIP for each, or --config FILE, to see'
   if (failed.some(({ finding }) => finding.rule === 'certificate-expires'))
     return [inspect(`${add} which of them has this certificate`)]
-  // A single wrong page explains itself.
+  // A single wrong page needs no further advice.
   if (verdicts.length === 1 && !failed.some(({ finding }) => isCut.includes(finding.rule ?? '')))
     return undefined
   const question =
@@ -82,10 +91,10 @@ function adviseOnDirector(vip: string, { firstHop, isUdp }: PathToVip): Action[]
   return [suspectOwnHost(firstHop) ?? [], runOnDirector(command)].flat()
 }
 
-/** The service accepts connections, but its answer does not arrive. */
+/** The rules for a service that accepts connections, but whose response does not arrive. */
 const isCut = ['no-answer', 'broken-off']
 
-/** Leads to the hop where the packets stop. */
+/** Returns the steps that find the hop where the packets stop. */
 export function adviseWalk(vip: string, { firstHop, isRefused }: PathToVip): Action[] {
   if (isUnclaimed(firstHop)) return [checkBothDirectors]
   if (isRefused)
@@ -96,7 +105,7 @@ export function adviseWalk(vip: string, { firstHop, isRefused }: PathToVip): Act
   const suspicion = suspectOwnHost(firstHop)
   const walk = runOnDirector('check_lvs_director --firewall')
   if (suspicion !== undefined) return [suspicion, walk]
-  // Another host in the network of the VIP may answer for it.
+  // Another host in the network of the VIP may respond for it.
   const isNear = firstHop?.route !== undefined && firstHop.route.gateway === undefined
   const host = hostOf(vip)
   const conflict = inspect(
@@ -107,15 +116,16 @@ export function adviseWalk(vip: string, { firstHop, isRefused }: PathToVip): Act
 }
 
 /**
- * Whether the answer of a VIP on this host shows nothing about clients. Without IPVS, a program on this host answers clients
- * too, such as HAProxy. So its answer counts, but not its silence if there are real servers.
+ * True if the response of a VIP on this host shows nothing about clients.
+ * Without IPVS, a program on this host serves clients too, such as HAProxy.
+ * So its response counts, but not its silence if there are real servers.
  */
 function isMisleading(
   { quiet, ipvs }: OwnVip,
   vip: Finding,
   realServers: readonly AttemptVerdict[],
 ): boolean {
-  // Then no client can get an answer either.
+  // If all real servers fail, no client can get a response either.
   const isOutage = realServers.length > 0 && realServers.every(({ finding }) => finding.state === 'CRITICAL')
   if (isOutage) return false
   if (quiet || ipvs === 'direct') return true
@@ -123,7 +133,7 @@ function isMisleading(
   return ipvs === 'marks' || realServers.length > 0
 }
 
-/** Replaces the verdict on a VIP if this host has only asked itself. */
+/** Replaces the result for a VIP if this host has only probed itself. */
 export function judgeOwnVip(
   own: OwnVip | undefined,
   vip: Finding,

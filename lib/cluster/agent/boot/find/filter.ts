@@ -1,3 +1,5 @@
+/** Compares the firewall rules that a boot loads with the active ones, to find marks and redirects that a reboot would lose. */
+
 import { familyOf, fix, unique, vipsOf } from '@lvs/checks/core'
 import { follow, followMark, type Packet, type FirewallRule as Rule, type Ruleset } from '@lvs/checks/parsers'
 import { failure, mayAdminister, readFirewall } from '@lvs/checks/probe'
@@ -7,22 +9,22 @@ import type { Effect } from '#probe/boot/effect.ts'
 import type { Roles } from '../roles.ts'
 import { conclude, doubtPlace, type Found, type FoundNeed, notFound, select } from '../search.ts'
 
-/** The packet filter after a boot, and now. */
+/** The firewall rules that a boot loads, and the active ones. */
 export interface Filters {
   /** The files and commands that the boot loads. */
   readonly loads: readonly Effect[]
-  /** undefined if the agent does not know all of them. */
+  /** The rules after a boot. undefined if the agent does not know all of them. */
   readonly saved: Ruleset | undefined
-  /** undefined without the permission. */
+  /** The active rules. undefined if the agent may not read them. */
   readonly live: Ruleset | undefined
   readonly hasFirewalld: boolean
   readonly boot: Boot
 }
 
 export const topics = ['firewall', 'scripts', 'units'] as const
-/** Clients that no rule names. These networks are reserved for examples. */
+/** Client addresses that no rule names. These networks are reserved for documentation. */
 const strangers = { 4: '203.0.113.251', 6: '2001:db8:ffff::fb' } as const
-/** They load rules that the agent does not read. */
+/** Units that load rules which the agent does not read. */
 const otherLoaders = /^(?:ferm|shorewall6?|csf|firehol|SuSEfirewall2)\.service$/
 
 export async function readFilters({ usesFirewall }: Roles, boot: Boot): Promise<Filters> {
@@ -55,7 +57,7 @@ function load(loads: readonly Effect[]): Ruleset | undefined {
   return parts.every(each => each !== undefined) ? parts.flat() : undefined
 }
 
-/** Looks for the saved rule that gives something. Without one, a rule that works now exists only at run time. */
+/** Finds the saved rule that makes `gives` true. If there is none, a rule that works at present exists only at run time. */
 export function findSavedRule(
   name: string,
   gives: (ruleset: Ruleset) => boolean,
@@ -83,7 +85,7 @@ export function findSavedRule(
 const isUnknown = ({ conditions, actions }: Rule): boolean =>
   conditions.some(({ on }) => on === 'unknown') || actions.some(each => each.do === 'unknown')
 
-/** No rule may set a mark or redirect a packet in a way that the agent does not know. */
+/** True if no rule sets a mark or redirects a packet in a way that the agent does not understand. */
 function isPlain(ruleset: Ruleset): boolean {
   return !ruleset.some(({ rules }) =>
     rules.some(rule => isUnknown(rule) && /mark|nat|redirect|masquerade/i.test(rule.text)),
@@ -113,14 +115,17 @@ export function makePacket(
   }
 }
 
-/** The packet filter may deliver a VIP that no interface has. */
+/** Finds the saved rule that redirects a VIP to this host. The firewall may deliver a VIP that no interface has. */
 export function findRedirect(vip: string, roles: Roles, filters: Filters): Found {
   const service = roles.targets.find(each => each.vip === vip)?.service
   const packet: Packet = makePacket(vip, service?.protocol ?? 'tcp', service?.port, roles)
   return findSavedRule(vip, ruleset => follow(ruleset, ['prerouting'], packet)?.how === 'redirected', filters)
 }
 
-/** Without its mark, no packet reaches a virtual server. Each packet that gets it now must get it again. */
+/**
+ * Checks that a boot restores each firewall mark: each packet that gets the mark at present must get it again.
+ * Without its mark, no packet reaches a virtual server.
+ */
 export function findMarks(roles: Roles, filters: Filters): FoundNeed[] {
   const { instances = [], virtualServers = [] } = roles.director?.model ?? {}
   const vips: string[] = vipsOf(instances)
@@ -141,7 +146,7 @@ export function findMarks(roles: Roles, filters: Filters): FoundNeed[] {
           vips.slice(0, 50).flatMap(vip => ['tcp', 'udp'].map(each => makePacket(vip, each, port, roles))),
         )
         .filter(packet => isMarked(ruleset, packet))
-    // A drop is a fact of its own.
+    // A dropped packet is reported separately.
     const isMarked = (ruleset: Ruleset, packet: Packet): boolean =>
       followMark(ruleset, ['prerouting'], packet)?.mark === mark
     const now: Packet[] = listMarked(filters.live ?? [])

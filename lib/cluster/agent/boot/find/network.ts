@@ -1,3 +1,5 @@
+/** Checks whether a boot restores the VIPs, interfaces, addresses and gateways that the cluster needs from this host. */
+
 import { familyOf, inspect, unique, vipsOf } from '@lvs/checks/core'
 import { findFacing, isInNetwork, readLocalRoutes } from '@lvs/checks/facts'
 import {
@@ -20,7 +22,10 @@ import { type Filters, findRedirect } from './filter.ts'
 const topics = ['network', 'scripts', 'units'] as const
 const bootedKinds = /^(?:bond|bridge|dummy|ip6tnl|ipip|macvlan|vlan)$/
 
-/** The VIPs that a real server, or a director without VRRP, needs as addresses of its own. keepalived restores those that it moves. */
+/**
+ * Returns the VIPs that a real server, or a director without VRRP, needs as addresses of its own.
+ * keepalived itself restores the VIPs that it moves.
+ */
 export function listOwnVips({ targets, director, interfaces }: Roles): string[] {
   const moved = new Set(vipsOf(director?.model.instances ?? []))
   const vips = new Set([
@@ -49,7 +54,10 @@ export async function findVips(roles: Roles, boot: Boot, filters: Filters): Prom
   })
 }
 
-/** @param device the interface that has the address now. On another one, it is not the same. */
+/**
+ * Finds the place that restores an address at boot.
+ * @param device the interface that has the address at present. The same address on another one does not count
+ */
 function findAddress(names: readonly string[], device: string | undefined, boot: Boot): Found {
   const effects = select(boot, 'address', ...names, '*')
   const labels: string[] = effects.flatMap(({ isUndone, value }) => (isUndone ? [] : (value ?? [])))
@@ -62,7 +70,7 @@ function findAddress(names: readonly string[], device: string | undefined, boot:
   return weighEffects(own, topics)
 }
 
-/** The interfaces that keepalived or the VIPs of a real server need, with those below them. */
+/** Returns the interfaces that keepalived or the VIPs of a real server need, with their parent interfaces. */
 export function listInterfaces(roles: Roles): Interface[] {
   const { director, interfaces, targets } = roles
   const made = new Set(director?.model.instances.map(({ ownInterface }) => ownInterface))
@@ -78,7 +86,7 @@ export function listInterfaces(roles: Roles): Interface[] {
   return interfaces.filter(each => names.has(each.name) && !made.has(each.name) && !isLoopback(each))
 }
 
-/** The interfaces on which a real server hears the directors. */
+/** Returns the interfaces on which a real server receives packets from the directors. */
 function listFacing({ targets, interfaces, gateways }: Roles): string[] {
   const vips = new Set(targets.flatMap(({ method, vip }) => (method === 'NAT' ? gateways : (vip ?? []))))
   const rips: string[] = unique(targets.flatMap(({ rip }) => rip ?? []))
@@ -95,7 +103,10 @@ export function findInterfaces(roles: Roles, boot: Boot): FoundNeed[] {
   })
 }
 
-/** The addresses from which a director sends adverts and health checks, or at which it reaches a real server. */
+/**
+ * Checks that a boot restores the addresses from which a director sends adverts and health checks, or at which it reaches a
+ * real server.
+ */
 export function findAddresses(roles: Roles, boot: Boot): FoundNeed[] {
   const { director, interfaces } = roles
   const facing: string[] = listFacing(roles)
@@ -150,7 +161,7 @@ function listSources(
   ]
 }
 
-/** Behind NAT, answers must return through the director. */
+/** Checks that a boot restores the default route of a real server behind NAT. Its responses must return through the director. */
 export async function findGateways(
   { gateways, targets, interfaces, director }: Roles,
   boot: Boot,
@@ -177,7 +188,7 @@ export async function findGateways(
   return facts
 }
 
-/** The search does not know the places that open a port for GUE. */
+/** Returns a gap if this host has a GUE port, because the agent does not know the places that open one at boot. */
 export async function findGueGap({ targets }: Roles, { files }: Boot): Promise<Gap[]> {
   if (!targets.some(({ method }) => method === 'TUN')) return []
   const ports = await readFouPorts(files.probes, files.deadline)

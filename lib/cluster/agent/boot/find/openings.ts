@@ -1,4 +1,4 @@
-/** Whether the rules that a boot loads treat the packets of the cluster as the active rules do. */
+/** Checks whether the firewall rules that a boot loads treat the packets of the cluster as the active rules do. */
 
 import { unique } from '@lvs/checks/core'
 import type { Journey } from '@lvs/checks/facts'
@@ -20,7 +20,7 @@ import { conclude, doubtPlace, type Found, type FoundNeed } from '../search.ts'
 import { type Filters, findSavedRule, makePacket, topics } from './filter.ts'
 
 const maxPackets = 200
-/** The engines of containers make these chains again. */
+/** The chains that container engines create again by themselves. */
 const ofEngines = /^(?:DOCKER|KUBE|CNI|NETAVARK)/
 
 export async function findOpenings(roles: Roles, filters: Filters): Promise<FoundNeed[]> {
@@ -51,7 +51,10 @@ export async function findOpenings(roles: Roles, filters: Filters): Promise<Foun
   })
 }
 
-/** undefined if no rule changes an address or a port of this packet, or if the active rules are unknown. */
+/**
+ * Checks that a boot restores the NAT of this packet.
+ * Returns undefined if no rule changes its address or port, or if the active rules are unknown.
+ */
 function compareNat(name: string, { hooks, packet }: Journey, filters: Filters): Found | undefined {
   const describe = (ruleset: Ruleset): string | undefined => {
     const stop = findTranslation(ruleset, hooks, packet)
@@ -89,7 +92,10 @@ function compareFilter(
   return isOpen ? doubtPlace(place, topics) : 'unknown'
 }
 
-/** @param tracks net.ipv4.vs.conntrack */
+/**
+ * Yields the packets that the cluster needs, by name, each with the netfilter hooks that it passes.
+ * @param tracks net.ipv4.vs.conntrack
+ */
 function* listJourneys(roles: Roles, tracks: boolean): Generator<readonly [string, readonly Journey[]]> {
   const { instances = [], virtualServers = [] } = roles.director?.model ?? {}
   for (const { vips, unicastPeers } of instances) {
@@ -131,7 +137,7 @@ function* listJourneys(roles: Roles, tracks: boolean): Generator<readonly [strin
     }
 }
 
-/** firewalld shows both of its configurations, but only to root. */
+/** Compares the runtime configuration of firewalld with its permanent one. firewalld shows both, but only to root. */
 async function compareFirewalld(journeys: readonly Journey[], { files }: Boot): Promise<FoundNeed[]> {
   const mayAsk: boolean = await mayAdminister(files.probes)
   const list = async (...words: string[]): Promise<string[] | undefined> =>

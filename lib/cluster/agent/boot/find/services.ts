@@ -1,3 +1,5 @@
+/** Checks whether a boot starts keepalived and the programs behind the service ports. */
+
 import { keepalivedUnit } from '@lvs/checks/core'
 import { parseContainerName, parseStarter, runsScriptAsMaster } from '@lvs/checks/parsers'
 import {
@@ -15,7 +17,7 @@ import { conclude, type Found, type FoundNeed, notFound, select, weighEffects } 
 
 const topics = ['units', 'scripts'] as const
 const maxPorts = 200
-/** They start programs of others, so their own start proves nothing. */
+/** Units that start the programs of others. That such a unit starts at boot proves nothing about a program in its control group. */
 const borrowed = /^(?:cron|crond|atd|ssh|sshd|rc-local|getty@.*|user@.*)\.service$/
 
 export async function findKeepalived({ location }: OwnKeepalived, whole: Boot): Promise<FoundNeed> {
@@ -32,12 +34,12 @@ export async function findKeepalived({ location }: OwnKeepalived, whole: Boot): 
   return { ...need, ...found, obstacle }
 }
 
-/** A script of the boot, or of keepalived, may start a service that is not enabled. */
+/** Finds what starts a service at boot. A script of the boot, or of keepalived, may start a service that is not enabled. */
 async function findService(name: string, boot: Boot): Promise<Found> {
   const [service, unit] = [await boot.services.explain(name), await boot.services.load(name)]
   const aliases = boot.services.started.values().filter(({ identity }) => identity === unit?.identity)
   const bare: string = name.replace(/\.service$/, '')
-  // Only a daemon that leaves its script outlives it.
+  // Only a daemon that detaches from its script outlives it.
   const launches = select(boot, 'program', bare)
     .filter(({ task }) => task !== name && !task.endsWith('.service'))
     .map(each => ({
@@ -63,7 +65,7 @@ async function findService(name: string, boot: Boot): Promise<Found> {
   return isTransient ? conclude(undefined, { reason: 'transient', name }, topics) : notFound(topics)
 }
 
-/** Only root can read the restart policy of a container. */
+/** Finds out from its restart policy whether a container starts at boot. Only root can read that policy. */
 async function findContainer({ engine, id }: Pick<Manager, 'engine' | 'id'>, boot: Boot): Promise<Found> {
   if (engine === 'cri') return conclude(undefined, { reason: 'unknown form', name: 'Kubernetes' }, [])
   const about = { name: id?.slice(0, 12) ?? 'NAME', detail: engine ?? 'docker' }
@@ -75,7 +77,10 @@ async function findContainer({ engine, id }: Pick<Manager, 'engine' | 'id'>, boo
   return { effect: 'not found', obstacle: { reason: 'no restart policy', ...about } }
 }
 
-/** The programs behind the ports. A service may be stopped for the maintenance: then its settings show its port. */
+/**
+ * Checks that a boot starts the program behind each service port.
+ * If a service is stopped for the maintenance, its configuration files show its port.
+ */
 export async function findServices({ targets, local, director }: Roles, boot: Boot): Promise<FoundNeed[]> {
   const ports = new Map<string, { readonly port: number; readonly mayWait: boolean }>()
   for (const { vip, protocol, port } of local)
@@ -108,7 +113,7 @@ export async function findServices({ targets, local, director }: Roles, boot: Bo
   return facts
 }
 
-/** The control groups of the sockets on each port, as /proc/PID/cgroup has them. */
+/** Returns the control groups of the sockets on each port, in the format of /proc/PID/cgroup. */
 async function listOwners({ files: { probes, deadline } }: Boot): Promise<Map<string, Set<string>>> {
   const answer = await askSsWithGroups('-Hlntup', probes, deadline)
   const owners = new Map<string, Set<string>>()
@@ -127,7 +132,10 @@ async function listOwners({ files: { probes, deadline } }: Boot): Promise<Map<st
   return owners
 }
 
-/** undefined if the control group does not show who has started the program. */
+/**
+ * Checks that a boot starts the unit or container of a control group.
+ * Returns undefined if the group does not show what has started the program.
+ */
 async function findOwner(groups: string, boot: Boot): Promise<Found | undefined> {
   const unit: string = /\/([\w@.-]{1,200}\.socket)$/m.exec(groups)?.[1] ?? parseStarter(groups) ?? ''
   const container = parseContainerName(groups)

@@ -1,3 +1,5 @@
+/** Checks whether a boot restores the sysctls and kernel modules that the cluster needs from this host. */
+
 import { addressesOf, familyOf, uniqueBy } from '@lvs/checks/core'
 import { findFacing } from '@lvs/checks/facts'
 import { holdingsOf } from '@lvs/checks/parsers'
@@ -20,7 +22,7 @@ import { listInterfaces, listOwnVips } from './network.ts'
 
 const topics = ['sysctl', 'scripts', 'units'] as const
 
-/** The value of a key after a boot. Without a place, it is that of the kernel. */
+/** The value of a sysctl after a boot. Without a `place`, it is the default of the kernel. */
 interface BootValue {
   readonly key: string
   readonly value: string
@@ -39,7 +41,10 @@ export async function findSettings(roles: Roles, boot: Boot): Promise<FoundNeed[
   return uniqueBy(facts, each => JSON.stringify(each))
 }
 
-/** keepalived loads ip_vs, and IPVS its schedulers. But nothing loads the helper for FTP. */
+/**
+ * Checks that a boot loads ip_vs_ftp, if it is loaded at present.
+ * keepalived loads ip_vs, and IPVS its schedulers, but nothing loads the FTP helper.
+ */
 export async function findModules({ director }: Roles, boot: Boot): Promise<FoundNeed[]> {
   const name = 'ip_vs_ftp'
   if (!director?.model.virtualServers.length || !(await listModules(boot)).has(name)) return []
@@ -54,7 +59,8 @@ async function listModules({ files }: Boot): Promise<Set<string>> {
 }
 
 /**
- * undefined if the setting has the value of the kernel, now and after a boot.
+ * Finds what restores a sysctl at boot.
+ * Returns undefined if it has the default of the kernel, both at present and after a boot.
  * @param isEarly its module is loaded before the boot applies sysctl.d
  */
 function findSetting(
@@ -102,7 +108,7 @@ function findSetting(
   return { name: swapSeparators(bad.key), ...weaken(conclude(bad.place, obstacle, topics)) }
 }
 
-/** All values that the setting may have after a boot. Scripts run after sysctl.d, but in any order. */
+/** Returns all values that a sysctl may have after a boot. Scripts run after sysctl.d, but in any order. */
 function predict(setting: Sysctl, files: readonly Assignment[], writes: readonly Effect[]): BootValue[] {
   const { key, alias = key, ofInterface, initial } = setting
   const read = (keys: readonly string[], before: BootValue): BootValue[] => {
@@ -191,7 +197,8 @@ async function listArp(roles: Roles, boot: Boot): Promise<Sysctl[]> {
   const served = new Set(roles.targets.map(({ vip }) => vip))
   const vips: string[] = listOwnVips(roles).filter(vip => familyOf(vip) === 4 && served.has(vip))
   const devices = new Set(vips.flatMap(vip => findFacing(vip, [], roles.interfaces)))
-  // The VIP script resets them when it removes the VIP. With the VIP, other values mean that the packet filter does this job.
+  // The VIP script resets these sysctls when it removes the VIP.
+  // If the VIP is present, a value of 0 means that the firewall does this job.
   const isStopped: boolean = vips.every(vip => holdingsOf(vip, roles.interfaces).length === 0)
   const settings: Sysctl[] = []
   for (const device of devices)
@@ -206,7 +213,10 @@ async function listArp(roles: Roles, boot: Boot): Promise<Sysctl[]> {
   return settings
 }
 
-/** A strict rp_filter drops what comes out of a tunnel, and asymmetric traffic of a director. */
+/**
+ * Returns the rp_filter settings that must not become strict.
+ * A strict rp_filter drops what comes out of a tunnel, and asymmetric traffic of a director.
+ */
 async function listFilters(roles: Roles, boot: Boot): Promise<Sysctl[]> {
   const instances = roles.director?.model.instances ?? []
   // For use_vmac, keepalived sets it by itself.

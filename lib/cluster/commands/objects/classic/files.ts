@@ -11,7 +11,7 @@ import { renderClassicIcinga2 } from './icinga2.ts'
 import { renderClassicNagios } from './nagios.ts'
 import { prefixOf } from './plan.ts'
 
-/** The files for Nagios or Icinga 2, and those for NRPE. Each format has a subdirectory of its own. */
+/** Returns the files for Nagios or Icinga 2, and those for NRPE. Each format has a subdirectory of its own. */
 export function renderClassicFiles(format: Format, plan: Plan, given: Site, checks: Checks): GeneratedFile[] {
   const site: Site = addMailContacts(given)
   const name = `${format}/${prefixOf(site)}-checks`

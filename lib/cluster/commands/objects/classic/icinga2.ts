@@ -16,7 +16,7 @@ import {
 import { assign, literal, object, variable } from '../write/icinga2-syntax.ts'
 import { aboutVipHost, listHostGroups, prefixOf, type SharedService, shareServices } from './plan.ts'
 
-/** The objects as apply rules. They use the commands of the package, or the plain ones. */
+/** Renders the objects as apply rules for Icinga 2. They use the commands of the package, or the plain ones. */
 export function renderClassicIcinga2(plan: Plan, site: Site, checks: Checks): string {
   const prefix: string = prefixOf(site)
   const { vips = [], servers = [] } = Object.groupBy(

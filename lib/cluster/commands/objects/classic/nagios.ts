@@ -17,7 +17,10 @@ import {
 import { renderCommand } from '../write/nagios-commands.ts'
 import { aboutVipHost, listHostGroups, prefixOf, type SharedService, shareServices } from './plan.ts'
 
-/** One file with all objects. Its commands have names of their own, so it works with and without those of the package. */
+/**
+ * Renders all Nagios objects as one file.
+ * Its commands have names of their own, so it works with and without those of the package.
+ */
 export function renderClassicNagios(plan: Plan, site: Site, checks: Checks): string {
   const prefix: string = prefixOf(site)
   const { port, timeout } = site.nrpe

@@ -4,10 +4,16 @@ import { Refusal } from '#site/options/refusal.ts'
 import type { Format } from '../files.ts'
 import type { ObjectsOptions } from '../options.ts'
 
-/** Nagios would read the files for NRPE too, and then stop at its next reload. */
+/**
+ * Matches the configuration directories of monitoring systems, which --classic must not write to.
+ * Nagios would read the files for NRPE too, and then stop at its next reload.
+ */
 const configDirectory: RegExp = /^\/etc\/(?:nagios|naemon|icinga)|\/nagios\/etc\b/
 
-/** @throws Refusal */
+/**
+ * Rejects the options that do not go with --classic.
+ * @throws Refusal
+ */
 export function validateClassicOptions(format: Format, { out, main, verify, remove }: ObjectsOptions): void {
   if (!['nagios', 'icinga2', 'nrpe'].includes(format))
     throw new Refusal('--classic is for nagios, icinga2 and nrpe')

@@ -25,12 +25,15 @@ export interface SharedService extends PlanService {
   readonly port: number | undefined
 }
 
-/** The beginning of the names of files, templates and commands. */
+/** Returns the prefix for the names of files, templates and commands. */
 export function prefixOf({ cluster }: Pick<Site, 'cluster'>): string {
   return cluster === defaultCluster ? cluster : `lvs-${cluster}`
 }
 
-/** A VIP has no parents, so that its services notify while the directors are down. The host groups list their members. */
+/**
+ * Reduces a plan to what --classic writes. A VIP gets no parents, so that its services notify while the directors are down.
+ * Hosts get no groups, because the host groups list their members.
+ */
 export function reducePlan(plan: Plan): Plan {
   const { cluster } = plan
   const hosts: PlanHost[] = plan.hosts.map(host => ({
@@ -64,7 +67,10 @@ export function listHostGroups({ hosts, cluster }: Plan): HostGroup[] {
   }))
 }
 
-/** Joins the services that differ only in their host. NRPE has the options of its commands, so they may differ too. */
+/**
+ * Joins the services that differ only in their host.
+ * Those run by NRPE may also differ in their options, which are in the NRPE file.
+ */
 export function shareServices(plan: Plan, site: Site, checks: Checks): SharedService[] {
   // The commands take the address of their host.
   const services = plan.services.map(({ call, ...service }) => ({
@@ -78,7 +84,7 @@ export function shareServices(plan: Plan, site: Site, checks: Checks): SharedSer
   return groupAlike(services, keyOf).map(alike => {
     const [first] = alike
     const group = groupOf.get(first.host)
-    // The next VIP will have other services.
+    // A service that is checked from the monitoring host gets no host group: the next VIP will have other services.
     const isRemote: boolean = first.call !== undefined && first.command === undefined
     return {
       ...first,

@@ -18,9 +18,9 @@ interface Cluster {
 }
 
 /**
- * The cluster in which each check notifies, and runs by NRPE as an ordinary user, who cannot read the firewall.
+ * Adapts the site for --classic: each check notifies, and runs by NRPE as an ordinary user, who cannot read the firewall.
  * @param hosts the values of --host
- * @param family that of this host
+ * @param family the OS family of this host
  * @throws Refusal
  */
 export function toClassicCluster(
@@ -63,8 +63,9 @@ export function toClassicCluster(
 }
 
 /**
- * Each real server has a service of its own, so that of a VIP does not ask them. It only connects if the VIP may not serve the
- * page of the health check: that page is on another port, or needs a query, which may be secret.
+ * Chooses the check of a service on a VIP. It does not query the real servers, because each has a service of its own. It
+ * only opens a connection if the VIP may not serve the page of the health check: that page is on another port, or needs a
+ * query string, which may be secret.
  */
 function chooseRequest(service: VirtualService, port: number, given: SiteService | undefined): SiteService {
   const path: string | undefined = findPath(service.block)

@@ -11,9 +11,9 @@ import { prefixOf } from './plan.ts'
 type Step = readonly [title: string, ...commands: string[]]
 
 /**
- * The numbered steps from the written files to working checks.
+ * Returns the numbered steps from the written files to working checks.
  * @param local the system of the monitoring host
- * @param isNaemon its directory and its commands are unknown
+ * @param isNaemon true for Naemon, whose directory and commands are unknown
  */
 export function describeSteps(
   plan: Plan,

@@ -7,19 +7,22 @@ import { listFiles, listHosts, readText } from './survey.ts'
 import { usualIcingaMain } from './verify-icinga2.ts'
 import { findNagiosMain } from './verify-nagios.ts'
 
-/** Names that the new files must keep, because the user's own objects and the history refer to them. */
+/**
+ * What the files of an earlier run contain.
+ * The new files must keep these names, because the user's own objects and the history refer to them.
+ */
 export interface Earlier {
   /** The hosts in the files of this cluster. */
   readonly hosts: ReadonlySet<string>
   /** How the services in these files reach the agents. undefined without such files. */
   readonly transport?: 'nrpe' | 'ssh'
-  /** The users in the file for sudo of this cluster. */
+  /** The users in the sudoers file of this cluster. */
   readonly sudoUsers?: readonly string[]
   /** Whether the new files must define a command with the name that the packages use, such as `check_vip_ping`. */
   needsCommand(name: string): boolean
 }
 
-/** Where the files go. Without a folder, they are printed. */
+/** Where the files go. Without a directory, they are printed. */
 type OutputPlace = Pick<Publication, 'cluster' | 'format' | 'main'> & { readonly folder: string | undefined }
 
 /** Reads the files of an earlier run, and the configuration around them. It skips files that this user cannot read. */
@@ -42,7 +45,10 @@ export function readEarlier(target: OutputPlace): Earlier {
   return { hosts: new Set(hosts), transport, needsCommand: findNeededCommands(texts, format) }
 }
 
-/** Files that were printed and saved by hand have no header, so this looks for the template of the cluster. */
+/**
+ * Finds the transport that the earlier files of the cluster use.
+ * Files that were printed and saved by hand have no header, so it looks for the host template of the cluster.
+ */
 function findTransport(
   texts: readonly string[],
   cluster: string,
@@ -69,8 +75,9 @@ const syntax = {
 } as const
 
 /**
- * Release 0.1.0 generated the commands with the names that the packages define too. Two definitions would keep the
- * monitoring system from starting. So a name stays if an earlier run defined it or an object uses it, but no other file defines it.
+ * Returns a predicate for the commands that must keep the names of the packages.
+ * Release 0.1.0 generated commands with these names, and two definitions would keep the monitoring system from starting.
+ * So a name stays if an earlier run defined it or an object uses it, but no other file defines it.
  */
 function findNeededCommands(texts: readonly string[], format: keyof typeof syntax): Earlier['needsCommand'] {
   const { definition, use, printed } = syntax[format]
@@ -88,7 +95,7 @@ function findNeededCommands(texts: readonly string[], format: keyof typeof synta
   return name => needed.has(name)
 }
 
-/** The files that the monitoring system reads. Those of Icinga 2 are in the folder of its main file. */
+/** Returns the files that the monitoring system reads. Those of Icinga 2 are in the directory of its main file. */
 function listAround({ format, main }: OutputPlace): string[] {
   if (format === 'icinga2') return listFiles(dirname(main ?? usualIcingaMain), 8)
   const path = main ?? findNagiosMain()

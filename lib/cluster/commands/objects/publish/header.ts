@@ -1,3 +1,8 @@
+/**
+ * Writes and parses the two header lines of a generated file: its cluster, its format, and a checksum that reveals changes
+ * by hand.
+ */
+
 import { createHash } from 'node:crypto'
 import { type Format, formats, type GeneratedFile } from '../files.ts'
 import type { Publication } from './publication.ts'
@@ -7,21 +12,21 @@ interface Header {
   /** undefined in a file that is the same for every cluster. */
   readonly cluster: string | undefined
   readonly format: string
-  /** The path that the file was made for, relative to the folder. */
+  /** The path that the file was made for, relative to the output directory. */
   readonly path: string
   /** False if somebody has changed or cut the file. */
   readonly isIntact: boolean
   readonly isEditable: boolean
 }
 
-/** These two lines mark our files. Files of earlier versions have them too, so their words must not change. */
+/** The two lines that mark a generated file. Files of earlier versions have them too, so their words must not change. */
 const first =
   /^(?:#|\/\/) Made by lvs-checks objects for (?:the cluster (.*)|every cluster) \((nagios|icinga2|nrpe|sudoers|prometheus|grafana)\): (?:change the site file, not this one|(you may edit it))\.$/
 const second = /^(?:#|\/\/) sha256 ([0-9a-f]{64}) (.*)$/
-/** JSON has no comments, so its first key contains both lines. */
+/** Matches the header of a JSON file. JSON has no comments, so its first key contains both lines. */
 const inJson = /^\{ "__generated": \["([^"\n]*)","([^"\n]*)"\],/
 
-/** The text of a file below its header. */
+/** Returns the text of a file with the header before it. */
 export function withHeader(file: GeneratedFile, { cluster, format: usual }: Publication): string {
   const { format = usual } = file
   const { comment } = formats[format]
@@ -50,7 +55,7 @@ export function readHeader(content: string): Header | undefined {
   }
 }
 
-/** `the cluster shop (nagios)` */
+/** Describes what a file was made for, such as `the cluster shop (nagios)`. */
 export function ownerOf(cluster: string | undefined, format: Format | string): string {
   return `${cluster === undefined ? 'every cluster' : `the cluster ${cluster}`} (${format})`
 }

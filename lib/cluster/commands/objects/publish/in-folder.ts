@@ -5,10 +5,10 @@ import { codeOf } from '@lvs/plugin/text'
 import { quotePath, Refusal, refuseAfter } from '#site/options/refusal.ts'
 
 /**
- * Runs a step on a file, through its folder, which is opened first. Root may write in a folder of another user: if that
- * user puts a symbolic link in the way, the step still does not leave the folder (docs/dev/adr/0011).
- * @param path absolute, and without symbolic links in its folders
- * @param step `place` is the file in the opened folder, `folder` the descriptor of that folder
+ * Runs a step on a file through the descriptor of its directory. Root may write in a directory of another user: if that user
+ * puts a symbolic link in the path, the step still does not leave the directory (docs/dev/adr/0011).
+ * @param path absolute, and without symbolic links in its directories
+ * @param step `place` is the file in the opened directory, `folder` the descriptor of that directory
  */
 export function inFolderOf<T>(path: string, step: (place: string, folder: number) => T): T {
   const folder = dirname(path)

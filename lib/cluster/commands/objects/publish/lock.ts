@@ -6,16 +6,16 @@ import type { Deadline } from '@lvs/plugin'
 import { codeOf } from '@lvs/plugin/text'
 import { quotePath, Refusal } from '#site/options/refusal.ts'
 
-/** A name that no other folder of this machine has. */
+/** Returns a name that no other directory of this machine has. */
 export function keyOf(folder: string): string {
   const { dev, ino } = statSync(folder)
   return `lvs-checks-${dev}-${ino}`
 }
 
 /**
- * Waits until no other run writes to a folder, and locks it until the returned function is called. The lock is a socket
- * without a file, which the kernel removes with the process, even after SIGKILL. Runs in other network namespaces do not
- * see it: then commit() still refuses to replace a file that has changed.
+ * Waits until no other run writes to a directory, and locks it until the returned function is called.
+ * The lock is an abstract socket, which the kernel removes with the process, even after SIGKILL.
+ * Runs in other network namespaces do not see it: then commit() still refuses to replace a file that has changed.
  */
 export async function lockFolder(folder: string, deadline: Deadline): Promise<() => void> {
   for (;;) {

@@ -5,9 +5,9 @@ import { listFolder } from './survey.ts'
 import type { FileSwap } from './verification.ts'
 
 /**
- * The text of a nagios.cfg with which Nagios reads the new files: each `cfg_dir` with changes becomes a `cfg_file` line
- * for each file that Nagios would find in it. undefined if Nagios does not read any of the changed files.
- * @param main the path of this nagios.cfg: other paths in it are relative to its folder
+ * Rewrites a nagios.cfg so that Nagios reads the new files: each `cfg_dir` with changes becomes a `cfg_file` line for each
+ * file that Nagios would find in it. Returns undefined if Nagios reads none of the changed files.
+ * @param main the path of this nagios.cfg: other paths in it are relative to its directory
  */
 export function swapFiles(text: string, main: string, swap: FileSwap): string | undefined {
   let isRead = false
@@ -48,15 +48,15 @@ function filesAfter(name: string, path: string, { replaced, removed }: FileSwap)
 }
 
 /**
- * What Nagios reads for a `cfg_dir` (4.4.6, measured): files *.cfg and folders, but none with a leading dot. It follows
- * symbolic links, and a link that leads nowhere is an error, so it stays in the list.
+ * Lists what Nagios reads for a `cfg_dir` (4.4.6, measured): files *.cfg and directories, but none with a leading dot.
+ * Nagios follows symbolic links, and a dangling link is an error, so it stays in the list.
  */
 function listConfig(top: string): { readonly files: string[]; readonly folders: Set<string> } {
   const files: string[] = []
   const folders = new Set<string>()
   const visit = (folder: string) => {
     const real = findRealPath(folder)
-    // A link may lead back to a folder above it.
+    // A link may lead back to a directory above it.
     if (folders.has(real)) return
     folders.add(real)
     for (const { name } of listFolder(folder).filter(each => !each.name.startsWith('.'))) {

@@ -11,7 +11,7 @@ export interface Publication {
   readonly files: readonly GeneratedFile[]
   /** The main configuration file of the monitoring system. Default: the first that exists of the usual ones. */
   readonly main?: string
-  /** Also removes the files for every cluster, unless another cluster has files in the folder. */
+  /** Also removes the files that all clusters share, unless another cluster has files in the directory. */
   readonly removesShared?: boolean
 }
 
@@ -33,11 +33,11 @@ export interface PublishSettings {
 export type Verification = { readonly remarks?: readonly string[] } & (
   | { readonly kind: 'verified'; readonly command: string }
   | { readonly kind: 'unverified'; readonly command: string; readonly reason: string; readonly hint?: Hint }
-  /** No file changes, or something was refused before. */
+  /** No file changes, or something was refused before the verification. */
   | { readonly kind: 'unasked' }
 )
 
-/** What a run has done or would do. Paths are relative to the folder. If something was refused, no file has changed. */
+/** What a run has done or would do. Paths are relative to the output directory. If something was refused, no file has changed. */
 export interface PublishReport {
   readonly written: readonly string[]
   readonly unchanged: readonly string[]

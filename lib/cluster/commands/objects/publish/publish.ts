@@ -85,7 +85,10 @@ async function replace(candidate: Candidate): Promise<PublishReport> {
   }
 }
 
-/** The monitoring system may reject the new files because it still reads those of a run for another folder. */
+/**
+ * Rethrows a refusal, with a hint if copies of the generated files exist.
+ * The monitoring system may reject the new files because it still reads those of a run for another directory.
+ */
 function blameCopies(error: unknown, { copies }: Survey): never {
   if (!(error instanceof Refusal) || error.hint !== undefined || copies.length === 0) throw error
   const hint = [
@@ -95,7 +98,10 @@ function blameCopies(error: unknown, { copies }: Survey): never {
   throw new Refusal(error.message, hint, error.details)
 }
 
-/** A module is loaded only if its monitoring system is asked. The user installs and verifies editable files. */
+/**
+ * Lets the monitoring system verify the new files, and loads only the module for that system.
+ * Editable files are skipped: the user installs and verifies them.
+ */
 async function verify(candidate: Candidate): Promise<Verification> {
   if (candidate.publication.files.some(({ isEditable }) => isEditable)) return { kind: 'unasked' }
   switch (candidate.publication.format) {
@@ -114,7 +120,7 @@ async function verify(candidate: Candidate): Promise<Verification> {
   }
 }
 
-/** The folder without symbolic links. */
+/** Returns the real path of a directory. Throws a Refusal if it is missing or not a directory. */
 function findFolder(folder: string): string {
   const stats = statSync(folder, { throwIfNoEntry: false })
   if (stats === undefined)
@@ -139,7 +145,7 @@ function refusedReport(refused: readonly Refusal[], remarks: readonly string[] =
   return { written: [], unchanged: [], removed: [], refused, remarks, verification: { kind: 'unasked' } }
 }
 
-/** Anything but a refusal or a failed system call is a mistake in this program. */
+/** Turns a refusal or a failed system call into a report. Any other error is a bug and is rethrown. */
 function refuse(error: unknown, { folder }: Publication): PublishReport {
   if (codeOf(error) === '' && !(error instanceof Refusal)) throw error
   return refusedReport([refuseAfter('write to', folder, error)])
@@ -170,7 +176,7 @@ export function stage(changes: readonly Change[]): () => void {
   return discard
 }
 
-/** Makes the folder of a file, with the owner and mode of the folder above it. */
+/** Creates the directory of a file, with the owner and mode of its parent. */
 function makeFolderOf(path: string, made: string[]): void {
   const folder = dirname(path)
   if (existsSync(folder)) return
@@ -195,7 +201,7 @@ function write({ path, text, mode, owner }: Change): void {
   })
 }
 
-/** Only root can give a file away. */
+/** Sets the mode of a file and, as root, its owner. Only root can change the owner. */
 function give(descriptor: number, { uid, gid }: NonNullable<Change['owner']>, mode: number): void {
   if (isRoot) fchownSync(descriptor, uid, gid)
   fchmodSync(descriptor, mode)

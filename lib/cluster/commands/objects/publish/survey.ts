@@ -1,3 +1,5 @@
+/** Compares the output directory with the generated files, to find what must be written, removed or refused. */
+
 import { type BigIntStats, type Dirent, existsSync, lstatSync, readdirSync } from 'node:fs'
 import { dirname, extname, join, relative } from 'node:path'
 import { fix, unique } from '@lvs/checks/core'
@@ -26,14 +28,14 @@ export interface Change extends Destination {
 
 const sizeLimit = 64 * 1024 * 1024
 
-/** What a run has to do in a folder. */
+/** What a run has to do in the output directory. */
 export interface Survey {
   readonly changes: readonly Change[]
-  /** Paths relative to the folder. */
+  /** The files that are up to date, relative to the directory. */
   readonly unchanged: readonly string[]
   /** Files of an earlier run that this one does not make. */
   readonly removals: readonly Destination[]
-  /** Files that were made for another place: somebody keeps them, or a run for a folder below this one has made them. */
+  /** Generated files that were made for another path: somebody keeps them as copies, or a run for a subdirectory has made them. */
   readonly copies: readonly string[]
   /** Temporary files of a run that was killed. */
   readonly leftovers: readonly string[]
@@ -42,7 +44,7 @@ export interface Survey {
 }
 
 /**
- * Compares a folder with the files that belong in it.
+ * Compares a directory with the files that belong in it.
  * @param folder absolute, without symbolic links
  */
 export function survey(publication: Publication, settings: PublishSettings, folder: string): Survey {
@@ -87,7 +89,10 @@ function compare(
   return { path, stamp, text, mode, owner: { uid: Number(stats.uid), gid: Number(stats.gid) } }
 }
 
-/** A run only replaces files that lvs-checks objects has made in this place for the same cluster and format. */
+/**
+ * Throws a Refusal unless lvs-checks objects has made the file at this path, for the same cluster and format.
+ * A run replaces no other file.
+ */
 function refuseForeign(
   old: string,
   file: GeneratedFile,
@@ -119,7 +124,10 @@ function refuseForeign(
   ])
 }
 
-/** Often, a first run without a site file has made the file for the cluster `lvs`. */
+/**
+ * Builds the refusal for a file of another cluster with the same hosts.
+ * Often, a first run without a site file has made it for the cluster `lvs`.
+ */
 function refuseRenamed(name: string, old: string, cluster: string): Refusal {
   return new Refusal(`${name} was made for the cluster ${old}, which has the same hosts as ${cluster}`, [
     fix(`Remove this file, or use the same name: cluster: ${old}`),
@@ -175,7 +183,7 @@ export function listHosts(text: string, format: Format): string[] {
   return [name, /VIP \S+(?= of )/g].flatMap(pattern => [...text.matchAll(pattern)].map(([match]) => match))
 }
 
-/** Generated files are at most two folders deep: `zones.d/ZONE/FILE`. */
+/** Lists the files in a directory. By default it goes two levels deep, as generated files do: `zones.d/ZONE/FILE`. */
 export function listFiles(folder: string, depth = 2): string[] {
   return listFolder(folder).flatMap(entry => {
     const path = join(folder, entry.name)
@@ -184,7 +192,7 @@ export function listFiles(folder: string, depth = 2): string[] {
   })
 }
 
-/** Empty if this user cannot read the folder. Then this user has written no files there either. */
+/** Lists a directory, or nothing if this user cannot read it. Then this user has written no files there either. */
 export function listFolder(folder: string): Dirent[] {
   try {
     return readdirSync(folder, { withFileTypes: true })
@@ -193,7 +201,7 @@ export function listFolder(folder: string): Dirent[] {
   }
 }
 
-/** Empty if this user cannot read the file. */
+/** Reads a file, or returns an empty string if this user cannot. */
 export function readText(path: string, limit = sizeLimit): string {
   const content = readFile(path, limit)
   return content.ok ? content.value.toString() : ''

@@ -3,10 +3,16 @@ import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { keyOf } from './lock.ts'
 
-/** No monitoring system reads names like these. If a run was killed, the next one finds its files by them. */
+/**
+ * The endings of temporary files. No monitoring system reads such names.
+ * If a run was killed, the next one finds its files by them.
+ */
 const endings = { new: '.lvs-checks-new', old: '.lvs-checks-old' }
 
-/** Where a new file waits until it is verified, or an old one until all new ones are in place. */
+/**
+ * Returns the temporary path beside a file: for the new file until it is verified, or for the old one until all new ones are
+ * in place.
+ */
 export function besideOf(path: string, kind: keyof typeof endings): string {
   return join(dirname(path), `.${basename(path)}${endings[kind]}`)
 }
@@ -15,13 +21,13 @@ export function isTemporary(path: string): boolean {
   return basename(path).startsWith('.') && Object.values(endings).some(ending => path.endsWith(ending))
 }
 
-/** Replaces the paths of new files that wait by those that they will have. */
+/** Replaces the temporary paths of new files in a text by their final paths. */
 export function nameFinalPaths(text: string): string {
   return text.replace(/\.([^/\s'"]+)\.lvs-checks-new/g, '$1')
 }
 
 /**
- * Makes a folder for the verification of new files.
+ * Creates a temporary directory for the verification of new files.
  * @param group may enter it: a monitoring system that root starts verifies as its own user
  */
 export function makeScratch(folder: string, group?: number): string {
@@ -33,7 +39,7 @@ export function makeScratch(folder: string, group?: number): string {
   return path
 }
 
-/** Removes what makeScratch() has made for a folder, in this run and in those that were killed. */
+/** Removes what makeScratch() has made for an output directory, in this run and in those that were killed. */
 export function removeScratch(folder: string): void {
   try {
     for (const name of readdirSync(tmpdir()))

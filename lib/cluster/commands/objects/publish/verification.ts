@@ -7,12 +7,12 @@ import type { Publication, PublishSettings } from './publication.ts'
 import type { Survey } from './survey.ts'
 import { besideOf, nameFinalPaths } from './temporary-files.ts'
 
-/** New files that wait beside their places. */
+/** The new files, written under temporary names and ready to be verified. */
 export interface Candidate {
   readonly publication: Publication
   readonly settings: PublishSettings
   readonly survey: Survey
-  /** The folder of the publication, absolute and without symbolic links. */
+  /** The directory of the publication, absolute and without symbolic links. */
   readonly folder: string
   readonly deadline: Deadline
 }
@@ -63,7 +63,7 @@ export async function ask(
   throw new Refusal(`the new files cannot be verified: ${outcome.text}`, outcome.hint)
 }
 
-/** What a program reports, from the first line that matches on, with the final paths of the new files. */
+/** Returns up to 12 lines of a program's output, from the first that matches `start`, with the final paths of the new files. */
 export function linesFrom(text: string, start = /./): string[] {
   const lines = text.split('\n').filter(line => line.trim() !== '')
   const first = lines.findIndex(line => start.test(line))

@@ -35,8 +35,8 @@ const isRoot = process.getuid?.() === 0
 const dumpLimit = 256 * 1024 * 1024
 
 /**
- * Lets `icinga2 daemon -C` read the configuration as it will be. It reads its certificates and the objects of its API
- * in their places, and writes its reports to a folder of this run.
+ * Lets `icinga2 daemon -C` read the configuration as it will be. It reads its certificates and the objects of its API in
+ * their usual places, and writes its reports to a temporary directory.
  */
 export async function verifyIcinga2(candidate: Candidate): Promise<Verification> {
   const { publication, settings, survey, folder, deadline } = candidate
@@ -101,7 +101,7 @@ function findMain(main: string): string {
   }
 }
 
-/** Makes the scratch folder, and in it the folder `cache`, where only the user of Icinga can write. */
+/** Creates the scratch directory, and in it the directory `cache`, where only the user of Icinga can write. */
 async function makeScratchDirectory(
   { folder, deadline }: Candidate,
   program: string,
@@ -123,7 +123,10 @@ async function makeScratchDirectory(
   return scratch
 }
 
-/** Icinga changes to its own user, which only root can do. For anybody else it keeps the user who runs it. */
+/**
+ * Returns the arguments that keep Icinga running as the current user, unless that is root.
+ * Icinga changes to its own user, which only root can do.
+ */
 async function ownAccount(deadline: Deadline): Promise<string[]> {
   if (isRoot) return []
   const group = (await ask('id', ['-gn'], deadline)).stdout.trim()
@@ -131,9 +134,9 @@ async function ownAccount(deadline: Deadline): Promise<string[]> {
 }
 
 /**
- * Makes a folder that looks like a configuration folder after the change. It consists of symbolic links, so that no
- * secret is copied and Icinga reads each file with its usual permissions.
- * @param from the configuration folder, absolute and without symbolic links
+ * Builds a directory that looks like the configuration directory after the change.
+ * It consists of symbolic links, so that no secret is copied and Icinga reads each file with its usual permissions.
+ * @param from the configuration directory, absolute and without symbolic links
  */
 function linkConfig(from: string, to: string, { replaced, removed }: FileSwap): void {
   const placeOf = (path: string) => join(to, relative(from, path))
@@ -154,14 +157,17 @@ function linkConfig(from: string, to: string, { replaced, removed }: FileSwap): 
   for (const [path, file] of replaced) symlinkSync(file, placeOf(path))
 }
 
-/** A link within the configuration folder leads to the new state, any other to where it leads now. */
+/**
+ * Returns the target for the copy of a link.
+ * A link within the configuration directory leads to the new state; any other keeps its target.
+ */
 function targetOf(link: string, from: string, placeOf: (path: string) => string): string {
   if (statSync(link, { throwIfNoEntry: false }) === undefined) return readlinkSync(link)
   const target = realpathSync(link)
   return isBelow(target, from) ? placeOf(target) : target
 }
 
-/** True for a path in the folder, and for the folder itself. */
+/** True for a path in the directory, and for the directory itself. */
 function isBelow(path: string, folder: string): boolean {
   return path === folder || path.startsWith(`${folder}/`)
 }

@@ -98,7 +98,10 @@ export async function verifyNagios(candidate: Candidate): Promise<Verification> 
   )
 }
 
-/** Nagios does not start without a service. Its packages have a sample file with the services of this host. */
+/**
+ * Builds the refusal for a removal that leaves no service, without which Nagios does not start.
+ * Its packages have a sample file with the services of this host.
+ */
 function refuseEmpty(report: string, text: string, main: string, { survey, folder }: Candidate): Refusal {
   const sample: string = resolve(dirname(main), 'objects/localhost.cfg')
   // Another host might have the same name, and the sample needs the templates beside it.
@@ -116,7 +119,10 @@ function refuseEmpty(report: string, text: string, main: string, { survey, folde
   ])
 }
 
-/** Nagios keeps the memory of the services that notify. Only its sample file turns that on. */
+/**
+ * Advises retain_state_information if it is off.
+ * The services that notify need their previous output, and only the sample file of Nagios turns the setting on.
+ */
 function adviseRetention(text: string, main: string, { files }: Publication): string[] {
   const hasMemory: boolean = files.some(each => each.text.includes('--previous '))
   if (!hasMemory || Number(readVariable(text, 'retain_state_information')) > 0) return []
@@ -126,7 +132,10 @@ function adviseRetention(text: string, main: string, { files }: Publication): st
   ]
 }
 
-/** The sample command of Nagios mails only the first line, which often has no room for the fix. */
+/**
+ * Advises adding $LONGSERVICEOUTPUT$ to the e-mail command.
+ * The sample command of Nagios sends only the first line, which is often too short for the fix.
+ */
 function adviseLongMails(text: string, main: string, { files }: Publication): string[] {
   if (files.some(each => each.text.includes('$CONTACTEMAIL$'))) return []
   const isShort = (line: string): boolean =>
@@ -143,7 +152,10 @@ function adviseLongMails(text: string, main: string, { files }: Publication): st
   ]
 }
 
-/** Red Hat's nagios.cfg includes no folder. A folder elsewhere is probably not meant for this Nagios. */
+/**
+ * Advises a cfg_dir line, because Red Hat's nagios.cfg includes no directory.
+ * It gives no advice for a directory elsewhere, which is probably not meant for this Nagios.
+ */
 function adviseInclude(main: string, folder: string): Hint | undefined {
   if (!folder.startsWith(`${realpathSync(dirname(main))}/`)) return undefined
   // The output cannot contain the character for a redirection.

@@ -3,7 +3,7 @@
 import type { Option } from '@lvs/plugin'
 import { type Call, type Called, modeOf, optionOf, type Value, writeOption } from '#site/options/call.ts'
 
-/** The call as custom variables for the CheckCommand that icinga2-commands.ts generates. */
+/** Converts a call into custom variables for the CheckCommand that icinga2-commands.ts generates. */
 export function icingaVariables(call: Call, check: Called): Record<string, Value> {
   const mode = modeOf(check, call.mode)
   return Object.fromEntries(
@@ -34,7 +34,7 @@ export function icingaVariable(check: Called, mode: string | undefined, option: 
   return `${icingaCommandName(check, mode)}_${option.replaceAll('-', '_').toLowerCase()}`
 }
 
-/** An option that works with and without a value has a second variable for the value: `vip_service_ssl_version`. */
+/** Returns the second variable of an option whose value is optional, which holds the value: `vip_service_ssl_version`. */
 export function icingaValueVariable(variable: string, option: Option): string {
   const word = 'kind' in option ? /^\w+/.exec(option.kind.placeholder)?.[0] : undefined
   return `${variable}_${(word ?? 'value').toLowerCase()}`
@@ -46,8 +46,8 @@ export function nagiosCommandName(check: Called, mode?: string): string {
 }
 
 /**
- * The name of a command beside generated objects: packages install the others, perhaps of another version, and two
- * commands with the same name would keep Nagios and Icinga 2 from starting.
+ * Returns the name of a command beside generated objects. It has a prefix, because packages install the plain names, perhaps
+ * of another version, and two commands with the same name would keep Nagios and Icinga 2 from starting.
  */
 export function ownCommandName(name: string): string {
   return `lvs-${name}`

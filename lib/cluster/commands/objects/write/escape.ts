@@ -1,9 +1,9 @@
-import { quote, quoteWord, quoteWords } from '@lvs/plugin/text'
-
 /**
  * How words and texts must be written so that Nagios, Icinga 2 and NRPE read them as they are. If a format cannot contain
  * a text at all, the function throws a RangeError.
  */
+
+import { quote, quoteWord, quoteWords } from '@lvs/plugin/text'
 
 /** Line breaks, NUL and all other control characters except the tab. */
 const control = /[\0-\x08\x0a-\x1f\x7f]/
@@ -17,14 +17,14 @@ export function nagiosArgument(word: string): string {
   return macroFree(quoteWord(word)).replace(/[!;]/g, character => `\\${character}`)
 }
 
-/** A text in which Nagios, Icinga 2 and NRPE find no macros. */
+/** Escapes `$`, so that Nagios, Icinga 2 and NRPE find no macros in the text. */
 export function macroFree(text: string): string {
   return text.replaceAll('$', '$$$$')
 }
 
 /**
- * The value of a directive in a Nagios object. A semicolon would start a comment, and a backslash at the end would join
- * the next line.
+ * Escapes the value of a directive in a Nagios object.
+ * A semicolon would start a comment, and a backslash at the end would join the next line.
  */
 export function nagiosText(text: string): string {
   refuseControl(text, quote(text))

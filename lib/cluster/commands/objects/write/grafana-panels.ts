@@ -3,7 +3,7 @@
 export interface Panel {
   readonly type: 'row' | 'stat' | 'state-timeline' | 'table' | 'timeseries'
   readonly title: string
-  /** The page is 24 wide. */
+  /** The size in grid units. The page is 24 wide. */
   readonly size: readonly [width: number, height: number]
   readonly [key: string]: unknown
 }
@@ -22,7 +22,7 @@ interface ValueFormat {
   readonly unit?: string
   readonly decimals?: number
   readonly meanings?: Meanings
-  /** The colour of the lowest values, then each limit with the colour from there on. */
+  /** The colour of the lowest values, then each threshold with the colour from there on. */
   readonly colours?: readonly [string, ...(readonly [from: number, colour: string])[]]
 }
 
@@ -35,7 +35,10 @@ export function row(title: string): Panel {
   return { type: 'row', title, size: [24, 1], collapsed: false, panels: [] }
 }
 
-/** @param textMode `name` shows the legend instead of the value */
+/**
+ * Returns a stat panel.
+ * @param textMode `name` shows the legend instead of the value
+ */
 export function tile(
   subject: Subject,
   queries: Queries,
@@ -73,7 +76,10 @@ export function timeline(subject: Subject, queries: Queries, meanings: Meanings)
   }
 }
 
-/** @param step seconds in which the values change at least once. Shorter steps would give rates of 0. */
+/**
+ * Returns a time series panel.
+ * @param step seconds in which the values change at least once. Shorter steps would give rates of 0
+ */
 export function chart(subject: Subject, queries: Queries, unit: string, step: number): Panel {
   const custom = { drawStyle: 'line', lineWidth: 2, fillOpacity: 8, showPoints: 'never' }
   return {

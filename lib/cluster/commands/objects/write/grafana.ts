@@ -1,3 +1,5 @@
+/** Generates the Grafana dashboard for the metrics of `lvs-checks status --output prometheus`. */
+
 import { crc32 } from 'node:zlib'
 import { roleNumbers } from '#report/metrics/families.ts'
 import type { Site } from '#site/file/site.ts'
@@ -27,25 +29,25 @@ const roles: Meanings = {
   [roleNumbers.MASTER]: ['MASTER', 'green'],
   [roleNumbers.FAULT]: ['FAULT', 'orange'],
 }
-/** The value of what is neither OK nor an alarm. */
+/** The value for a state that is neither OK nor an alarm. */
 const remark = -1
-/** A chart with more lines is unreadable. */
+/** The maximum number of lines in a chart. With more, it is unreadable. */
 const maxLines = 20
 const withoutCounters = 'No counters: the agents need version 0.10.0, and sudo for ipvsadm'
 
 const ofCluster = (name: string, more = ''): string => `${name}{cluster="$cluster"${more}}`
 const ofServices = (name: string): string => ofCluster(name, ', service=~"$service"')
-/** A standby has copies of the connections. */
+/** Selects a metric only on the active director, because a standby has copies of the connections. */
 const onActive = (name: string): string =>
   `${ofServices(name)} unless on (host, service) ${ofServices('lvs_virtual_server_active')} == 0`
-/** Two hosts may collect the same cluster, so a sum must count each director once. */
+/** Sums a metric over the directors. It counts each director once, because two hosts may collect the same cluster. */
 const sumOfDirectors = (labels: string, expr: string): string =>
   `sum by (${labels}) (max by (host, ${labels}) (${expr}))`
 const rateOf = (labels: string, name: string): string =>
   sumOfDirectors(labels, `rate(${ofServices(name)}[$__rate_interval])`)
 const age = `time() - max(${ofCluster('lvs_cluster_last_run_timestamp_seconds')})`
 
-/** The dashboard opens with the cluster of this site file, but it can show each one that Prometheus has. */
+/** Returns the dashboard. It opens with the cluster of this site file, but can show each one that Prometheus has. */
 export function renderGrafanaFiles(site: Site): GeneratedFile[] {
   const { cluster } = site
   const pace = findPace(site)
@@ -97,7 +99,7 @@ function listVariables(cluster: string): object[] {
 }
 
 function listOverview({ oldest }: Pace): Panel[] {
-  // node_exporter keeps serving the last file, which must not look like good news.
+  // node_exporter keeps serving the last file, which must not look like a current OK result.
   const fresh = (expr: string): string => `(${expr}) and on () (${age} <= ${oldest})`
   const orElse = (expr: string, label: string, text: string, value: string): string =>
     `(${expr}) or on () label_replace(${value}, "${label}", "${text}", "", "")`

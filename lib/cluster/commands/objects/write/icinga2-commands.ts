@@ -20,8 +20,9 @@ const unused = ['output', 'version', 'help', 'agent']
 const serveTemplate = 'lvs_serve'
 
 /**
- * An Icinga 2 CheckCommand for each mode of each check. Every option is an argument with a custom variable, which is named
- * after the command. They need Icinga 2.13, and `include <plugins>` before them, as in Debian's icinga2.conf.
+ * Renders an Icinga 2 CheckCommand for each mode of each check.
+ * Every option is an argument with a custom variable, which is named after the command.
+ * They need Icinga 2.13, and `include <plugins>` before them, as in Debian's icinga2.conf.
  * @param nameOf changes the usual name of a command, but not those of its variables
  */
 export function renderIcingaCommands(checks: readonly Check[], nameOf = (name: string) => name): string {
@@ -45,7 +46,10 @@ export function renderSomeIcingaCommands(
   )
 }
 
-/** The same commands and variables in the style of Icinga's template library. They always start the plugin. */
+/**
+ * Renders the commands and variables of `renderIcingaCommands` in the style of Icinga's template library.
+ * They always start the plugin.
+ */
 export function renderPlainIcingaCommands(checks: readonly Check[]): string {
   const commands = checks.flatMap(check => check.modes.map(mode => renderCommand(check, mode)))
   return `// Icinga skips this file if the package has defined the same commands.\n${unlessPackaged(`\n${commands.join('\n')}`)}`
@@ -55,7 +59,10 @@ function unlessPackaged(commands: string): string {
   return `if (!get_templates(CheckCommand).any(each => each.name == ${icingaString(serveTemplate)})) {\n${commands}}\n`
 }
 
-/** @param nameOf gives the names of the command and of the template for `lvs-checks serve`. Without it, the command is plain. */
+/**
+ * Renders the CheckCommand of one mode.
+ * @param nameOf gives the names of the command and of the template for `lvs-checks serve`. Without it, the command is plain
+ */
 function renderCommand(check: Check, mode: AnyMode, nameOf?: (name: string) => string): string {
   const name: string = icingaCommandName(check, mode.flag)
   const flags: string[] = modeWordsOf(check, mode).map(icingaString)
@@ -63,7 +70,7 @@ function renderCommand(check: Check, mode: AnyMode, nameOf?: (name: string) => s
   const table: Table = { ...mode.options, ...commonOptionsBeside([mode]) }
   const options = Object.entries(table).filter(([name]) => !unused.includes(name))
   const variableOf = (name: string): string => icingaVariable(check, mode.flag, name)
-  // Only these checks look at the address of their host. The others look at the machine that they run on.
+  // Only these checks use the address of their host. The others examine the machine that they run on.
   const address = check.name.startsWith('check_vip_') ? addressOption(mode.options) : undefined
   const forServe: string[] = [
     '',
@@ -114,7 +121,10 @@ function renderArgument(name: string, option: Option, variable: string): string[
   ]
 }
 
-/** The same for ifw-api, which accepts no functions. `lvs-checks serve` ignores `--ssl` if it gets `--ssl=` too. */
+/**
+ * Renders an option as an argument for ifw-api, which accepts no functions.
+ * `lvs-checks serve` ignores `--ssl` if it gets `--ssl=` too.
+ */
 function renderApiArgument(name: string, option: Option, variable: string): string[] {
   const line = (key: string, value: string) => `    ${icingaString(key)} = ${value}`
   if (option.type === 'single' || option.type === 'many') return [line(`--${name}`, macro(variable))]
@@ -138,8 +148,9 @@ function describe(name: string, option: Option): string {
 }
 
 /**
- * A template for the CheckCommands. It chooses before each check: ifw-api while `lvs-checks serve` makes its offer, otherwise
- * the plugin. A master always resolves the macros as for the plugin, so each agent chooses for itself.
+ * Renders the template for the CheckCommands.
+ * Before each check, it chooses ifw-api if `lvs-checks serve` has published its offer file, and otherwise the plugin.
+ * A master always resolves the macros as for the plugin, so each agent chooses for itself.
  */
 function renderServeTemplate(name: string): string {
   return `// While \`lvs-checks serve\` runs on this host, Icinga 2.14 and later start no process for these checks.

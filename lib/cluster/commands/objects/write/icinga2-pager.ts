@@ -1,3 +1,8 @@
+/**
+ * Renders the Icinga 2 configuration of the services that send the notifications of a cluster.
+ * A question (clients or redundancy) is a group of such services.
+ */
+
 import { namesOf } from '#core/lists.ts'
 import type { Site } from '#site/file/site.ts'
 import { listAgentHosts } from '#site/plan/agent-system.ts'
@@ -5,7 +10,7 @@ import type { Plan, PlanQuestion, PlanReminder, PlanService } from '#site/plan/p
 import { memoryLabel, receiptLabel } from '#wire/memory.ts'
 import { assign, literal, object } from './icinga2-syntax.ts'
 
-/** The value of `--previous`. Icinga computes it before each check. */
+/** Renders the variable for `--previous`. Icinga computes it before each check. */
 export function renderPrevious({ services }: PlanQuestion): string[] {
   const [{ host = '' } = {}] = services
   return [
@@ -35,7 +40,7 @@ export function renderPrevious({ services }: PlanQuestion): string[] {
   ]
 }
 
-/** The value of `--downtimes`. A satellite may not know a host of another zone. */
+/** Renders the variable for `--downtimes`. It skips unknown hosts, because a satellite may not know a host of another zone. */
 export function renderDowntimes(plan: Plan, command: 'lvs_cluster' | 'lvs_failover'): string[] {
   return [
     `vars.${command}_downtimes = {{`,
@@ -46,7 +51,10 @@ export function renderDowntimes(plan: Plan, command: 'lvs_cluster' | 'lvs_failov
   ]
 }
 
-/** The rule that Debian installs uses the same contacts and hours for all services of a host. */
+/**
+ * True if a question has its own contacts or hours, and so needs its own notifications.
+ * The rule that Debian installs uses the same ones for all services of a host.
+ */
 export function hasOwnNotifications({ questions }: Plan): boolean {
   return questions.some(({ contacts, period }) => contacts !== undefined || period !== undefined)
 }
@@ -69,7 +77,7 @@ export function renderNotifications(plan: Plan, site: Site): string[] {
       ...(period === undefined ? [] : [assign('period', period)]),
       ...more,
     ])
-  // If it cannot tell, another service notifies about the reason.
+  // UNKNOWN sends no notification, because another service notifies about the reason.
   const remind = (service: PlanReminder): string =>
     render(service, service, [`interval = ${service.repeat}s`, 'states = [ OK, Warning, Critical ]'])
   return [
@@ -78,7 +86,10 @@ export function renderNotifications(plan: Plan, site: Site): string[] {
   ]
 }
 
-/** The user's own rules notify. Icinga imports a default template before their lines, so an interval of their own stays. */
+/**
+ * Renders a default template that sets the interval of a reminder, for the user's own notification rules.
+ * Icinga imports a default template before their lines, so an interval of their own stays.
+ */
 export function renderRepeat({ host, name, repeat }: PlanReminder, { cluster }: Site): string {
   return `template Notification ${literal(`lvs-${cluster}-reminder`)} default {
   // Only an apply rule has this variable. The notification itself has no names yet.

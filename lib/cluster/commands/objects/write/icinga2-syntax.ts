@@ -15,7 +15,7 @@ export function literal(value: Value): string {
   return typeof value === 'object' ? `[ ${value.map(icingaString).join(', ')} ]` : String(value)
 }
 
-/** A custom variable. Icinga looks for macros in its text. */
+/** Assigns a custom variable. It escapes `$`, because Icinga looks for macros in the text. */
 export function variable(key: string, value: Value): string {
   if (typeof value === 'string') return assign(`vars.${key}`, macroFree(value))
   return assign(`vars.${key}`, typeof value === 'object' ? value.map(macroFree) : value)

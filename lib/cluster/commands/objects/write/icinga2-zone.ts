@@ -1,4 +1,7 @@
-/** What the services that notify need if the two nodes of a zone run them in turns. Such nodes share no store. */
+/**
+ * Icinga 2 code for the services that notify, if the two nodes of a zone run them in turns.
+ * Such nodes share no state directory.
+ */
 
 import type { Site } from '#site/file/site.ts'
 import type { PlanService } from '#site/plan/plan.ts'
@@ -9,7 +12,10 @@ import { literal } from './icinga2-syntax.ts'
 const hasTwoNodes: string =
   'get_objects(Zone).any(each => len(each.endpoints) > 1 && NodeName in each.endpoints)'
 
-/** With two nodes, the memory stays in the output. Icinga's own mail command then gets the other lines. */
+/**
+ * Renders the variables for `--memory`.
+ * With two nodes, the notification state stays in the output, and Icinga's own e-mail command gets only the other lines.
+ */
 export function renderMemory({ notify, cluster }: Site): string[] {
   const ofZones: string[] = [
     'vars.lvs_cluster_memory = {{',
@@ -36,7 +42,10 @@ export function renderHandover({ host, name }: PlanService): string[] {
   ]
 }
 
-/** A function of Icinga: whether this service must wait for results of the other node. `loaded` is the start of this node. */
+/**
+ * The source of an Icinga function that is true if a service must wait for results of the other node.
+ * `loaded` is the start of this node.
+ */
 export const isBehindFunction: string = `function(service, loaded) {
       var last = service.last_check_result
       if (!service.vars.lvs_cluster_previous || !last || last.execution_start > loaded) { return false }

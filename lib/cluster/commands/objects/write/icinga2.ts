@@ -20,7 +20,10 @@ import { listMailContacts } from './mail-contacts.ts'
 import { splitAddress } from './nagios-commands.ts'
 import { chooseCalls } from './relay.ts'
 
-/** The objects of a cluster for Icinga 2.12 and later: in older versions, a VIP would keep quiet if one director is down. */
+/**
+ * Renders the objects of a cluster for Icinga 2.12 and later.
+ * In older versions, a VIP would not notify if one director is down.
+ */
 export function renderIcinga2(plan: Plan, site: Site, checks: Checks): string {
   const hosts = plan.hosts.filter(({ exists }) => !exists)
   const byHost = Map.groupBy(plan.services, ({ host }) => host)
@@ -43,7 +46,7 @@ export function renderIcinga2(plan: Plan, site: Site, checks: Checks): string {
   ].join('\n')
 }
 
-/** Their host is always up, so nothing suppresses the alarms of these services. */
+/** Renders the services for the whole cluster. Their host is always up, so nothing suppresses their alarms. */
 function renderWhole(whole: PlanService, plan: Plan, site: Site, checks: Checks): string[] {
   const { cluster } = site
   const withoutRule = hasOwnNotifications(plan) ? ['vars.notification = null'] : []
@@ -60,7 +63,7 @@ function renderWhole(whole: PlanService, plan: Plan, site: Site, checks: Checks)
       renderService(service, site, checks, [
         'enable_notifications = true',
         ...withoutRule,
-        // On an overloaded host, each killed check would send a mail. Only Clients should report that.
+        // On an overloaded host, each killed check would send a notification. Only the service Clients should report that.
         ...(service === plan.questions[0]?.services[0] ? [] : ['check_timeout = 10m']),
         ...renderPrevious(question),
         ...renderMemory(site),
@@ -174,7 +177,10 @@ export function renderHost(host: PlanHost, prefix: string, command: string): str
   ])
 }
 
-/** @param service its call is that of the monitoring host; without one, check_nrpe asks the agent */
+/**
+ * Renders a service.
+ * @param service its call is that of the monitoring host; without one, check_nrpe queries the agent
+ */
 function renderService(
   service: PlanService,
   { cluster, nrpe }: Site,
@@ -203,7 +209,10 @@ export function renderNotes({ notes, notesUrl }: PlanService): string[] {
   ]
 }
 
-/** @param nameOf changes the usual name of a command */
+/**
+ * Renders check_command and the variables of a call.
+ * @param nameOf changes the usual name of a command
+ */
 export function renderCall(call: Call, checks: Checks, nameOf = ownCommandName): string[] {
   const name: string = nameOf(icingaCommandName(checkOf(call, checks), call.mode))
   return [assign('check_command', name), ...renderVariables(call, checks)]
@@ -231,12 +240,18 @@ export function renderAgentCall(command: string | undefined, { port, timeout }: 
   ]
 }
 
-/** In 2.12 and 2.13, one parent that is up is enough. From 2.14 on, that needs a redundancy group. */
+/**
+ * An Icinga expression that is true from version 2.14.
+ * In 2.12 and 2.13, one parent that is up is enough; later versions need a redundancy group for that.
+ */
 const needsGroup = 'regex("^[rv]?(2\\\\.(1[4-9]|[2-9][0-9])|[3-9])", ApplicationVersion)'
 
-/** While all directors are down, nobody is notified about a host behind them and its services. */
+/**
+ * Renders the dependencies of a host on the directors.
+ * While all of them are down, nobody is notified about the host and its services.
+ */
 export function renderParents({ name, parents }: PlanHost, services: readonly PlanService[]): string[] {
-  // A service that the monitoring host checks may be certain before its host is.
+  // A service that the monitoring host checks may reach its hard state before its host does.
   const remote = services.filter(({ call, command }) => call !== undefined && command === undefined)
   const children = [[], ...remote.map(service => [assign('child_service_name', service.name)])]
   return parents.flatMap(parent =>
@@ -255,7 +270,10 @@ export function renderParents({ name, parents }: PlanHost, services: readonly Pl
   )
 }
 
-/** A child may reach its hard state before its parent does. */
+/**
+ * The lines with which a dependency suppresses notifications.
+ * They also apply in a soft state, because a child may reach its hard state before its parent does.
+ */
 export const quiet = ['ignore_soft_states = false', 'disable_notifications = true']
 
 /** While the agent of a host does not answer, the services that need it are neither checked nor notified. */

@@ -12,7 +12,7 @@ export function listMailContacts({ cluster, contacts }: Site): MailContact[] {
   return unique(contacts?.mail).map(address => ({ name: `lvs-${cluster}-${address}`, address }))
 }
 
-/** The site in which these contacts are among the users. */
+/** Returns the site with the contacts of `contacts.mail` added to its users. */
 export function addMailContacts(site: Site): Site {
   const { contacts } = site
   if (contacts === undefined) return site

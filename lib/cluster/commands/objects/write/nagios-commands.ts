@@ -5,8 +5,8 @@ import { describeCommand } from './command-comment.ts'
 import { nagiosCommandName } from './command-names.ts'
 
 /**
- * A Nagios command for each mode of each check. `$USER1$` is the folder of the plugins (resource.cfg), and `$ARG1$` takes
- * more options.
+ * Renders a Nagios command for each mode of each check.
+ * `$USER1$` is the directory of the plugins (resource.cfg), and `$ARG1$` takes more options.
  * @param nameOf changes the usual name of a command
  */
 export function renderNagiosCommands(checks: readonly Check[], nameOf = (name: string) => name): string {

@@ -46,8 +46,9 @@ export function renderNagios(plan: Plan, site: Site, checks: Checks): string {
 }
 
 /**
- * Their host is always up, so nothing suppresses the alarms of these services. A host without a check would stay PENDING.
- * The command is not in the shared file, because an older version may write that file for another cluster.
+ * Renders the services for the whole cluster. Their host is always up, so nothing suppresses their alarms.
+ * It has a check, because a host without one would stay PENDING.
+ * That command is not in the shared file, because an older version may write that file for another cluster.
  */
 function renderWhole(service: PlanService, plan: Plan, site: Site, checks: Checks): string[] {
   const { cluster } = site
@@ -78,7 +79,7 @@ function renderWhole(service: PlanService, plan: Plan, site: Site, checks: Check
     define('host', host),
     define('hostgroup', group),
     ...render(service, { notifications_enabled: 0 }, [downtimes]),
-    // A silent director has an alarm of its own.
+    // A director that does not respond has an alarm of its own.
     ...render(plan.configuration, { notification_options: 'w,c,r' }, []),
     ...render(plan.standby, {}, [downtimes]),
     ...render(plan.failover, { notification_options: 'w,r' }, [downtimes]),
@@ -87,7 +88,7 @@ function renderWhole(service: PlanService, plan: Plan, site: Site, checks: Check
   ]
 }
 
-/** If it cannot tell, another service notifies about the reason. */
+/** Renders a service that repeats its notification. UNKNOWN sends none, because another service notifies about the reason. */
 function renderReminder(service: PlanReminder, site: Site, checks: Checks): string {
   return renderService(service, site, checks, {
     ...listNotifying(service, site),
@@ -97,8 +98,9 @@ function renderReminder(service: PlanReminder, site: Site, checks: Checks): stri
 }
 
 /**
- * The numbered services run most often, but have nothing to report while they and their main service are OK. Their command
- * then prints the result without starting the check.
+ * Renders the services of one question (clients or redundancy).
+ * The numbered services run most often, but have nothing to report while they and their main service are OK.
+ * Their command then prints the result without starting the check.
  */
 function renderQuestion(question: PlanQuestion, downtimes: string, site: Site, checks: Checks): string[] {
   const [main, ...numbered] = question.services
@@ -134,7 +136,7 @@ function listNotifying({ contacts, period }: PlanQuestion | PlanReminder, site: 
   }
 }
 
-/** The quotes are safe, because the output of `--about` contains none. */
+/** Renders the options --memory and --previous. The single quotes are safe, because the output of `--about` contains none. */
 function renderPrevious({ services }: PlanQuestion, { notify, cluster }: Site): string {
   const macro = (name: string, service?: PlanService) => `$${name}:${service?.host}:${service?.name}$`
   const [main] = services
@@ -150,7 +152,7 @@ function renderPrevious({ services }: PlanQuestion, { notify, cluster }: Site): 
 
 export type Directives = Readonly<Record<string, string | number | undefined>>
 
-/** Nagios counts in units of interval_length, which is a minute by default. */
+/** Converts seconds into units of interval_length, which is a minute by default. */
 function minutes(seconds: number): number {
   return Number((seconds / 60).toFixed(3))
 }
@@ -162,7 +164,10 @@ export function define(type: string, directives: Directives): string {
   return `define ${type} {\n${lines.join('')}}\n`
 }
 
-/** They get commands of their own, because the sample command of Nagios mails only the first line of an alarm. */
+/**
+ * Renders the contacts of `contacts.mail`.
+ * They get commands of their own, because the sample command of Nagios sends only the first line of an alarm.
+ */
 export function renderMailContacts(site: Site): string[] {
   const nameCommand = (type: string): string => `lvs-${site.cluster}-${type}-mail`
   const renderCommand = (type: 'host' | 'service', subject: string): string => {
@@ -237,7 +242,8 @@ export function renderHost(host: PlanHost, prefix: string, command: string): str
 }
 
 /**
- * @param service its call is that of the monitoring host; without one, check_nrpe asks the agent
+ * Renders a service.
+ * @param service its call is that of the monitoring host; without one, check_nrpe queries the agent
  * @param macros more words for the check, which Nagios completes
  * @param commandName replaces the usual command of the check
  */
@@ -273,7 +279,7 @@ export function listNotes({ notes, notesUrl }: PlanService): Directives {
   return { notes: notes && nagiosText(notes), notes_url: notesUrl && nagiosText(macroFree(notesUrl)) }
 }
 
-/** `COMMAND!WORDS`. The address is not among the words, because the command takes that of the host. */
+/** Renders a call as `COMMAND!WORDS`. The address is not among the words, because the command takes that of the host. */
 export function renderCall(
   call: Call,
   checks: Checks,

@@ -2,10 +2,10 @@ import { systems } from '@lvs/checks/core'
 import { macroFree, nrpeLine } from './escape.ts'
 
 /**
- * The line of an NRPE command that runs a check. Without a folder, the shell of NRPE chooses that of its host. The first
- * word is still a whole path: `command_prefix` of NRPE needs that, and agents find their checks by its end.
+ * Returns the line of an NRPE command that runs a check. Without a directory, the shell of NRPE chooses that of its host.
+ * The first word is still a whole path: `command_prefix` of NRPE needs that, and agents find their checks by its end.
  * @param words the name of the check and its options
- * @param folder the plugin folder of the host, if it is known
+ * @param folder the plugin directory of the host, if it is known
  */
 export function nrpeCall([check = '', ...options]: readonly string[], folder?: string): string {
   if (folder !== undefined) return nrpeLine([`${folder}/${check}`, ...options])
@@ -14,6 +14,6 @@ export function nrpeCall([check = '', ...options]: readonly string[], folder?: s
   return `${macroFree(chosen)}/${nrpeLine([check, ...options])}`
 }
 
-/** Explains the lines without a folder. */
+/** The comment that explains the commands without a fixed directory. */
 export const aboutPluginFolder =
   '# Each command finds the plugin directory of its host, on Debian and on Red Hat.\n'

@@ -57,7 +57,7 @@ export function renderNrpe(
   )
 }
 
-/** undefined if the host may belong to either family. */
+/** Returns the plugin directory of a host, or undefined if the host may belong to either OS family. */
 function findPlugins(host: string, site: Site): string | undefined {
   const family: Family | undefined = systemOf(host, site)
   return site.nrpe.plugins ?? (family && systems[family].plugins)
@@ -92,7 +92,10 @@ function writeCall(call: Call, checks: Checks): string[] {
   return [call.check, ...wordsOf(call, checkOf(call, checks))]
 }
 
-/** Such a line would keep NRPE from starting. Without the command, the monitoring host reports what it lacks. */
+/**
+ * Returns an empty string for a line that is too long, which would keep NRPE from starting.
+ * Without the command, the monitoring host reports what it lacks.
+ */
 function omitIfTooLong(line: string): string {
   return Buffer.byteLength(line.trimEnd()) > nrpeLineBytes ? '' : line
 }
@@ -117,7 +120,7 @@ function renderLine(command: string, words: readonly string[], folder: string | 
   return `command[${command}]=${nrpeCall(['check_lvs_cluster', ...words], folder)}\n`
 }
 
-/** The agent must answer before check_nrpe gives up. */
+/** Returns the timeout of the agent, which must respond before check_nrpe gives up. */
 function secondsOf({ nrpe }: Site): number {
   return Math.max(1, Math.floor(nrpe.timeout * 0.8))
 }
@@ -135,7 +138,8 @@ function renderCommand(
   if (call === undefined) return ''
   const render = (each: Call, plugins: string | undefined) =>
     `command[${command}]=${nrpeCall(writeCall(each, checks), plugins)}`
-  // The packet filter and finding the folder take room. A command that only fits without them stays as in earlier releases.
+  // --firewall and finding the directory make the line longer.
+  // A command that only fits without them stays as in earlier releases.
   const line =
     [call, withoutFirewall(call)]
       .map(each => render(each, folder))

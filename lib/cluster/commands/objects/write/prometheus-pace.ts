@@ -16,10 +16,13 @@ export interface Pace {
 
 export type Question = 'clients' | 'redundancy'
 
-/** Also leaves room for a slow scrape, and for clocks that differ a little. */
+/** The minimum age at which metrics count as stale. It allows for a slow scrape, and for clocks that differ a little. */
 const leastAge = 300
 
-/** @throws Refusal */
+/**
+ * Derives the timing of the metrics from the site file.
+ * @throws Refusal
+ */
 export function findPace({ check, notify, options }: Site): Pace {
   const given = options.check_lvs_cluster?.timeout
   const parsed = parseOptions({ timeout: clusterOptions.timeout }, given ? [`--timeout=${given}`] : [])
@@ -29,7 +32,7 @@ export function findPace({ check, notify, options }: Site): Pace {
     { ...check, ...notify.clients?.check },
     { ...check, ...notify.redundancy?.check },
   ]
-  // A timer cannot run more often after a failure, so it always has the faster pace.
+  // A timer cannot run more often after a failure, so it always uses the shortest interval.
   const pause = Math.min(clients.interval, clients.retry, redundancy.interval, redundancy.retry)
   // The result of one run stays in the file until the next run has ended.
   const wait = ({ attempts, retry }: Site['check']): number =>

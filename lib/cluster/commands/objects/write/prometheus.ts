@@ -12,7 +12,7 @@ import { findPace, type Pace, type Question } from './prometheus-pace.ts'
 const nameRules = (cluster: string): string => `lvs-${cluster}.rules.yml`
 
 /**
- * The rules come first, then the service and its timer.
+ * Returns the alert rules, then the systemd service and its timer.
  * @param options those with which `lvs-checks status` finds the cluster
  */
 export function renderPrometheusFiles(
@@ -38,7 +38,7 @@ export function joinPrometheusFiles([rules, ...units]: readonly GeneratedFile[])
   return [rules?.text, ...comments].join('\n')
 }
 
-/** What the user has to do with the files in this folder. */
+/** Returns the instructions for installing the files in this directory. */
 export function describePrometheusSetup(cluster: string, out: string): string {
   const [folder, unit] = [resolve(out), nameUnit(cluster)]
   const [service, timer] = ['service', 'timer'].map(ending => quoteWord(join(folder, `${unit}.${ending}`)))
@@ -62,7 +62,10 @@ function nameUnit(cluster: string): string {
   return `lvs-metrics-${cluster}`
 }
 
-/** Its first word is the file, and the others are the command. A refused option or a killed run must not replace the metrics. */
+/**
+ * The shell script that writes the metrics file. Its first argument is the file, and the others are the command.
+ * A refused option or a killed run must not replace the metrics.
+ */
 const script = [
   '"$@" >"$0.new";',
   'if [ $? -le 3 ] && grep -q ^lvs_cluster_state "$0.new"; then exec mv -f "$0.new" "$0"; fi;',
@@ -70,8 +73,9 @@ const script = [
 ].join(' ')
 
 /**
+ * Renders the systemd service that writes the metrics.
  * @param words the options of `lvs-checks status` that name the cluster
- * @param folder that of the textfile collector
+ * @param folder the directory of the textfile collector
  */
 function renderService(cluster: string, words: readonly string[], folder: string, pace: Pace): string {
   const unit = nameUnit(cluster)
@@ -138,7 +142,7 @@ interface Alert {
   readonly question: Question
   readonly severity: 'critical' | 'warning'
   readonly expr: string
-  /** Seconds. Default: the patience of its question. */
+  /** How many seconds the condition must last. Default: the `patience` of its question. */
   readonly wait?: number
   readonly summary: string
   readonly description: string
@@ -147,7 +151,10 @@ interface Alert {
 /** An alert names at most so many causes. */
 const maxCauses = 5
 
-/** @param status the call of `lvs-checks status` for this cluster */
+/**
+ * Renders the alert rules.
+ * @param status the call of `lvs-checks status` for this cluster
+ */
 function renderRules(cluster: string, status: string, unit: string, pace: Pace): string {
   const rules = listAlerts(cluster, status, unit, pace).map(
     ({ alert, question, severity, expr, wait = pace.patience[question], summary, description }) => ({
@@ -162,8 +169,8 @@ function renderRules(cluster: string, status: string, unit: string, pace: Pace):
 }
 
 /**
- * Each alert of a question also covers the states of those before it, unless these fire. Otherwise a state that keeps changing
- * would never last long enough for any of them.
+ * Returns the alerts of a cluster. Each alert of a question also covers the states of those before it, unless these fire.
+ * Otherwise a state that keeps changing would never last long enough for any of them.
  */
 function listAlerts(cluster: string, status: string, unit: string, { oldest }: Pace): Alert[] {
   // If the target has a label of the same name, Prometheus renames ours to exported_NAME.
@@ -207,7 +214,7 @@ function listAlerts(cluster: string, status: string, unit: string, { oldest }: P
       alert: 'LvsClientsNotServed',
       question: 'clients',
       severity: 'critical',
-      // One alert for each service, so that a second outage is news.
+      // One alert for each service, so that a second outage notifies again.
       expr: `max by (service) (${restore('service', select('lvs_service_state'))} == 2)\nor on () ${has('clients', '== 2')}`,
       summary: `${cluster}: {{ or $labels.service "a VIP" }} fails for all or many clients`,
       description: causes + advice,
@@ -232,7 +239,7 @@ function listAlerts(cluster: string, status: string, unit: string, { oldest }: P
       alert: 'LvsReserveReduced',
       question: 'redundancy',
       severity: 'warning',
-      // A fault leaves this question when clients begin to feel it, but it has not ended.
+      // A fault no longer counts for redundancy once it affects clients, but it has not ended.
       expr: `${has('redundancy', '== 1')}\nor (${clients} > 0 and on () ${firing('LvsReserveReduced')})`,
       summary: `${cluster}: something is broken, or the next failover would not work`,
       description: verdict('redundancy') + causes + weaknesses + advice,

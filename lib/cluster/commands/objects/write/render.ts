@@ -112,8 +112,8 @@ function runByAgents({ services }: Plan, checks: readonly Check[]): Check[] {
 type CheckPace = Site['check']
 
 /**
- * Lets all services that would log in share one look. `Clients` always takes a new one, so nothing delays its alarms.
- * `Cluster` does too if it runs more often.
+ * Lets all services that would log in share one snapshot.
+ * The service `Clients` always takes a new one, so nothing delays its alarms. `Cluster` does too if it runs more often.
  */
 export function shareSnapshot(plan: Plan, { check, share, transport }: Site): Plan {
   const { whole, questions, services, configuration, standby, failover, certificates } = plan
@@ -125,7 +125,7 @@ export function shareSnapshot(plan: Plan, { check, share, transport }: Site): Pl
   const [clients] = questions[0]?.services ?? []
   if (!share || whole === undefined || clients === undefined) return plan
   const period: number = Math.min(paceOf(clients).interval, check.interval)
-  // The next look may begin a little late, and takes some seconds.
+  // The next snapshot may begin a little late, and takes some seconds.
   const seconds: number = Math.ceil((period * 7) / 6)
   const follow = (service: PlanService): PlanService => ({ ...service, shared: { seconds, isNew: false } })
   const lead = (service: PlanService): PlanService => ({ ...service, shared: { seconds, isNew: true } })
@@ -133,7 +133,7 @@ export function shareSnapshot(plan: Plan, { check, share, transport }: Site): Pl
     const pace = service === clients ? undefined : catchUp(paceOf(service), period)
     return pace === undefined ? lead(service) : { ...follow(service), ...pace }
   }
-  // The question for the version of NRPE starts no agent.
+  // The query for the version of NRPE starts no agent.
   const asksAgent = ({ call, command }: PlanService): boolean =>
     command !== undefined || (call === undefined && transport === 'ssh')
   return {
@@ -152,9 +152,10 @@ export function shareSnapshot(plan: Plan, { check, share, transport }: Site): Pl
 }
 
 /**
- * A pace at which a service that reads the looks of another alarms no later than with looks of its own. It reads more often,
- * and its retries make up for the time that a look has waited. undefined if they would need less than half their time.
- * @param period seconds between two looks
+ * Returns the intervals with which a service that reads shared snapshots alarms no later than with its own.
+ * It runs more often, and its shorter retries make up for the age of a snapshot.
+ * Returns undefined if the retry interval would fall below half.
+ * @param period seconds between two snapshots
  */
 function catchUp({ interval, retry, attempts }: CheckPace, period: number): Partial<CheckPace> | undefined {
   const spare: number = interval - period

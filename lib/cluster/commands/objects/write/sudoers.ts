@@ -9,10 +9,10 @@ import {
 } from '@lvs/checks/core'
 import type { Check } from '@lvs/checks/runtime'
 
-/** Lines that name an interface or an address of an example. */
+/** Matches the lines that name the interface or the address of an example. */
 const example = / (?:eth0|192\.0\.2\.\d+|2001\\:db8)/
 
-/** Nobody may get rights unnoticed: the file and the output both contain this sentence. */
+/** The note that the sudoers file and the output both contain, so that nobody gets rights unnoticed. */
 export const aboutBothUsers: string = `These rules are for two users, because NRPE runs as ${writeFor(undefined, ({ nrpe }) => nrpe.user)}.`
 
 /**

@@ -1,3 +1,8 @@
+/**
+ * Runs checks for Icinga 2, which sends them to a local HTTPS server with the CheckCommand ifw-api.
+ * A file, the offer, tells the CheckCommands the port and the password.
+ */
+
 import { constants, hash, randomUUID, timingSafeEqual, X509Certificate } from 'node:crypto'
 import { once } from 'node:events'
 import {
@@ -37,7 +42,10 @@ import { runAfterDeath } from '../self.ts'
 
 const day = 86_400_000
 
-/** Works for Icinga 2. Without our offer, the CheckCommands run the plugin. So the offer exists only while everything works. */
+/**
+ * Starts the receiver for Icinga 2. Without the offer file, the CheckCommands run the plugin as a process.
+ * So the file exists only while everything works.
+ */
 export function serveIcinga(options: ServeOptions, runner: Runner, log: Log): Front {
   const counts = { all: 0 }
   const stopping = new AbortController()
@@ -111,10 +119,11 @@ export function serveIcinga(options: ServeOptions, runner: Runner, log: Log): Fr
 }
 
 /**
- * Before each check, the CheckCommands look for our offer: an empty file whose name is the password and begins with the port.
- * Icinga 2.14 crashes if it cannot list the folder of the offer, and the CheckCommands before 0.12.0 always list it.
- * So this folder is never missing, and it is only private while it contains an offer.
- * The offer gets a new folder, because any user could have opened the public one, and could still list it.
+ * Creates the offer, which the CheckCommands search for before each check: an empty file whose name is the password and
+ * begins with the port.
+ * Icinga 2.14 crashes if it cannot list the directory of the offer, and the CheckCommands before 0.12.0 always list it.
+ * So this directory is never missing, and it is only private while it contains an offer.
+ * The offer gets a new directory, because any user could have opened the public one, and could still list it.
  */
 function makeOffer(folder: string, password: string): void {
   replaceFolder(folder, fresh => writeFileSync(join(fresh, password), ''))
@@ -124,7 +133,10 @@ function withdrawOffer(folder: string): void {
   replaceFolder(folder, fresh => chmodSync(fresh, 0o755))
 }
 
-/** Icinga could not list the private folder of another user. The owner of its DataDir is its user. */
+/**
+ * Returns a failure if Icinga runs as another user, which could not list the private directory of the offer.
+ * The owner of DataDir is the user of Icinga.
+ */
 function refuseOtherUser(dataDir: string): Failure | undefined {
   const owner: number = statSync(dataDir, { throwIfNoEntry: false })?.uid ?? 0
   if (owner === 0 || owner === process.getuid?.()) return undefined
@@ -133,7 +145,7 @@ function refuseOtherUser(dataDir: string): Failure | undefined {
   ])
 }
 
-/** The kernel replaces an empty folder in one step. */
+/** Replaces a directory with a new one that `prepare` fills. The kernel replaces an empty directory atomically. */
 function replaceFolder(folder: string, prepare: (fresh: string) => void): void {
   const fresh: string = mkdtempSync(`${folder}-`)
   try {
@@ -148,7 +160,7 @@ function replaceFolder(folder: string, prepare: (fresh: string) => void): void {
 
 const bodyLimit = 131_072
 
-/** Answers the CheckCommand ifw-api. Icinga ignores the status, so each refusal is also an UNKNOWN result. */
+/** Handles the requests of the CheckCommand ifw-api. Icinga ignores the HTTP status, so each refusal is also an UNKNOWN result. */
 function answerIcinga(password: string, runner: Runner, log: Log, counts: { all: number }): RequestListener {
   const digest = (text: string) => hash('sha256', text, 'buffer')
   const expected = digest(`Basic ${btoa(`${icingaUser}:${password}`)}`)
@@ -178,7 +190,7 @@ function answerIcinga(password: string, runner: Runner, log: Log, counts: { all:
   }
 }
 
-/** Never ends if the client goes away. */
+/** Reads the body of a request, up to `bodyLimit`. The promise never settles if the client disconnects. */
 function readBody(request: IncomingMessage): Promise<BoundedBytes> {
   const body = new BoundedBytes(bodyLimit)
   request.on('data', (part: Buffer) => body.add(part))
@@ -193,7 +205,10 @@ interface TlsIdentity {
   readonly expires: number
 }
 
-/** Reads the files of the administrator. Without them, it makes an ECDSA key, and the CA of Icinga signs it. */
+/**
+ * Reads the key and the certificate that the administrator provides.
+ * Without them, it creates an ECDSA key, and the CA of Icinga signs it.
+ */
 async function getIdentity(options: ServeOptions): Promise<Outcome<TlsIdentity>> {
   if (existsSync(options.cert)) return readIdentity(options.key, options.cert)
   const authority = readFile(join(options.icinga, 'ca/ca.key'), 65_536)
@@ -238,7 +253,10 @@ async function getIdentity(options: ServeOptions): Promise<Outcome<TlsIdentity>>
   }
 }
 
-/** Icinga would report each check as UNKNOWN if it cannot trust the server. So a bad certificate is a failure. */
+/**
+ * Reads the key and the certificate.
+ * A bad certificate is a failure, because Icinga would report each check as UNKNOWN if it cannot trust the server.
+ */
 function readIdentity(keyPath: string, certPath: string): Outcome<TlsIdentity> {
   const [key, cert] = [readFile(keyPath, 65_536), readFile(certPath, 65_536)]
   if (!key.ok) return key

@@ -23,18 +23,21 @@ const interrupted: JobResult = {
 }
 
 /**
- * One connection to Nagios, which has registered a worker. Each job gets exactly one answer: Nagios would forget a service for
- * eleven minutes if its job had none (docs/dev/adr/0015-one-process-for-all-checks.md).
+ * One connection on which this process is registered as a worker of Nagios. Each job gets exactly one response:
+ * Nagios would not check a service for eleven minutes if its job had none (docs/dev/adr/0015-one-process-for-all-checks.md).
  */
 export class Link {
-  /** Jobs that came after `close`. */
+  /** The number of jobs that arrived after `close`. */
   crossed = 0
   readonly closed: Promise<void>
   readonly #socket: Socket
   readonly #journal: Journal
   readonly #runJob: RunJob
   readonly #starts = new StartQueue()
-  /** By the id of the job. The old tables of a Map would keep finished jobs in memory until a full collection. */
+  /**
+   * The running jobs by id.
+   * It is not a Map, whose old tables would keep finished jobs in memory until a full garbage collection.
+   */
   readonly #running: Record<number, { readonly began: number; abandon(result: JobResult): void }> = {}
   #rest = ''
   #answers = { ids: [] as number[], text: '' }
@@ -59,17 +62,20 @@ export class Link {
     return oldest === undefined ? 0 : Math.max(1, Date.now() - oldest.began)
   }
 
-  /** Whether a job has been running for less than this time. */
+  /** True if some job has been running for less than this time. */
   hasJobWithin(ms: number): boolean {
     return Object.values(this.#running).some(({ began }) => Date.now() - began < ms)
   }
 
-  /** The jobs that run are UNKNOWN. */
+  /** Ends all running jobs with UNKNOWN. */
   interrupt(): void {
     for (const { abandon } of Object.values(this.#running)) abandon(interrupted)
   }
 
-  /** Nagios loses the jobs that it sends in this instant: see leaveNagios(). */
+  /**
+   * Sends the pending responses and closes the connection.
+   * Nagios loses the jobs that it sends in this instant: see `leaveNagios`.
+   */
   async close(): Promise<void> {
     this.#send()
     this.#socket.end()
@@ -89,7 +95,7 @@ export class Link {
         this.crossed++
         continue
       }
-      // A process that crashed has read these jobs, but not noted them.
+      // A process that crashed has read these jobs, but has not written them to the journal.
       for (let id = Math.max(this.#journal.nextId, job.id - 10_000); id < job.id; id++)
         this.#answer({ id, type: job.type }, interrupted, Date.now())
       this.#journal.add(job.id, message)
@@ -138,9 +144,12 @@ export class Link {
   }
 }
 
-/** Jobs that come within this time start together, and answers leave together. That saves wake-ups and writes. */
+/** Jobs that arrive within this time start together, and responses are sent together. That saves wake-ups and writes. */
 const gatherMs = 5
-/** After so many starts, running checks read from their sockets. Otherwise a server would seem slow. */
+/**
+ * The number of jobs that start before the running checks can read from their sockets again.
+ * Without this limit, a server would seem slow.
+ */
 const atOnce = 16
 
 /** Starts jobs in small groups. */

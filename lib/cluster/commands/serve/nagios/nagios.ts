@@ -1,3 +1,8 @@
+/**
+ * Runs checks for Nagios or Naemon: registers at the query handler as a worker for the plugins of this project, and
+ * disconnects without losing a job.
+ */
+
 import { spawn } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
@@ -21,8 +26,9 @@ import { confirmMs, endForgottenPause, pauseNagios } from './pause.ts'
 import { askNagios, busyMs, connectToNagios, findQuerySocket } from './query-socket.ts'
 
 /**
- * Nagios sends SIGKILL to the pid of a worker at each reload, and Naemon hangs without one. No process can have this one.
- * Naemon drops checks beyond max_jobs, so our own queue sets the limit.
+ * The request that registers a worker. Nagios sends SIGKILL to the pid of a worker at each reload, and Naemon hangs without
+ * a pid, so it is one that no process can have.
+ * Naemon drops checks beyond max_jobs, so that is high and our own queue sets the limit.
  */
 const registration = '@wproc register name=lvs-checks;pid=2147483647;max_jobs=20000'
 
@@ -37,9 +43,9 @@ const reasons: Readonly<Record<string, string>> = {
 }
 
 /**
- * Works for Nagios or Naemon whenever it runs.
- * @param given the socket of its query handler; by default it is searched for
- * @param folder for the journals
+ * Starts the receiver for Nagios or Naemon, which connects whenever one of them runs.
+ * `given` is the socket of the query handler; by default it is searched for.
+ * The journals are created in the given directory.
  */
 export function serveNagios(given: string | undefined, folder: string, runner: Runner, log: Log): Front {
   const jobs = new Jobs(runner, log)
@@ -48,7 +54,10 @@ export function serveNagios(given: string | undefined, folder: string, runner: R
   let path: string | undefined
   let problem: string | undefined = 'not connected yet'
 
-  /** One connection for each check: of a worker with several plugins, Nagios would later use freed memory. */
+  /**
+   * Registers and runs jobs until the connection ends.
+   * Each plugin gets its own connection, because Nagios would later use freed memory of a worker with several plugins.
+   */
   const work = async (querySocket: string) => {
     const { signal } = stopping
     const file = new Stamps()
@@ -117,7 +126,10 @@ interface NewConnection {
   readonly journal: Journal
 }
 
-/** Waits for the answer even if the process is stopping, because jobs may follow it at once. */
+/**
+ * Registers a connection as the worker for one plugin.
+ * It waits for the response even if the process is stopping, because jobs may follow at once.
+ */
 async function register({ plugin, socket, journal }: NewConnection, runJob: RunJob): Promise<Link> {
   socket.write(`${registration};plugin=${plugin}\0`)
   await once(socket, 'readable', { signal: AbortSignal.timeout(busyMs) })
@@ -151,8 +163,9 @@ export async function inheritJobs(
 const quickMs = 300
 
 /**
- * Closes the connections without losing a job. Nagios would lose one that crosses our goodbye, so it has to pause for a moment.
- * @param path the socket of the query handler
+ * Closes the connections without losing a job.
+ * Nagios would lose a job that it sends while a connection closes, so it is paused for a moment.
+ * `path` is the socket of the query handler.
  */
 async function leaveNagios(links: readonly Link[], path: string, log: Log): Promise<void> {
   const began: number = performance.now()
@@ -167,7 +180,7 @@ async function leaveNagios(links: readonly Link[], path: string, log: Log): Prom
   for (;;) {
     const hasTime = await waitUntil(hasNoJobFor(quickMs), began + patienceMs)
     await using _ = await pauseNagios(path, began + confirmMs)
-    // Slow checks may always overlap, as in an outage. To interrupt one during an alarm would send two mails.
+    // Slow checks may always overlap, as in an outage. To interrupt one during an alarm would send two notifications.
     if (!hasTime) await waitUntil(haveHadTime, performance.now() + patienceMs)
     else if (!(await waitUntil(hasNoJobFor(0), performance.now() + quickMs))) continue
     for (const link of links) link.interrupt()
@@ -190,7 +203,10 @@ async function waitUntil(isTrue: () => boolean, end: number): Promise<boolean> {
   return false
 }
 
-/** Bytes of stdout, and of stderr. Nagios reads answers of at most 1 MB, and an invalid byte becomes three. */
+/**
+ * The maximum number of bytes of stdout, and of stderr.
+ * Nagios reads responses of at most 1 MB, and an invalid byte becomes three.
+ */
 const outputLimit = 150_000
 
 interface CommandLine {
@@ -200,7 +216,10 @@ interface CommandLine {
   readonly words: readonly string[]
 }
 
-/** Runs plain calls of our checks in this process. Nagios cannot take back the others, so they run as in its own workers. */
+/**
+ * Runs the jobs from Nagios. Plain calls of our checks run in this process.
+ * Nagios cannot take back the others, so they run in a shell, as in its own workers.
+ */
 class Jobs {
   readonly counts = { all: 0, inShell: 0 }
   readonly #runner: Runner
@@ -243,7 +262,10 @@ class Jobs {
     return this.#commands.keep(line, { program, name: basename(program ?? ''), words })
   }
 
-  /** Nagios only compares the name, but a script of the administrator may have the same one. */
+  /**
+   * True if the program is this executable, judged by its size.
+   * Nagios only compares the name, but a script of the administrator may have the same one.
+   */
   #isOurs(program: string): boolean {
     const known = this.#programs.get(program)
     if (known !== undefined && known.until > performance.now()) return known.isOurs

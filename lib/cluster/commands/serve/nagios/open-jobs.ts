@@ -4,8 +4,9 @@ import { messageEnd, parseJob } from '#parsers/monitoring/nagios-job.ts'
 const compactBytes = 256_000
 
 /**
- * Notes the jobs of one connection that have no answer yet, for the process that takes over after a crash. It contains their
- * messages, `done=ID,ID` and `next=ID`. The file has no name, because a command line may contain a password.
+ * Records the jobs of one connection that have no response yet, for the process that takes over after a crash.
+ * The file contains their messages, `done=ID,ID` and `next=ID`.
+ * It is unlinked, because a command line may contain a password.
  */
 export class Journal {
   readonly descriptor: number
@@ -23,7 +24,7 @@ export class Journal {
     return new Journal(descriptor)
   }
 
-  /** Continues what the file contains. */
+  /** Loads the jobs that the file already contains. */
   constructor(descriptor: number) {
     this.descriptor = descriptor
     const bytes = Buffer.alloc(fstatSync(descriptor).size)

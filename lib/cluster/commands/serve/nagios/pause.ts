@@ -1,3 +1,8 @@
+/**
+ * Pauses and resumes the checks of Nagios through its load control, so that `lvs-checks serve` can disconnect without losing
+ * a job.
+ */
+
 import { once } from 'node:events'
 import { createServer } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -7,10 +12,13 @@ import { patienceMs } from '../receiver.ts'
 import { ownWords, runAfterDeath } from '../self.ts'
 import { answerMs, askNagios, busyMs } from './query-socket.ts'
 
-/** All pauses of one goodbye must be confirmed within this time. */
+/** Nagios must confirm all pauses of one disconnect within this time. */
 export const confirmMs: number = patienceMs + busyMs
 
-/** The confirmation, the last jobs, and the end of the pause. No process keeps the lock longer. */
+/**
+ * The maximum duration of a disconnect: the confirmation, the last jobs, and the end of the pause.
+ * No process keeps the lock longer.
+ */
 export const maxGoodbyeMs: number = confirmMs + patienceMs + 3 * answerMs
 
 /**
@@ -34,8 +42,8 @@ export async function pauseNagios(path: string, until: number): Promise<AsyncDis
 }
 
 /**
- * Nagios keeps its settings during a reload, but cannot be asked then.
- * @param ms no try begins after this time
+ * Restores the load control settings of Nagios, and returns true on success.
+ * It retries for `ms`, because Nagios keeps its settings during a reload but cannot be queried then.
  */
 export async function resumeNagios(path: string, settings: string, ms: number = answerMs): Promise<boolean> {
   const until: number = performance.now() + ms
@@ -59,7 +67,10 @@ async function askLoadControl(path: string, ms?: number): Promise<LoadControl | 
   return parseLoadControl((await askNagios(path, 'core loadctl', ms)) ?? '')
 }
 
-/** One process must not end the pause of another. The kernel frees this name at its death. Anybody can take it, so the wait has an end. */
+/**
+ * Takes the lock that keeps one process from ending the pause of another.
+ * It is an abstract socket, which the kernel frees when its process dies. Any user can take it, so the wait ends at `until`.
+ */
 async function takeLock(until: number): Promise<AsyncDisposable | undefined> {
   while (performance.now() < until) {
     const lock = createServer(socket => socket.destroy()).listen('\0lvs-checks pauses Nagios')

@@ -8,7 +8,10 @@ import { listSystems } from '@lvs/checks/core'
 import { readFile } from '@lvs/checks/probe'
 import { codeOf } from '@lvs/plugin/text'
 
-/** The main files of Debian, Red Hat, a build from source and Naemon, each with the socket that it uses by default. */
+/**
+ * The main configuration files of Debian, Red Hat, a build from source and Naemon, each with the socket that it uses by
+ * default.
+ */
 const installations = [
   ...listSystems().map(({ nagios }) => [nagios.main, nagios.socket] as const),
   ['/usr/local/nagios/etc/nagios.cfg', '/usr/local/nagios/var/rw/nagios.qh'],
@@ -27,13 +30,16 @@ export function findQuerySocket(): string | undefined {
   return sockets.find(existsSync) ?? sockets[0]
 }
 
-/** A busy Nagios may answer late, and would then send jobs to a worker that has left. So a registration and a pause wait this long. */
+/**
+ * The timeout of a registration and of a pause.
+ * It is long, because a busy Nagios may respond late, and would then send jobs to a worker that has left.
+ */
 export const busyMs: number = 30_000
 
-/** Each other question waits this long. */
+/** The timeout of all other queries. */
 export const answerMs: number = 5_000
 
-/** Asks the query handler one question. Returns undefined if it does not answer. */
+/** Sends one query to the query handler. Returns undefined if it does not respond. */
 export async function askNagios(
   path: string,
   question: string,

@@ -1,3 +1,5 @@
+/** Remote procedure calls that can be aborted, between two threads or processes of `lvs-checks serve`. */
+
 import type { Signal } from '@lvs/plugin'
 
 /** Functions that the other thread or process may call. The signal ends them early. */
@@ -9,7 +11,7 @@ export interface Channel<Theirs extends Offer> {
     name: Name,
     ...asked: Parameters<Theirs[Name]>
   ): ReturnType<Theirs[Name]>
-  /** The other thread has ended: its calls are aborted, and ours fail. */
+  /** Call this when the other thread has ended: it aborts the calls from that thread, and rejects the calls to it. */
   close(reason: unknown): void
 }
 

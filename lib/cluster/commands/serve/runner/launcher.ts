@@ -1,7 +1,10 @@
 /**
- * To start a program, Linux first copies the tables of all memory of its parent. That costs serve several times as much as
- * a ping. So a small process, the launcher, starts the programs of the checks.
+ * The launcher: a small child process that starts the programs of the checks for `lvs-checks serve`.
+ * To start a program, Linux first copies the page tables of its parent.
+ * That would cost serve several times as much as a ping.
  */
+
+/** The functions that the launcher runs for its parent. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { type CommandOutcome, runChild } from '@lvs/checks/probe'
@@ -10,17 +13,18 @@ import type { Log } from '../log.ts'
 import { type Channel, openChannel } from './channel.ts'
 import { type Limit, toDeadline, toLimit } from './limit.ts'
 
+/** The functions that the launcher runs for its parent. */
 const offer = {
   command: (signal: Signal, program: string, argv: readonly string[], limit: Limit) =>
     runChild(program, argv, toDeadline(limit, signal)),
 }
 
-/** After the deadline of a program, a launcher that still has not answered hangs. */
+/** A launcher that has not responded this long after the deadline of a program hangs, and is killed. */
 const patienceMs: number = 10_000
-/** A launcher that cannot work must not cost a start for each program. */
+/** The minimum time between two starts of the launcher, so that a broken one does not cost a start for each program. */
 const restartMs: number = 60_000
 
-/** The life of the launcher. It ends with the process that has started it. */
+/** The main function of the launcher. It ends with the process that has started it. */
 export async function launchPrograms(): Promise<void> {
   openChannel(
     { postMessage: message => process.send?.(message, () => undefined), on: process.on.bind(process) },

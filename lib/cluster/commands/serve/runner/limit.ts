@@ -1,6 +1,6 @@
 import type { Deadline, Signal } from '@lvs/plugin'
 
-/** The part of a deadline that can travel to another thread or process: its seconds, and the milliseconds that have passed. */
+/** The part of a deadline that can be sent to another thread or process: its seconds, and the milliseconds that have passed. */
 export type Limit = readonly [seconds: number, elapsed: number]
 
 export function toLimit(deadline: Deadline): Limit {

@@ -4,12 +4,12 @@ import type { Signal } from '@lvs/plugin'
 /** Environment variables that the monitoring system sets for one check. */
 export type Variables = Readonly<Record<string, string>> | undefined
 
-/** A check that a monitoring system asks for. */
+/** A request of the monitoring system to run one check. */
 export interface Order {
   readonly name: string
   readonly words: readonly string[]
   readonly variables?: Variables
-  /** Nobody waits for the result any more. */
+  /** Aborted when nobody waits for the result any more. */
   readonly signal: Signal
 }
 

@@ -26,20 +26,20 @@ import { makeMainOffer } from './thread.ts'
 import { Overrun, type StartThread, Threads, threadMegabytes } from './threads.ts'
 import { cacheFiles } from './unchanged-files.ts'
 
-/** Milliseconds between two signs of life. */
+/** Milliseconds between two heartbeats of the stall detector. */
 const beatMs: number = 1_000
-/** A busy process has shorter pauses. */
+/** A longer gap between two heartbeats is a stall. A busy process has shorter gaps. */
 const leastMs: number = 3_000
 
-/** Notices when the process has not run for seconds: its virtual machine was paused, or it has waited for a disk. */
+/** Detects that the process has not run for seconds: its virtual machine was paused, or it has waited for a disk. */
 class Standstill {
   #lastBeat: number = 0
   #lastEnd: number = Number.NEGATIVE_INFINITY
   #watched: number = 0
-  /** It stops while nothing is watched, because it costs time to wake the process. */
+  /** The heartbeat timer. It stops while nothing is watched, because waking the process costs time. */
   #timer: NodeJS.Timeout | undefined
 
-  /** Returns the result of the work, and whether the process has stood still meanwhile. */
+  /** Returns the result of the work, and whether the process has stalled meanwhile. */
   async watch<T>(work: () => Promise<T>): Promise<readonly [T, boolean]> {
     if (this.#timer === undefined) this.#start()
     // A standstill that has just ended does not count for work that begins now.
@@ -78,22 +78,26 @@ interface Limits {
   readonly threads: number
 }
 
-/** So long may a regular expression block all other checks. */
+/** The maximum time for which a regular expression may block the main thread, and so all other checks. */
 const matchMs = 10
 /** On a busy machine, a thread needs seconds to start. */
 const threadStartMs = 30_000
 /**
- * A check waits only this share of its time for a thread. With less time left, it would overrun and cost that thread. The next
- * one in the queue would then lose its time to the start of a new thread, and so on.
+ * The share of its timeout for which a check waits for a thread.
+ * With less time left, it would time out and its thread would be terminated.
+ * The next check in the queue would then lose its time to the start of a new thread, and so on.
  */
 const shareForThread = 2 / 3
 
-/** Runs the checks of all monitoring systems. Light ones share the main thread, and each other one gets a thread. */
+/** Runs the checks that `lvs-checks serve` receives. Light ones share the main thread, and each other one gets a thread. */
 export class Runner {
   readonly turns: Turns
   readonly threads: Threads
   readonly connections: SshConnections
-  /** Checks that have ended; of those, the ones that had no turn in time, and the ones that cost a thread. */
+  /**
+   * The number of checks that have ended; of those, the ones that waited too long in the queue, and the ones whose thread
+   * was terminated.
+   */
   readonly counts = { done: 0, crowdedOut: 0, broken: 0 }
   readonly #registry: Loaders
   readonly #log: Log
@@ -130,7 +134,10 @@ export class Runner {
     return 'check' in call && call.values['extra-opts'].length === 0 ? this.#calls.keep(key, call) : call
   }
 
-  /** If this process has stood still, a check may blame the service for the lost time. So it runs once more. */
+  /**
+   * Runs a check, and repeats it once if it has failed while this process stalled.
+   * The check may have blamed the service for the lost time.
+   */
   async #runFairly(call: Call, order: Order): Promise<Result> {
     const [result, hasStoodStill] = await this.#standstill.watch(() => this.#runInTurn(call, order))
     if (result.exitCode === 0 || order.signal.aborted || !hasStoodStill) return result
@@ -138,7 +145,10 @@ export class Runner {
     return this.#runInTurn(call, order)
   }
 
-  /** The time in the queue counts for -t. If it is lacking at the end, the service is not to blame: the result is UNKNOWN. */
+  /**
+   * Waits for a free slot, then runs the check. The time in the queue counts for -t.
+   * If the check runs out of time because of that, the service is not to blame: the result is UNKNOWN.
+   */
   async #runInTurn(call: Call, order: Order): Promise<Result> {
     const isLight = call.mode.isLight?.(call.values) === true
     const turns = isLight ? this.turns : this.threads.turns
@@ -203,7 +213,7 @@ export class Runner {
     }
   }
 
-  /** Most patterns need microseconds. The others start again in a thread. */
+  /** Matches a pattern in the main thread, where most need microseconds. A slow one starts again in a worker thread. */
   async #match(pattern: RegExp, text: string, ms: number): ReturnType<Probes['match']> {
     const quick = matchWithin(pattern, text, matchMs)
     if (quick.ok || quick.kind !== 'timeout' || ms <= matchMs) return quick

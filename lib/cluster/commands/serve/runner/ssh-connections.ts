@@ -1,4 +1,7 @@
-/** A login costs both hosts more than the question after it. So serve keeps its connections, with the multiplexing of OpenSSH (ADR 0021). */
+/**
+ * Keeps ssh connections open for `lvs-checks serve`, with the multiplexing of OpenSSH (ADR 0021).
+ * A login costs both hosts more than the query after it.
+ */
 
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process'
 import { hash } from 'node:crypto'
@@ -21,18 +24,19 @@ import { Switch, startDeadline } from '@lvs/plugin/runner'
 import { stayWord } from '#core/ssh-call.ts'
 import type { Log } from '../log.ts'
 
+/** One persistent ssh connection. */
 interface Connection {
-  /** sshd may allow only one session, and would log each further one as an error. */
+  /** True while a call uses it. sshd may allow only one session, and would log each further one as an error. */
   isBusy: boolean
   readonly expiry: NodeJS.Timeout
-  /** False if the configuration of ssh rules it out. */
+  /** False if the ssh configuration rules out a persistent connection. */
   mayKeep?: boolean
   session?: SshSession
 }
 
-/** sshd only checks a key at the login. */
+/** The maximum lifetime of a connection. It is limited because sshd only checks a key at the login. */
 const lifeMs: number = 15 * 60_000
-/** Each is a process of about 1 MB. */
+/** Each connection is a process of about 1 MB. */
 const maxConnections: number = 256
 const closingSeconds: number = 3
 const socketFailure: RegExp = /^(?:unix_listener:|muxserver_listen:|ControlPath too long)/m
@@ -48,7 +52,7 @@ const settings: readonly string[] = [
 export class SshConnections {
   readonly #log: Log
   readonly #lifeMs: number
-  /** By the name of the socket. */
+  /** The connections, by the name of their control socket. */
   readonly #kept = new Map<string, Connection>()
   #folder: string = ''
   #isOpen: boolean = false
@@ -63,8 +67,8 @@ export class SshConnections {
   }
 
   /**
-   * Until then, each call logs in.
-   * @param folder for the sockets. It may contain those of a serve that was killed
+   * Starts to keep connections; until then, each call logs in. The given directory is for the control sockets.
+   * It may contain those of a `serve` that was killed.
    */
   async open(folder: string): Promise<void> {
     this.#folder = folder
@@ -78,7 +82,7 @@ export class SshConnections {
     await Promise.all([...this.#kept.keys()].map(name => this.#end(name)))
   }
 
-  /** Runs ssh. Calls with the same words before the last one share a connection. */
+  /** Runs ssh. Calls whose arguments differ only in the last one, the remote command, share a connection. */
   async run(argv: readonly string[], mayStay: boolean, deadline: Deadline): Promise<CommandOutcome> {
     const name: string = hash('sha256', argv.slice(0, -1).join('\0')).slice(0, 16)
     const connection: Connection | undefined = this.#kept.get(name) ?? this.#add(name)
@@ -94,7 +98,7 @@ export class SshConnections {
       : runCommand('ssh', words, deadline))
     connection.isBusy = false
     const hasFailed: boolean = !run.ok || run.value.exitCode === 255
-    // A connection may hang although its host answers. Its time may also have ended during its login.
+    // A connection may hang although its host responds. It may also have expired during its login.
     if (hasFailed || this.#kept.get(name) !== connection) void this.#end(name)
     if (!hasFailed || !run.ok || !socketFailure.test(run.value.stderr)) return run
     this.#log.event(`ssh cannot use a socket in ${this.#folder}: each check logs in`)
@@ -108,7 +112,7 @@ export class SshConnections {
     return this.#kept.getOrInsert(name, { isBusy: false, expiry })
   }
 
-  /** ssh finishes the running call first. */
+  /** Closes a connection. ssh finishes the running call first. */
   async #end(name: string): Promise<void> {
     const { expiry, session } = this.#kept.get(name) ?? {}
     clearTimeout(expiry)
@@ -123,7 +127,11 @@ export class SshConnections {
   }
 }
 
-/** A kept connection would hide the messages of a proxy. And a login may only work on the administrator's own shared connection. */
+/**
+ * True if the ssh configuration has no ControlPath, ProxyCommand or ProxyJump for this host.
+ * A persistent connection would hide the messages of a proxy.
+ * And a login may only work on the administrator's own shared connection.
+ */
 async function mayKeep(argv: readonly string[], deadline: Deadline): Promise<boolean> {
   const run: CommandOutcome = await runCommand('ssh', ['-G', ...argv], deadline)
   return (
@@ -154,15 +162,18 @@ interface Call {
   settle(outcome: CommandOutcome): void
 }
 
-/** One ssh, whose remote command may stay for further calls: see `stayWord`. It ends with its input, and so with this process. */
+/**
+ * One ssh process whose remote command may keep running for further calls: see `stayWord`.
+ * It ends with its input, and so with this process.
+ */
 export class SshSession {
   readonly #child: ChildProcessWithoutNullStreams
-  /** That of the command line, until the first call has begun. */
+  /** True until the first call has begun. Its command is on the command line of ssh. */
   #hasCommand: boolean = true
   #hasEnded: boolean = false
   #call: Call | undefined
 
-  /** @param argv its last word is the command of the first call, and begins with `env` */
+  /** Starts ssh. The last word of `argv` is the command of the first call, and begins with `env`. */
   constructor(program: string, argv: readonly string[]) {
     const child = spawn(program, argv.with(-1, askToStay(argv.at(-1) ?? '')), {
       env: environment,
@@ -189,7 +200,10 @@ export class SshSession {
     return this.#hasEnded
   }
 
-  /** Returns what an ssh for only this command would. Call it at once for the first command, and then for one at a time. */
+  /**
+   * Runs a command, and returns what a separate ssh for it would return.
+   * Call it at once for the first command, and then for one at a time.
+   */
   ask(command: string, deadline: Deadline): Promise<CommandOutcome> {
     if (!this.#hasCommand) this.#child.stdin.write(`${askToStay(command)}\0`)
     this.#hasCommand = false
@@ -203,7 +217,7 @@ export class SshSession {
     })
   }
 
-  /** A running call still gets its answer. */
+  /** Ends the session. A running call still gets its response. */
   end(): void {
     this.#hasEnded = true
     this.#child.stdin.end()
@@ -218,7 +232,7 @@ export class SshSession {
     else if (mark === 0 && exitCode >= 0) this.#finish(exitCode, undefined, -2)
   }
 
-  /** @param end that of the output within the received text */
+  /** Settles the running call. `end` is the position in the received text where its output ends. */
   #finish(exitCode: number | undefined, signal: string | undefined, end?: number): void {
     if (this.#call === undefined) return
     const { stdout, stderr, settle } = this.#call
@@ -233,7 +247,7 @@ export class SshSession {
     this.#hasEnded = true
     this.#call = undefined
     killGroup(this.#child, 'ssh')
-    // The process that keeps the connection has the other ends too.
+    // The ssh master process has the other ends of these pipes too.
     for (const stream of this.#child.stdio) stream?.destroy()
   }
 }

@@ -1,3 +1,5 @@
+/** The code of a worker thread of `lvs-checks serve`, and the functions that it and the main thread call on each other. */
+
 import { parentPort } from 'node:worker_threads'
 import type { CommandOutcome, PingRequest, Probes } from '@lvs/checks/probe'
 import { world } from '@lvs/checks/runtime'
@@ -11,7 +13,10 @@ import { type Variables, withVariables } from './order.ts'
 import type { SshConnections } from './ssh-connections.ts'
 import { cacheFiles } from './unchanged-files.ts'
 
-/** The main thread is responsible for all programs. Those of a thread that was ended would remain as zombies. */
+/**
+ * The functions that the main thread runs for worker threads.
+ * It starts all programs, because the children of a terminated thread would remain as zombies.
+ */
 export type MainOffer = {
   command(signal: Signal, program: string, argv: readonly string[], limit: Limit): Promise<CommandOutcome>
   keptSsh(signal: Signal, argv: readonly string[], mayStay: boolean, limit: Limit): Promise<CommandOutcome>
@@ -31,7 +36,7 @@ export type ThreadOffer = {
   match(signal: Signal, ...asked: Parameters<Probes['match']>): ReturnType<Probes['match']>
 }
 
-/** The life of a thread: it runs what the main thread asks for. */
+/** The main function of a worker thread: it runs the checks and patterns that the main thread sends. */
 export function serveThread(registry: Loaders): void {
   if (parentPort === null) throw new Error('only a thread may call this')
   collectInThread()

@@ -14,17 +14,21 @@ interface Thread {
 
 /** Enough for the largest keepalived.conf that the checks accept. */
 export const threadMegabytes = 640
-/** Longer than the usual interval of checks, because a thread remembers the files that it has read. */
+/**
+ * How long the last idle thread stays.
+ * It is longer than the usual check interval, because a thread caches the files that it has read.
+ */
 const idleMs = 360_000
 /**
- * The other threads end sooner. Otherwise each rare burst of checks would add to the memory for good.
+ * How long the other idle threads stay.
+ * If they stayed longer, each rare burst of checks would add to the memory permanently.
  * But two checks often overlap in each minute, and the start of a thread costs more than both.
  */
 const spareMs = 75_000
 
 export class Overrun extends Error {}
 
-/** Threads that do one thing at a time, so that ending one costs nothing else. They start when they are needed. */
+/** A pool of worker threads, which start on demand. Each does one job at a time, so that terminating it affects nothing else. */
 export class Threads {
   readonly turns: Turns
   readonly #start: StartThread
@@ -42,8 +46,8 @@ export class Threads {
   }
 
   /**
-   * Take one of `turns` first. This gives it back.
-   * @throws Overrun if the work takes longer than `ms`, or the error with which the thread has died
+   * Runs work in a thread. The caller must first take a slot of `turns`, which this method releases.
+   * Throws `Overrun` if the work takes longer than `ms`, or the error with which the thread has died.
    */
   async use<T>(ms: number, work: (channel: Channel<ThreadOffer>) => Promise<T>): Promise<T> {
     let thread: Thread | undefined
@@ -57,7 +61,7 @@ export class Threads {
       this.turns.giveBack()
       return result
     } catch (error) {
-      // A hanging file system can hold a thread for ever. It keeps its turn then, so such threads do not pile up.
+      // A hanging file system can block a thread for ever. The thread keeps its slot then, so such threads do not pile up.
       void Promise.resolve(thread?.worker.terminate()).finally(() => this.turns.giveBack())
       throw error
     } finally {

@@ -2,10 +2,10 @@ import type { ConfigFiles } from '@lvs/checks/parsers'
 import { type Outcome, type Probes, Stamps, success, type Watched, watchConfig } from '@lvs/checks/probe'
 import { sharedRoutes } from '#probe/share-routes.ts'
 
-/** Bytes of the files that stay in memory. The model of a configuration needs about 30 times more. */
+/** The maximum total size of the cached files, in bytes. The model of a configuration needs about 30 times more. */
 const keptBytes = 2_000_000
 
-/** Probes that read a file again only if it has changed. They also keep what keepalived.conf contains. */
+/** Wraps the probes so that they read a file again only if it has changed. They also cache the contents of keepalived.conf. */
 export function cacheFiles(probes: Probes): Probes {
   const files = new Memory<Buffer>()
   const configs = new Memory<ConfigFiles>()
@@ -21,7 +21,7 @@ export function cacheFiles(probes: Probes): Probes {
           return success({ value: read.value, bytes: read.value.length, isCurrent })
         })
       }
-      // The files of the kernel change without a trace.
+      // Files in /proc and /sys change without a new mtime.
       if (/^\/(?:proc|sys)\//.test(path)) return probes.readFile(path, limit, piece)
       return files.recall(`${limit} ${path}`, async () => {
         const stamps = new Stamps()
@@ -40,7 +40,7 @@ export function cacheFiles(probes: Probes): Probes {
   }
 }
 
-/** Keeps the newest value, and as many older ones as fit. */
+/** A cache that keeps the newest value, and as many older ones as fit into `keptBytes`. */
 class Memory<T> {
   readonly #kept = new Map<string, Watched<T>>()
 

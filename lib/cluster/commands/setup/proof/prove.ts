@@ -1,3 +1,5 @@
+/** Verifies a finished setup: makes Nagios or Icinga 2 check each agent, and reads the results from status.dat or Livestatus. */
+
 import { closeSync, constants, openSync, writeSync } from 'node:fs'
 import { connect } from 'node:net'
 import { dirname, resolve } from 'node:path'
@@ -14,7 +16,7 @@ import type { Target } from '../../ssh/script.ts'
 import type { Monitoring } from '../monitoring.ts'
 
 export interface Agent extends Pick<Target, 'name' | 'address'> {
-  /** It has the key from an earlier run, but may have left the objects since. */
+  /** True if the host has the key from an earlier run, but may have been removed from the objects since. */
   readonly mayLackService: boolean
 }
 
@@ -28,19 +30,22 @@ export interface ProofOrder extends Pick<Monitoring, 'format'> {
 
 export interface Proof {
   readonly hosts: readonly string[]
-  /** One line for each agent without a good new result. */
+  /** One line for each agent without a new OK result. */
   readonly failures: readonly string[]
   /** The output of a check that Icinga could not send to serve. */
   readonly unserved?: string | undefined
 }
 
-/** A system that reloads loses its commands. */
+/** The interval at which a forced check is requested again, because a monitoring system that reloads loses its commands. */
 const repeatSeconds: number = 15
 
-/** `lvs-checks setup --prove ORDER`: the setup calls itself like this, as the user of the monitoring system. */
+/**
+ * `lvs-checks setup --prove ORDER`: waits for a new result of each agent.
+ * The setup calls itself like this, as the user of the monitoring system.
+ */
 export async function prove(order: ProofOrder, probes: Probes, signal: AbortSignal): Promise<Proof> {
   const { format, source, site, agents, seconds } = order
-  // Otherwise a service would repeat what an earlier look has seen.
+  // Otherwise a service would repeat the result of an earlier snapshot.
   for (const { name, address } of agents) {
     const file = openStored(
       clusterFiles.shared,
@@ -55,7 +60,10 @@ export async function prove(order: ProofOrder, probes: Probes, signal: AbortSign
   return awaitResults(results, agents, AbortSignal.any([signal, AbortSignal.timeout(seconds * 1000)]))
 }
 
-/** Forces the service Agent of these hosts. If the system takes no commands, its next regular check counts. */
+/**
+ * Forces a check of the service Agent on these hosts, and waits for the results.
+ * If the monitoring system accepts no commands, its next regular check counts.
+ */
 export async function awaitResults(
   results: Results,
   agents: readonly Agent[],
@@ -99,7 +107,7 @@ function findProblem({ time, state, output }: LastResult, since: number): string
   return state === 0 ? undefined : output
 }
 
-/** @param forced when each check was last forced */
+/** Schedules a forced check, at most once in `repeatSeconds`. `forced` has the time when each check was last forced. */
 async function forceCheck(
   results: Results,
   { host, service }: LastResult,
@@ -114,8 +122,7 @@ async function forceCheck(
   )
 }
 
-/** The last results in Nagios or Icinga 2, and the way to ask for new ones. */
-
+/** The last result of a check in Nagios or Icinga 2. */
 export interface LastResult {
   readonly host: string
   /** Empty for the check of the host. */
@@ -126,9 +133,9 @@ export interface LastResult {
   readonly output: string
 }
 
-/** Both methods may fail while the system reloads. */
+/** Access to the running Nagios or Icinga 2. Both methods may fail while it reloads. */
 interface Results {
-  /** Those of our commands. */
+  /** Reads the last results of our check commands. */
   read(): Promise<LastResult[]>
   /** Sends an external command. */
   send(command: string): Promise<void>
@@ -136,7 +143,7 @@ interface Results {
 
 const statusLimit: number = 500_000_000
 
-/** @param main the path of nagios.cfg */
+/** Connects to Nagios through its status file and its command file. `main` is the path of nagios.cfg. */
 function openNagios(main: string): Results {
   const locate = (name: string): string => resolve(dirname(main), readVariable(readText(main), name) ?? name)
   return {
@@ -170,7 +177,7 @@ function parseBlock(block: string): LastResult {
 
 type Row = [state: number, time: number, output: string, host: string, service?: string]
 
-/** @param path the socket of Livestatus */
+/** Connects to Icinga 2 through the Livestatus socket at `path`. */
 function openIcinga(path: string): Results {
   const ask = (request: string): Promise<string> =>
     text(connect({ path, signal: AbortSignal.timeout(10_000) }).end(`${request}\n\n`))

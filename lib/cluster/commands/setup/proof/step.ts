@@ -1,4 +1,4 @@
-/** The last step of the setup: the monitoring system itself asks each agent. */
+/** The last step of the setup: the monitoring system itself checks each agent. */
 
 import type { Hint } from '@lvs/checks/core'
 import { joinWords } from '@lvs/plugin/text'
@@ -11,9 +11,9 @@ import type { Session, Step } from '../session.ts'
 import type { SiteFile } from '../site.ts'
 import type { Agent, Proof, ProofOrder } from './prove.ts'
 
-/** The default of Icinga 2. */
+/** The default Livestatus socket of Icinga 2. */
 const socket: string = '/run/icinga2/cmd/livestatus'
-/** For a reload, the check and the status file. */
+/** The time to wait beyond the check interval: for a reload, the check and the status file. */
 const spareSeconds: number = 120
 
 export function planProof(
@@ -63,7 +63,10 @@ step='read the results of ${title}'
 ${renderCallAs(user, 'setup', '--prove', JSON.stringify(order))}`
 }
 
-/** Without a feature, Icinga 2 takes no command and shows no result. A killed run may have left the file. */
+/**
+ * Returns shell lines that enable Livestatus until the script ends.
+ * Without such a feature, Icinga 2 accepts no command and shows no result. A killed run may have left the file.
+ */
 function renderListener(monitoring: Monitoring): string {
   const reload = `systemctl reload ${monitoring.unit}`
   return `if [ -e ${icingaListener} ] || [ ! -S ${socket} ] || ! grep -qE ' /(var/)?${socket.slice(1)}$' /proc/net/unix; then

@@ -1,4 +1,4 @@
-/** `--at`: a look of the history stands for the hosts. */
+/** `lvs-checks status --at`: loads the snapshots of a past time from the history, instead of querying the hosts. */
 
 import { type Hint, inspect as lookAt, orderBy } from '@lvs/checks/core'
 import { severity } from '@lvs/plugin'
@@ -22,6 +22,7 @@ import {
   writeCommandAt,
 } from './find.ts'
 
+/** A period of a history, with its neighbours. */
 interface PlacedPeriod {
   readonly history: History
   readonly period: Period
@@ -29,14 +30,14 @@ interface PlacedPeriod {
   readonly after: Period | undefined
 }
 
-/** Milliseconds. A cluster without a look for so long is no longer monitored. */
+/** Milliseconds. A cluster without a snapshot for this long counts as not monitored any more. */
 const retiredAfter: number = 7 * 86_400_000
-/** Milliseconds. The time of a mail, or the one that a person remembers, may differ so much from that of its fault. */
+/** Milliseconds. The time of a notification, or the one that a person remembers, may differ this much from that of its fault. */
 const nearby: number = 3_600_000
 
 /**
- * One look for each cluster. Its notes say from when it is.
- * @throws Refusal
+ * Loads one snapshot for each cluster. Its notes say when it was taken.
+ * Throws `Refusal` if the time is in the future, or if there is no history.
  */
 export async function loadSnapshotsAt(
   moment: Moment,
@@ -69,10 +70,10 @@ function listPlaced({ histories }: RecordedCluster): PlacedPeriod[] {
   )
 }
 
-/** The worst period that may have lasted at that time. A verdict changes at some time between two looks. */
+/** Chooses the worst period that may have lasted at that time. A verdict changes at some unknown time between two snapshots. */
 function choosePeriod(cluster: RecordedCluster, { from, to }: Span): PlacedPeriod | undefined {
   const all = listPlaced(cluster)
-  // --history names the second of a look.
+  // --history names the exact second of a snapshot.
   const exact = all.filter(
     ({ period }) => to - from <= 1000 && period.looks.some(({ time }) => time >= from && time < to),
   )

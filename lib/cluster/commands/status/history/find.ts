@@ -1,4 +1,7 @@
-/** Finds the histories that a question is about. The monitoring system has written them, so they are hostile input. */
+/**
+ * Finds the recorded histories of the clusters, for `--history` and `--at`.
+ * The monitoring system has written them, so they are untrusted input.
+ */
 
 import { type Action, fix, groupAlike, orderBy, sumOf, unique } from '@lvs/checks/core'
 import { openStored, type Probes, type Store } from '@lvs/checks/probe'
@@ -18,11 +21,11 @@ import { listSiteFiles, nameAfterFile } from '../site-files.ts'
 /** The monitoring host. */
 export interface Monitor {
   readonly probes: Probes
-  /** The folder with its site files. */
+  /** The directory with its site files. */
   readonly siteFolder: string
 }
 
-/** The looks that one user has recorded in one way. */
+/** The snapshots of one cluster that one user has recorded with one recorder: the checks, or `lvs-checks status`. */
 export interface History {
   readonly recorder: Recorder
   readonly periods: readonly Period[]
@@ -32,7 +35,7 @@ export interface History {
 export interface RecordedCluster {
   readonly name: string
   readonly histories: readonly History[]
-  /** The words that choose it for `--at`. */
+  /** The arguments that select this cluster in a command with `--at`. */
   readonly naming: readonly string[]
 }
 
@@ -49,7 +52,7 @@ const getHistory: Action = fix(
   'lvs-checks status --every 1m',
 )
 
-/** @throws Refusal */
+/** Finds the histories of the clusters that the options name. Throws `Refusal` if there is none. */
 export async function findRecorded(
   options: ClusterOptions,
   { probes, siteFolder }: Monitor,
@@ -126,7 +129,10 @@ function nameAfterKey(key: string): string {
   return key.replace(/-\w+$/, '')
 }
 
-/** A look at an unreadable site file does not know the name of its cluster. */
+/**
+ * Reads the name of the cluster from its history.
+ * It prefers a period that is not UNKNOWN, because a snapshot with an unreadable site file lacks that name.
+ */
 async function readName([history]: readonly History[]): Promise<string | undefined> {
   if (history === undefined) return undefined
   const newest = history.periods.toReversed()
@@ -135,7 +141,7 @@ async function readName([history]: readonly History[]): Promise<string | undefin
   return typeof snapshot === 'object' && snapshot.problem === undefined ? snapshot.layout.name : undefined
 }
 
-/** The readable look of a period that is nearest to this time, or else what is wrong with its file. */
+/** Returns the readable snapshot of a period that is nearest to this time, or else what is wrong with its file. */
 export async function readSnapshot(
   { store }: History,
   { looks }: Period,
@@ -166,7 +172,7 @@ export function describeGap(gap: Gap): string {
     : 'the monitoring did not run, or could not store its snapshots'
 }
 
-/** `lvs-checks status --at 2026-12-29T03:12:10` */
+/** Returns the command that shows this time, such as `lvs-checks status --at 2026-12-29T03:12:10`. */
 export function writeCommandAt({ naming }: RecordedCluster, time: number): string {
   return writeCommandLine('status', [...naming, '--at', writeMoment(time)])
 }

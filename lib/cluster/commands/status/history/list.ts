@@ -1,4 +1,4 @@
-/** `--history`: the incidents of each cluster. */
+/** `lvs-checks status --history`: lists the incidents, configuration changes and gaps in the history of each cluster. */
 
 import { aboutAll, describeAge } from '@lvs/checks/core'
 import { version } from '@lvs/checks/runtime'
@@ -29,6 +29,7 @@ import {
   writeCommandAt,
 } from './find.ts'
 
+/** What `--history` lists for one history of a cluster. */
 interface Listed {
   readonly cluster: RecordedCluster
   readonly history: History
@@ -43,7 +44,7 @@ const maxShown: number = 20
 const maxChanges: number = 3
 const recorders = { check: 'the monitoring system', status: 'lvs-checks status' }
 
-/** @throws Refusal */
+/** Renders the output of `--history`. Throws `Refusal` if there is no history. */
 export async function showHistory(
   { output, since, verbose }: StatusOptions,
   options: ClusterOptions,
@@ -71,7 +72,7 @@ function isIncident(event: Incident | Blank): event is Incident {
   return !('gap' in event)
 }
 
-/** The newest incident comes last, next to the prompt. */
+/** Renders one history as text. The newest incident comes last, next to the prompt. */
 function renderList({ cluster, history, start, end, events, edits }: Listed, style: TextStyle): string {
   const { faults = [], planned } = Object.groupBy(events.filter(isIncident), each =>
     each.isPlanned ? 'planned' : 'faults',
@@ -155,34 +156,38 @@ function describeList({ cluster, history, start, end, events, edits }: Listed): 
   }
 }
 
-/** Follows each fault through the periods of a history. */
-
-/** A fault or a downtime, as one look shows it. */
+/** A fault or a downtime, as one snapshot shows it. */
 interface Occurrence {
-  /** The same as long as it lasts. */
+  /** Identifies it for as long as it lasts. */
   readonly key: string
   readonly state: State
   readonly isPlanned: boolean
-  /** Absent for a downtime, and for a damaged look. */
+  /** Absent for a downtime, and for a damaged snapshot. */
   readonly rule?: string
   readonly sentence: string
 }
 
-/** Its state and its sentence are those of its worst look. Times are milliseconds since the epoch. */
+/**
+ * A fault or a downtime from its start to its end. Its state and its sentence are those of its worst snapshot.
+ * Times are milliseconds since the epoch.
+ */
 interface Incident extends Occurrence {
   readonly worstLook: number
-  /** Its first look. */
+  /** The time of its first snapshot. */
   readonly start: number
-  /** No look shows the time before its start. */
+  /** True if no snapshot shows the time before its start. */
   readonly mayBeOlder: boolean
   readonly lastSeen: number
-  /** `replaced`: another fault or a planned one has begun at its end, and may hide it. `unknown`: looks are missing. */
+  /**
+   * How it has ended. `replaced`: another fault or a planned one has begun at its end, and may hide it.
+   * `unknown`: snapshots are missing.
+   */
   readonly outcome: 'ended' | 'replaced' | 'lasts' | 'unknown'
-  /** The first look without it. */
+  /** The time of the first snapshot without it. */
   readonly end?: number
 }
 
-/** A time without looks. */
+/** A time without snapshots. */
 interface Blank {
   readonly gap: Gap
   readonly start: number
@@ -190,15 +195,18 @@ interface Blank {
   readonly end?: number
 }
 
-/** The changes of settings that one look has found. */
+/** The configuration changes that one snapshot has found. */
 interface Edit {
-  /** The look before it. */
+  /** The time of the snapshot before it. */
   readonly start: number
   readonly end: number
   readonly changes: readonly OnHosts<Change>[]
 }
 
-/** Each look has the journal of the changes before it. */
+/**
+ * Lists the configuration changes since a time.
+ * The newest readable snapshot is enough, because each one has the journal of earlier changes.
+ */
 async function listEdits(history: History, since: number): Promise<Edit[]> {
   const period: Period | undefined = history.periods.findLast(({ state }) => state !== 'UNKNOWN')
   for (const each of new Set([history.periods.at(-1), period])) {
@@ -213,10 +221,10 @@ async function listEdits(history: History, since: number): Promise<Edit[]> {
   return []
 }
 
-/** In the order of their starts. */
+/** Follows each fault through the periods of a history. Returns the incidents and the gaps, in the order of their starts. */
 async function listEvents(history: History, now: number): Promise<(Incident | Blank)[]> {
   const events: (Incident | Blank)[] = []
-  /** The place of each incident that the last period has. */
+  /** The incidents of the last period, each with its index in `events`. */
   let open = new Map<string, { readonly at: number; readonly incident: Incident }>()
   const close = (change: Partial<Incident>, stays?: ReadonlyMap<string, unknown>) => {
     for (const [key, { at, incident }] of open) if (!stays?.has(key)) events[at] = { ...incident, ...change }

@@ -1,3 +1,5 @@
+/** Renders the result of `lvs-checks status` for programs: as JSON and as Prometheus metrics. */
+
 import { version } from '@lvs/checks/runtime'
 import { exitCodes } from '@lvs/plugin'
 import { renderFacts, renderPrometheus } from '@lvs/plugin/runner'
@@ -14,7 +16,7 @@ import { measureCluster } from '#report/rates.ts'
 import { addOlderKeys } from '#wire/older-occurrences.ts'
 import type { Status } from './status.ts'
 
-/** Everything as one JSON object. `facts` is enough to reach the same answer again. */
+/** Renders everything as one JSON object. Its key `facts` is enough to reproduce the result. */
 export function renderStatusJson(worst: Status, others?: readonly Status[]): string {
   return `${renderFacts({ ...describeStatus(worst), otherClusters: others?.map(describeStatus) })}\n`
 }
@@ -81,7 +83,10 @@ export function renderStatusMetrics(worst: Status, others: readonly Status[] = [
   return renderPrometheus(samples, families)
 }
 
-/** The JSON has its own names for the obstacles of the simulation: docs/reference/json.md lists them. */
+/**
+ * Converts the reason why a VIP does not fail over to its JSON form.
+ * The JSON has its own names for these reasons: docs/reference/json.md lists them.
+ */
 export function describeReason(reason: StayReason): {
   readonly kind: string
   readonly [key: string]: unknown

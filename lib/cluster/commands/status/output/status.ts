@@ -11,7 +11,7 @@ import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { drawPicture, type Picture } from '../picture/picture.ts'
 
-/** The answer of `lvs-checks status`, for all its formats. */
+/** The result of `lvs-checks status` for one cluster, from which all output formats are rendered. */
 export interface Status extends Summary {
   readonly look: Snapshot
   /** undefined if nothing was checked, or no part of a cluster is known. */
@@ -22,11 +22,11 @@ export interface Status extends Summary {
 /** What one run of `lvs-checks status` has found. */
 export interface StatusResult {
   readonly worst: Status
-  /** The other clusters of a monitoring host, the worst first. undefined if the question was about one cluster or host. */
+  /** The other clusters of a monitoring host, the worst first. undefined if only one cluster or host was requested. */
   readonly others?: readonly Status[]
 }
 
-/** @param since seconds of the timeline */
+/** Builds the status of a cluster from its snapshot. `since` is the length of the timeline, in seconds. */
 export function makeStatus(snapshot: Snapshot, since?: number): Status {
   const cluster = makeCluster(snapshot)
   const summary = summarizeCluster(cluster)
@@ -52,7 +52,7 @@ function addNotes<Whole extends Summary>(summary: Whole, more: readonly Line[]):
   return { ...summary, notes, remarks: listTexts(notes) }
 }
 
-/** The sentences of the checks behind a cause, each once. */
+/** Returns the sentences of the checks behind a fault, each once. */
 export function listEvidence(fault: Fault, { cluster }: Summary): string[] {
   return unique(problemsOf(fault).map(each => describeProblem(each, cluster)))
 }

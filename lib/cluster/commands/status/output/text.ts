@@ -1,3 +1,8 @@
+/**
+ * Renders the result of `lvs-checks status` as text for a terminal: the worst fault, a diagram of the cluster, and further
+ * faults.
+ */
+
 import { paint } from '@lvs/plugin/runner'
 import {
   clean,
@@ -24,11 +29,14 @@ export interface TextStyle {
 }
 
 const max = { causes: 3, follows: 2, moments: 30 }
-/** With the empty line that follows them, eight lines are above the picture. */
+/** The maximum number of lines above the diagram. With the empty line that follows them, that makes eight. */
 const maxTopLines: number = 7
 const maxLinesOfFurtherFault: number = 5
 
-/** Among several clusters, a healthy one has no picture: it would push the faults off the screen. */
+/**
+ * Renders all clusters, the worst first.
+ * Among several clusters, a healthy one gets no diagram, which would push the faults off the screen.
+ */
 export function renderAnswer({ worst, others = [] }: StatusResult, style: TextStyle): string {
   const isBrief = ({ state }: Status): boolean => state === 'OK' && others.length > 0 && !style.isVerbose
   return [worst, ...others]
@@ -36,7 +44,7 @@ export function renderAnswer({ worst, others = [] }: StatusResult, style: TextSt
     .join('\n')
 }
 
-/** Sentences are not wrapped, so that commands can be pasted. */
+/** Renders one cluster. Sentences are not wrapped, so that commands can be pasted. */
 export function renderStatus(status: Status, style: TextStyle): string {
   const { cluster, causes, picture } = status
   const drawn: string[] =
@@ -51,14 +59,17 @@ export function renderStatus(status: Status, style: TextStyle): string {
   return `${blocks.flatMap(lines => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n')}\n`
 }
 
-/** A single check alarms about these, so the reader may wonder why the cluster does not. */
+/**
+ * Lists the problems that the cluster model rates as OK.
+ * A single check alarms about them, so the reader may wonder why the cluster does not.
+ */
 function listDismissed(cluster: Cluster): string[] {
   return cluster.weighed.flatMap(each =>
     each.state === 'OK' ? `no alarm: ${describeProblem(each, cluster)}` : [],
   )
 }
 
-/** The first fault or the good news, and the remarks that have room. */
+/** Renders the lines above the diagram: the first fault or the OK result, and the remarks that fit. */
 function renderTop(status: Status, style: TextStyle): string[] {
   const { causes, notes } = status
   const [first, ...others] = causes
@@ -88,7 +99,7 @@ function renderFurther(status: Status, style: TextStyle): string[][] {
   return hidden > 0 ? [...blocks, [`${count(hidden, 'more fault')}: use -v`]] : blocks
 }
 
-/** If lines are missing, the last one shows that. */
+/** Renders at most `maxLines` lines. If some are left out, the last one says so. */
 function renderFitting(lines: readonly Line[], maxLines: number, manual: string | undefined): string[] {
   const all: Line[] = fitLines(lines, lines.length)
   const end: string[] = manual === undefined ? [] : [`more: ${manual}`]
@@ -99,7 +110,7 @@ function renderFitting(lines: readonly Line[], maxLines: number, manual: string 
   return [...kept.map(renderLine), manual === undefined ? without : `more: use -v, or ${manual}`]
 }
 
-/** The blocks above the picture with `-v`. */
+/** Renders the blocks above the diagram for `-v`. */
 function renderAll(status: Status, style: TextStyle): string[][] {
   const { cluster, causes, notes } = status
   const renderFault = (fault: Fault | undefined): string[] => {
@@ -128,7 +139,7 @@ function renderHeadline(fault: Fault | undefined, status: Status, style: TextSty
     : `fault ${causes.indexOf(fault) + 1} is ${paint(fault.state, style)}: ${clean(explain(fault).sentence)}`
 }
 
-/** The lines below a headline. `-v` lists the consequences in full instead. */
+/** Lists the lines below a headline. With `-v` they omit the effects, which are listed in full elsewhere. */
 function listLines(fault: Fault | undefined, status: Status, isVerbose = false): Line[] {
   const { cluster, causes, basis, explain } = status
   const traffic: Line[] =
@@ -153,7 +164,7 @@ function listLines(fault: Fault | undefined, status: Status, isVerbose = false):
   ]
 }
 
-/** The command that explains a fault. A weak suspect has none, because its remedy would mislead. */
+/** Returns the command that explains a fault. There is none if the suspected cause is weak, because its remedy would mislead. */
 function findManual(fault: Fault | undefined, { explain }: Status): string | undefined {
   if (fault === undefined || explain(fault).details.inquiry?.isWeak) return undefined
   return clean(`lvs-checks explain ${fault.cause.rule}`)
@@ -163,7 +174,7 @@ function indent(text: string): string {
   return `  ${text}`
 }
 
-/** Only a monitoring system takes a pipe for the start of perfdata, so a command keeps it. */
+/** Sanitizes a line. A command keeps its pipes, because only a monitoring system takes a pipe for the start of perfdata. */
 function renderLine({ text, command }: Line): string {
   return cleanStep(text, command)
 }

@@ -1,3 +1,5 @@
+/** Prepares the data that the HTML status page shows for each cluster, and keeps the recent runs for its charts. */
+
 import { pageHistory } from '#agent/run-check.ts'
 import { hasConfiguration } from '#model/cluster.ts'
 import type { Service } from '#model/parts.ts'
@@ -18,17 +20,17 @@ export interface Board {
   /** What each single failure would do. Empty if this run cannot predict. */
   readonly forecasts: readonly Forecast[]
   readonly services: readonly FoldedService[]
-  /** Seconds of the time line. */
+  /** The length of the timeline, in seconds. */
   readonly since: number
   /** The response time of the slowest service. */
   readonly seconds: number | undefined
-  /** In the tables of the directors that get the clients, and of their own services. */
+  /** The connections in the tables of the directors that get the clients, and to the services on the directors themselves. */
   readonly connections: number | undefined
-  /** Those of real clients, as far as a source shows them. */
+  /** The request rates of real clients, as far as a source shows them. */
   readonly requests: Rates | undefined
 }
 
-/** Cards on a wall screen. Those of a large cluster need more lines. */
+/** The maximum numbers of service cards, servers and websites on a wall screen. The cards of a large cluster need more lines. */
 const room = {
   services: 16,
   ofLargeCluster: 12,
@@ -67,7 +69,10 @@ export function findService(key: string, { cluster }: Status): Service | undefin
   return cluster.index.findServices(key).find(each => each.key === key)
 }
 
-/** If all services fit, and each has one pool, each keeps its place. Otherwise the broken ones come first. */
+/**
+ * Chooses the services that get a card. If all fit, and each has one pool, each keeps its place.
+ * Otherwise the broken ones come first.
+ */
 function chooseServices(picture: Picture): FoldedService[] {
   const servers = Math.max(room.servers, Math.floor(room.allServers / picture.services.length))
   const detailed: number = picture.services.filter(hasWebsites).length
@@ -93,7 +98,7 @@ function chooseServices(picture: Picture): FoldedService[] {
   )
 }
 
-/** What the charts remember of one run. */
+/** The values of one run that the charts keep. */
 export interface Run extends Pick<Board, 'seconds' | 'connections' | 'requests'> {
   readonly time: number
   readonly clients: Omit<Verdict, 'text'>
@@ -102,12 +107,12 @@ export interface Run extends Pick<Board, 'seconds' | 'connections' | 'requests'>
   readonly services: ReadonlyMap<string, number | undefined>
 }
 
-/** By the name of a cluster, oldest first. */
+/** The recent runs by the name of the cluster, oldest first. */
 export type Runs = ReadonlyMap<string, readonly Run[]>
 
 export const maxRuns = 60
 
-/** Forgets old runs, and clusters that are gone. */
+/** Appends the current run of each cluster. It drops old runs, and clusters that are gone. */
 export function addRuns(earlier: Runs, boards: readonly Board[]): Runs {
   return new Map(
     boards.map(board => {

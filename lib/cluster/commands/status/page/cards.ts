@@ -1,4 +1,4 @@
-/** The card of a service, with its websites and servers. */
+/** Renders the card of a service on the HTML status page, with its websites and servers. */
 
 import { listSome } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
@@ -14,6 +14,7 @@ import { formatResponseTime } from './figures.ts'
 import { html, type Markup } from './markup.ts'
 import { drawIcon, drawLine } from './symbols.ts'
 
+/** Layout limits: the number of large cards, the length of a server name on such a card, and the pools of a website. */
 const max = { largeCards: 6, shortName: 15, pools: 3 }
 
 export function hasLargeCards({ services }: Board): boolean {
@@ -66,7 +67,10 @@ ${websites.length > 0 && html`<ul class="websites">${websites.map(each => render
 <ul class="servers" style="--cell:${cell}ch">${servers.map(each => renderServer(each, busy.has(each.name), board))}</ul>${[moreServers, describeSharing(service, board), moreAlike].map(each => each !== undefined && html`<small>${each}</small>`)}</li>`
 }
 
-/** A proxy counts the requests of a pool for all its VIPs and ports together, so the reader must not add these cards. */
+/**
+ * Names the other services whose requests are included in the numbers of this card.
+ * A proxy counts the requests of a pool for all its VIPs and ports together, so the reader must not add up these cards.
+ */
 function describeSharing({ key, websites }: FoldedService, { status }: Board): string | undefined {
   const counted = new Set<Rates | undefined>(
     websites.flatMap(({ pools }) => pools.flatMap(({ traffic }) => traffic ?? [])),
@@ -116,7 +120,7 @@ function renderServer(server: ServerRow, hasConnections: boolean, board: Board):
   return html`<li class="${look}" style="--share:${share ?? 0}%" title="${title.join(', ')}"><b>${tone && drawIcon(tone)}${name}</b> <span>${value}</span>${hasRoom && renderRates(traffic)}</li>`
 }
 
-/** The directors that run a service themselves, each with what its requests have shown. */
+/** Renders a tile for each director that runs the service itself, with the result of its test requests. */
 function listLocalHosts(service: Service | undefined, { status: { cluster } }: Board): Markup[] {
   if (service === undefined || service.scheduler !== undefined) return []
   const own = cluster.problems.filter(({ services }) => services?.has(service))

@@ -1,5 +1,3 @@
-/** The days that the certificates have left. */
-
 import { orderBy } from '@lvs/checks/core'
 import { count } from '@lvs/plugin/text'
 import { dayMs } from '#model/certificates.ts'
@@ -7,6 +5,7 @@ import type { Cluster } from '#model/cluster.ts'
 import { nameService } from '#model/names.ts'
 import type { Service } from '#model/parts.ts'
 
+/** The time that a certificate has left, and where it is used. */
 export interface Expiry {
   /** `20 days`, `expired` */
   readonly left: string
@@ -14,7 +13,7 @@ export interface Expiry {
   readonly place: string
 }
 
-/** The certificate that expires first: at the VIPs of these services, of their websites, or on one of their hosts. */
+/** Finds the certificate that expires first: at the VIPs of these services, of their websites, or on one of their hosts. */
 export function findFirstExpiry(
   services: readonly Service[],
   { certificates, ended }: Cluster,

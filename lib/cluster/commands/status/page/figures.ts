@@ -1,4 +1,7 @@
-/** The four numbers that show that a healthy cluster is alive. */
+/**
+ * Renders the four key figures of a cluster: response time, load, certificate and last failover.
+ * They show that a healthy cluster is alive.
+ */
 
 import { describeAge } from '@lvs/checks/core'
 import { count } from '@lvs/plugin/text'
@@ -30,7 +33,7 @@ export function renderFigures(board: Board, runs: readonly Run[]): Markup {
   ]}</dl>`
 }
 
-/** Requests show more than connections. */
+/** Renders the load: the request rate if it is known, because it shows more, or else the connections. */
 function renderLoad({ requests, connections }: Board, runs: readonly Run[]): Markup {
   const rate: string | undefined = requests && formatRate(requests)
   if (requests === undefined || rate === undefined)

@@ -1,6 +1,6 @@
 import { clean } from '@lvs/plugin/text'
 
-/** HTML that is safe already. */
+/** HTML that needs no further escaping. */
 export class Markup {
   readonly text: string
 

@@ -1,3 +1,5 @@
+/** Renders the HTML status page of `lvs-checks status --html`. */
+
 import { orderBy, sumOf } from '@lvs/checks/core'
 import { version } from '@lvs/checks/runtime'
 import { severity } from '@lvs/plugin'
@@ -16,7 +18,7 @@ import { renderTimeline } from './timeline.ts'
 import { renderDirectors, renderTraffic } from './traffic.ts'
 import { renderCause, renderStep, renderVerdicts } from './verdicts.ts'
 
-/** For a page that is written again and again. Times are seconds. */
+/** The settings of a page that is rewritten at an interval. Times are seconds. */
 export interface Refresh {
   readonly every: number
   /** After this time, the next page is overdue. */
@@ -24,15 +26,15 @@ export interface Refresh {
   readonly runs: Runs
 }
 
-/** Seconds for which a single page counts as the present. */
+/** Seconds after which a page without --every is marked as out of date. */
 const singlePageLife = 3_600
-/** Clusters on a wall screen. */
+/** The number of clusters that fit on a wall screen: in one row, and in all. */
 const onScreen = { row: 4, all: 8 }
 const max = { rows: 7, characters: 160, causes: 20, evidence: 50 }
-/** The page loads nothing. */
+/** The Content-Security-Policy, which lets the page load nothing. */
 const policy = "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; img-src data:"
 
-/** One self-contained web page. `boards` begins with the worst cluster. */
+/** Renders one self-contained web page. `boards` begins with the worst cluster. */
 export function renderPage(boards: readonly [Board, ...Board[]], refresh?: Refresh): string {
   const [{ status: worst }] = boards
   const all = boards.map(({ status }) => status.cluster)
@@ -63,7 +65,10 @@ ${boards.map((each, at) => renderCluster(each, at, runsOf(each), boards.length =
 `.text
 }
 
-/** If all clusters fit on a wall screen, a fault moves none of them. */
+/**
+ * Orders the clusters of the overview.
+ * If all fit on a wall screen, they are sorted by name, so that a fault moves none of them.
+ */
 function placeClusters(boards: readonly Board[]): readonly Board[] {
   const nameOf = ({ status }: Board) => status.cluster.name
   return boards.length > onScreen.all
@@ -85,7 +90,7 @@ ${picture && html`<div class="main">${renderTraffic(board, picture, runs)}<aside
 ${renderDetails(status)}</article>`
 }
 
-/** What would happen at each single failure, the worst first. */
+/** Renders what would happen at each single failure, the worst first. */
 function renderForecasts({ status: { cluster }, forecasts, verdicts: { clients } }: Board): Markup {
   const sorted = forecasts.toSorted(
     orderBy(
@@ -111,7 +116,7 @@ function renderForecast({ condition, state, result, isByDesign, isAsNow }: Forec
   return html`<li class="${tone}">${drawIcon(tone)}<b>${condition}</b><span class="mark">${verdict}</span><small>${shorten(result, max.characters)}</small></li>`
 }
 
-/** The end of a cluster's page, for somebody who sits in front of it. */
+/** Renders the details at the end of a cluster's page, for a reader at a desk rather than a wall screen. */
 function renderDetails(status: Status): Markup | false {
   const { causes, remarks } = status
   const hidden = causes.length > max.causes ? [count(causes.length - max.causes, 'more fault')] : []
@@ -137,8 +142,8 @@ ${evidence.length > 1 && html`<details><summary>what the checks report</summary>
 }
 
 /**
- * Counts the age of the page, and takes away its green when it is too old. The clock of a wall screen may be behind. So the
- * script also remembers when it first saw this page.
+ * A script that shows the age of the page, and removes its green colours when it is too old.
+ * The clock of a wall screen may be behind, so the script also saves when it first saw this page.
  */
 const showAge = new Markup(`{
 const root = document.documentElement, { written, limit } = root.dataset, title = document.title
@@ -159,7 +164,10 @@ show()
 setInterval(show, 1000)
 }`)
 
-/** Nobody scrolls a wall screen. So a page with long names or sentences gets smaller letters, down to 10 pixels. */
+/**
+ * A script that shrinks the font, down to 10 pixels, until a page with long names or sentences fits.
+ * Nobody scrolls a wall screen.
+ */
 const fitScreen = new Markup(`{
 const root = document.documentElement, screen = document.querySelector('.screen')
 const fit = () => {

@@ -1,6 +1,6 @@
 import { Markup } from './markup.ts'
 
-/** Older wall screens lack light-dark(), so each scheme has its own block. */
+/** The light and dark colours. Older wall screens lack light-dark(), so each scheme has its own block. */
 const colours = `
 :root { color-scheme: light dark; --page: #eceff3; --card: #fff; --inset: #f1f4f7; --text: #161b22; --quiet: #525c69; --line: #c2c9d3;
   --flow: #1655b8; --on-flow: #fff; --good: #14672f; --good-fill: #ddf2e3; --warning: #804d00; --critical: #b3141d; --unknown: #6a30b0 }
@@ -13,7 +13,7 @@ const colours = `
 .UNKNOWN { --state: var(--unknown); --fill: #6437a8; --on-fill: #fff }
 .neutral { --state: var(--quiet); --fill: var(--card); --on-fill: var(--text) }`
 
-/** On a wall screen, 1rem is a fixed part of the screen. */
+/** The basic layout. On a wall screen, 1rem is a fixed fraction of the screen. */
 const frame = `
 :root { font: 15px/1.3 Inter, system-ui, sans-serif; font-variant-numeric: tabular-nums }
 @media (min-width: 1100px) { :root { font-size: max(11px, min(.834vw, 1.482vh)) } }

@@ -1,11 +1,11 @@
-/** Icons and small charts. Each state has its own shape, so the page needs no colour. */
+/** Icons and small charts for the HTML status page. Each state has its own shape, so the page is readable without colour. */
 
 import type { State } from '@lvs/plugin'
 import type { Verdict } from '#report/pager/verdicts.ts'
 import { maxRuns } from './board.ts'
 import { html, type Markup } from './markup.ts'
 
-/** `neutral`: no alarm, but no promise either. */
+/** The state that an element shows. `neutral` means no alarm, but no confirmed OK either. */
 export type Tone = State | 'neutral'
 
 const circle = 'M12 2a10 10 0 1 0 .01 0z'
@@ -26,13 +26,13 @@ export function drawIcon(tone: Tone): Markup {
   return html`<svg class="icon" viewBox="0 0 24 24" role="img" aria-label="${tone}"><path d="${shapes[tone]}"/></svg>`
 }
 
-/** One bar for each run, the newest on the right. A worse state has a higher bar. */
+/** Draws one bar for each run, the newest on the right. A worse state has a higher bar. */
 export function drawBars(tones: readonly Tone[]): Markup {
   const bars = tones.map((tone, at) => `M${maxRuns - tones.length + at}.1 10v-${barHeights[tone]}h.8V10z`)
   return html`<svg class="bars" viewBox="0 0 ${maxRuns} 10" preserveAspectRatio="none" role="img" aria-label="the recent runs"><path class="slots" d="M0 9.7H${maxRuns}v.3H0z"/><path d="${bars.join('')}"/></svg>`
 }
 
-/** A line from 0 to the largest value. A run without a value leaves a gap. */
+/** Draws a sparkline, scaled from 0 to the largest value. A run without a value leaves a gap. */
 export function drawLine(values: readonly (number | undefined)[]): Markup | false {
   const known = values.flatMap(each => each ?? [])
   if (known.length < 2) return false

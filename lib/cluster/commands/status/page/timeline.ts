@@ -6,12 +6,12 @@ import { listEvents, type Moment, makeTimeline } from '#report/words/timeline.ts
 import type { Board, Run } from './board.ts'
 import { html, type Markup } from './markup.ts'
 
-/** On a wall screen, the events share their column with the forecasts. */
+/** Size limits of the event list. On a wall screen, the events share their column with the forecasts. */
 const max = { lines: 15, charactersInLine: 48, listed: 200 }
 const leastShown = 3
 const leastMs = 180_000
 
-/** One lane for each director, and the events in words, the newest first. */
+/** Renders the timeline: one lane for each director, and the list of events, the newest first. */
 export function renderTimeline(
   { status: { cluster }, since, forecasts }: Board,
   runs: readonly Run[],
@@ -60,12 +60,12 @@ function countFitting(moments: readonly Moment[], lines: number): number {
   return moments.length
 }
 
-/** Its ends are percent of the lane. */
+/** Draws a band or a mark in a lane. `from` and `to` are percent of its width. */
 function drawPart(look: string, from: number, to?: number): Markup {
   return html`<i class="${look}" style="left:${from}%${to !== undefined && `;width:${to - from}%`}"></i>`
 }
 
-/** No log shows what clients got, but the runs of --every do. */
+/** Lists the changes of the two verdicts between the runs of --every. No log shows what clients got, but these runs do. */
 function listChanges(runs: readonly Run[]): Moment[] {
   return runs.flatMap((run, at) =>
     (['reserve', 'clients'] as const).flatMap(question => {

@@ -1,4 +1,7 @@
-/** The way of the traffic, from the clients to the real servers. */
+/**
+ * Renders the diagram of the HTML status page: the path of the traffic from the clients through VIPs and directors to the
+ * real servers.
+ */
 
 import { orderBy, unique } from '@lvs/checks/core'
 import { count, listSome } from '@lvs/plugin/text'
@@ -11,10 +14,10 @@ import { classOf, hasLargeCards, renderMark, renderService } from './cards.ts'
 import { renderFigures } from './figures.ts'
 import { html, type Markup } from './markup.ts'
 
-/** `row` and `tiles`: so many services, with so many real servers each, need only one row on a wall screen. */
+/** Layout limits. Up to `row` services, with up to `tiles` real servers each, need only one row on a wall screen. */
 const max = { vipGroups: 3, addresses: 1, names: 8, row: 3, tiles: 4 }
 
-/** A line between two rows. Its ends are percent of the width. */
+/** A line between two rows of the diagram. Its ends are percent of the width. */
 interface Link {
   readonly from: number
   readonly to: number
@@ -49,7 +52,10 @@ ${directors.length > 0 && html`${drawLinks(toDirectors)}${renderDirectors(board)
 ${hasServices && html`<div class="pool">${renderServices(board, runs)}<p class="note">${describeTotals(picture, board)}</p></div>`}</section>`
 }
 
-/** A card with websites is much higher than the others, so each kind has its own rows. A broken service comes first. */
+/**
+ * Renders the service cards. A card with websites is much higher than the others, so each kind has its own rows.
+ * A broken service comes first.
+ */
 function renderServices(board: Board, runs: readonly Run[]): Markup[] {
   const kinds = [...Map.groupBy(board.services, ({ websites }) => websites.length > 0)]
   const ordered =
@@ -96,8 +102,9 @@ function renderDirector({ name, role, isActive, mark }: DirectorBox, board: Boar
   return html`<li class="${isActive ? 'active' : ''} ${classOf(mark)}" data-director="${name}"><span>${name}</span><b>${role}</b>${renderMark(mark, board) ?? note}</li>`
 }
 
-/** `500 services, 16 shown · 2000 real servers, 2 with problems: web7, web9` */
+/** Returns the line of totals: `500 services, 16 shown · 2000 real servers, 2 with problems: web7, web9`. */
 function describeTotals({ services }: Picture, { services: shown, status: { cluster } }: Board): string {
+  // The diagram lacks the real servers of a service that is not in the IPVS table.
   const servers = services.flatMap(each => each.servers)
   // The picture lacks the real servers of a service that is not in the table.
   const configured = cluster.services.flatMap(each =>

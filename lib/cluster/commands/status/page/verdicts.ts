@@ -1,4 +1,4 @@
-/** The top of the page: two verdicts, the cause, and one thing to do. */
+/** Renders the top of the HTML status page: the verdicts on clients and on redundancy, the cause, and one next step. */
 
 import { count, shorten } from '@lvs/plugin/text'
 import { formatTime } from '#core/time.ts'
@@ -10,6 +10,7 @@ import type { Board, Run } from './board.ts'
 import { html, type Markup } from './markup.ts'
 import { drawBars, drawIcon, toneOf } from './symbols.ts'
 
+/** The maximum number of further faults, and of characters in the description of one. */
 const max = { otherFaults: 2, characters: 240 }
 
 export function renderVerdicts({ verdicts, status }: Board, runs: readonly Run[]): Markup {
@@ -23,7 +24,7 @@ export function renderVerdicts({ verdicts, status }: Board, runs: readonly Run[]
   return html`<div class="verdicts">${tiles}</div>`
 }
 
-/** @param listed the number of further faults that get a line */
+/** Renders the first cause and its next step. `listed` is the number of further faults that get a line. */
 export function renderCause({ verdicts, status }: Board, listed: number = max.otherFaults): Markup {
   const [first, ...others] = verdicts.causes
   if (first === undefined)

@@ -1,3 +1,5 @@
+/** Shortens the diagram of a large cluster for a terminal or a page: it groups equal rows, and replaces healthy ones by a count. */
+
 import { groupAlike, orderBy, sumOf } from '@lvs/checks/core'
 import { severity } from '@lvs/plugin'
 import { count, joinWords, plural } from '@lvs/plugin/text'
@@ -17,7 +19,7 @@ import {
   type WebsiteRow,
 } from './services.ts'
 
-/** A picture that fits its medium. Each `more` is a sentence about what was left out. */
+/** A diagram that is shortened to fit its medium. Each `more…` field is a sentence about what was left out. */
 export interface FoldedPicture extends Pick<Picture, 'vips' | 'directors'> {
   readonly moreVips: string | undefined
   readonly services: readonly FoldedService[]
@@ -29,7 +31,7 @@ export interface FoldedService extends Omit<ServiceRow, 'websites'> {
   readonly websites: readonly FoldedWebsite[]
   readonly moreWebsites: readonly string[]
   readonly moreServers: string | undefined
-  /** Other services with the same trouble. */
+  /** A sentence about other services with the same problem. */
   readonly moreAlike: string | undefined
 }
 
@@ -45,25 +47,25 @@ export interface FoldedWebsite extends Omit<WebsiteRow, 'names' | 'pools'> {
 }
 
 interface RoomOfService {
-  /** Servers of one pool, and websites of one service. */
+  /** The maximum number of servers of one pool, and of websites of one service. */
   readonly servers: number
   readonly websites: number
-  /** The healthy websites that may stand beside a broken one. */
+  /** The maximum number of healthy websites beside a broken one. */
   readonly besideTrouble: number
 }
 
 export interface Room extends RoomOfService {
   readonly vips: number
-  /** Lines for all services. */
+  /** The maximum number of lines for all services. */
   readonly lines: number
 }
 
-/** Folds what is equal, and what is well. */
+/** Shortens a diagram to the limits: it groups services with the same problem, and omits healthy ones first. */
 export function fold({ vips, directors, services }: Picture, room: Room): FoldedPicture {
   const byHealth = Object.groupBy(services, ({ health }) => health)
   const { troubled = [], well = [], 'not checked': unchecked = [] } = byHealth
   const sorted = groupAlike(troubled, describeTrouble).toSorted((one, other) => rankOf(one) - rankOf(other))
-  // Each of the first faults has its place in the picture, however many services the ones before it affect.
+  // Each of the first faults has its place in the diagram, however many services the ones before it affect.
   const leading = new Set([1, 2, 3].map(fault => sorted.find(group => faultsOf(group).includes(fault))))
   const groups = sorted.toSorted(orderBy(each => !leading.has(each)))
   // Beside a fault, healthy services would only distract.
@@ -89,7 +91,7 @@ export function fold({ vips, directors, services }: Picture, room: Room): Folded
   }
 }
 
-/** One sentence for each health that some of these rows have, in the given order. */
+/** Counts the omitted rows: one sentence for each health that some of them have, in the given order. */
 function describeRest(
   rows: readonly Pick<ServiceRow, 'health'>[],
   noun: string,
@@ -121,7 +123,7 @@ function describeTrouble({ mark, servers, websites }: ServiceRow): string {
   ])
 }
 
-/** The first fault comes first, and then what clients notice. */
+/** Returns the sort key of a group of services: by the number of its first fault, and then by whether clients notice it. */
 function rankOf(group: readonly ServiceRow[]): number {
   return 2 * Math.min(1_000, ...faultsOf(group)) + Number(group[0]?.mark === undefined)
 }
@@ -158,7 +160,7 @@ function foldServers(
 
 const healths: readonly Health[] = ['troubled', 'not checked', 'well']
 
-/** What is broken comes first. */
+/** Groups the websites that have the same pools, and keeps as many as fit. Broken ones come first. */
 function foldWebsites(
   { websites, noun }: ServiceRow,
   room: RoomOfService,
@@ -202,7 +204,7 @@ function foldWebsites(
   }
 }
 
-/** `/api to api: 2 up`, `shop: 0 of 2 up` */
+/** Describes a pool of a website: `/api to api: 2 up`, `shop: 0 of 2 up`. */
 export function describeRoute({ name, paths, summary }: FoldedWebsite['pools'][number]): string {
   return `${paths.length === 0 ? '' : `${joinWords(paths, 2)} to `}${name}: ${summary}`
 }
@@ -211,7 +213,7 @@ function urgencyOf(server: ServerRow): number {
   return Number(server.mark?.isCause === true) + Number(isNoteworthy(server))
 }
 
-/** `CRITICAL, cause`, `WARNING, effect of 2` */
+/** Returns the label of a fault mark: its state, and whether this element is the cause of the fault or an effect. */
 export function describeMark({ state, fault, isCause }: FaultMark, faults: number): string {
   if (faults === 1) return isCause ? `${state}, cause` : `${state}, effect`
   return isCause ? `${state}, fault ${fault}` : `${state}, effect of ${fault}`

@@ -1,15 +1,15 @@
-/** Where each fault is in the picture. */
+/** Decides which elements of the cluster diagram are marked as the cause or an effect of each fault. */
 
 import { type State, severity, worst } from '@lvs/plugin'
 import { isOfWebsite, type Problem } from '#model/problem.ts'
 import type { Summary } from '#report/summary.ts'
 
-/** Something is wrong here. */
+/** Marks an element of the diagram as part of a fault. */
 export interface FaultMark {
   readonly state: State
   /** The number of the fault, from 1. */
   readonly fault: number
-  /** Otherwise it is a consequence. */
+  /** False if the element only shows an effect. */
   readonly isCause: boolean
 }
 
@@ -19,7 +19,10 @@ export interface Marked {
 
 export type Marks = ReadonlyMap<string, FaultMark>
 
-/** By `directors`, `host NAME`, `vip ADDRESS`, `service KEY`, `website NAME KEY`, `pool NAME KEY`, `server NAME` and `server NAME KEY`. The first fault wins. */
+/**
+ * Returns the marks by these keys: `directors`, `host NAME`, `vip ADDRESS`, `service KEY`, `website NAME KEY`,
+ * `pool NAME KEY`, `server NAME` and `server NAME KEY`. An element keeps the mark of its first fault.
+ */
 export function placeMarks({ causes }: Summary): Marks {
   const marks = new Map<string, FaultMark>()
   const add = (problems: readonly Problem[], fault: number, isCause: boolean) => {
@@ -29,7 +32,7 @@ export function placeMarks({ causes }: Summary): Marks {
   }
   // A director must not look better than the outage that it causes.
   for (const [at, { cause, alike, state, shared }] of causes.entries()) {
-    // The problems name only the back ends that a change on these directors has cut off.
+    // The problems name only the backends that a change on these directors has cut off.
     for (const host of shared?.cut ? shared.directors : [])
       marks.getOrInsert(`host ${host}`, { state, fault: at + 1, isCause: true })
     add(
@@ -70,7 +73,7 @@ function listPlaces(problem: Problem, isCause: boolean): string[] {
   if (place === 'service') return [...keys.map(key => `service ${key}`), ...(isCause ? ofServers : [])]
   // A director that reports the fault of another host is not broken.
   if (!isCause) return []
-  // The picture has the pools of the director with the clients.
+  // The diagram has the pools of the director that gets the clients.
   const pools = values.isHeld && values.pool !== undefined ? (about.pools ?? [values.pool]) : []
   const ofPools: string[] = pools.flatMap(name => keys.map(key => `pool ${name} ${key}`))
   if (rule === 'server-outlier') return ofServers

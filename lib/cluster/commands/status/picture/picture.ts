@@ -8,7 +8,10 @@ import type { Summary } from '#report/summary.ts'
 import { type Marked, type Marks, placeMarks } from './marks.ts'
 import { drawService, type ServiceRow } from './services.ts'
 
-/** A cluster as operators sketch it, from the clients to the real servers. */
+/**
+ * The diagram of a cluster as operators sketch it, from the clients to the real servers.
+ * The terminal output and the HTML page both render it.
+ */
 export interface Picture {
   readonly vips: readonly VipGroup[]
   /** In the order of the site file or the command line, so that a failover moves no host. */
@@ -28,7 +31,7 @@ export interface DirectorBox extends Marked {
   readonly name: string
   /** `MASTER`, `MASTER 2, BACKUP 1`, `no answer` */
   readonly role: string
-  /** It has a VIP, or does not use VRRP. */
+  /** True if it has a VIP, or does not use VRRP. */
   readonly isActive: boolean
 }
 

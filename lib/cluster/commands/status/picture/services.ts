@@ -1,4 +1,4 @@
-/** The tree of each service: its websites, their pools, and their servers. */
+/** Builds the rows of the cluster diagram for each service: its websites, their pools, and their servers. */
 
 import {
   type Balancer,
@@ -22,20 +22,21 @@ import type { Problem } from '#model/problem.ts'
 import type { Rates, RatesOfParts } from '#report/rates.ts'
 import type { FaultMark, Marked, Marks } from './marks.ts'
 
+/** A row that can show traffic rates. */
 interface Measured {
   /** What real clients have got in about the last minute. */
   readonly traffic?: Rates | undefined
 }
 
-/** Only a service with one pool for all clients has `traffic`. */
+/** A service in the diagram. Only a service with one pool for all clients has `traffic`. */
 export interface ServiceRow extends Marked, Measured {
   /** As formatService() writes it. */
   readonly key: string
   readonly name: string
-  /** `wlc DR` */
+  /** Its settings in short, such as `wlc DR`. */
   readonly settings: string
   readonly health: Health
-  /** Those of all its pools. */
+  /** The servers of all its pools. */
   readonly servers: readonly ServerRow[]
   /** What its balancer calls a server. */
   readonly noun: string
@@ -46,7 +47,7 @@ export interface ServiceRow extends Marked, Measured {
 export type Health = 'well' | 'troubled' | 'not checked'
 
 export interface WebsiteRow extends Marked, Measured {
-  /** Empty if clients may ask for any name. */
+  /** Empty if clients may request any name. */
   readonly names: readonly string[]
   readonly health: Health
   /** Empty if the proxy answers itself. */
@@ -60,18 +61,21 @@ export interface PoolRow extends Measured {
   readonly paths: readonly string[]
   readonly needs: Pool['needs']
   readonly hasServer: Seen
-  /** The site file says so. */
+  /** True if the site file lists the pool as unused. */
   readonly isUnused?: true
   readonly servers: readonly ServerRow[]
 }
 
 export interface ServerRow extends Marked, Measured, Pick<Server, 'name' | 'inUse' | 'alive' | 'role'> {
   readonly weight: number | undefined
-  /** In the IPVS table, or in a proxy. `unused`: its weight is 0. `standby`: a sorry server or a backup that is not needed. */
+  /**
+   * Its state in the IPVS table, or in a proxy. `unused`: its weight is 0.
+   * `standby`: a sorry server or a backup that is not needed.
+   */
   readonly state: (typeof serverStates)[number] | 'unused' | 'missing' | 'sorry server' | 'stray'
   /** A direct request to it has failed. */
   readonly fails?: true
-  /** Its clients fail or wait, but not those of its siblings. */
+  /** Set if its clients fail or wait, but not those of the other servers of its pool. */
   readonly outlier?: 'fails' | 'slow' | undefined
   /** Percent of the connections of its service; undefined without any. */
   readonly share: number | undefined
@@ -135,7 +139,10 @@ export function drawService(
   }
 }
 
-/** A server may have the same name in a pool in which it works. */
+/**
+ * Returns whether a server is an outlier that fails or is slow.
+ * Its own traffic must show that too, because a server may have the same name in a pool in which it works.
+ */
 function findOutlier({ name, traffic = [] }: Server, problems: readonly Problem[]): ServerRow['outlier'] {
   const has = (kind: string): boolean =>
     problems.some(each => each.variant === kind && each.servers?.has(name))
@@ -144,7 +151,7 @@ function findOutlier({ name, traffic = [] }: Server, problems: readonly Problem[
   return has('slow') && isSlow ? 'slow' : undefined
 }
 
-/** A default server that closes each connection is not a website. */
+/** True for a default server that closes each connection. It does not count as a website. */
 function rejectsStrangers({ names, access }: Website): boolean {
   return names.length === 0 && access?.every(({ obstacle }) => obstacle === 'no answer') === true
 }
@@ -209,7 +216,7 @@ function stateOfBackEnd(server: Server): ServerRow['state'] {
   return state === 'up' && server.whyUnused === 'backup' ? 'standby' : state
 }
 
-/** The table shows where clients go, but not whether they get an answer. */
+/** Returns the state of a real server in the IPVS table. The table shows where clients go, but not whether they get a response. */
 function stateInTable({ inUse, whyUnused, isBackup, isStray }: Server): ServerRow['state'] {
   if (inUse === 'unknown') return 'unknown'
   if (isStray) return 'stray'
@@ -217,7 +224,10 @@ function stateInTable({ inUse, whyUnused, isBackup, isStray }: Server): ServerRo
   return whyUnused === 'missing' ? 'missing' : whyUnused === 'weight 0' ? 'unused' : 'standby'
 }
 
-/** The table only shows that the director uses a real server. `up` would also claim that it works. */
+/**
+ * Returns the word for the state of a server. A server with a fault mark is `in use`: the table only shows that the director
+ * uses it, and `up` would also claim that it works.
+ */
 export function describeServer({ state, fails, outlier, mark, alive, role }: ServerRow): string {
   if (outlier !== undefined) return outlier
   if (fails && (state === 'up' || state === 'unknown')) return 'fails'
@@ -229,12 +239,12 @@ export function describeServer({ state, fails, outlier, mark, alive, role }: Ser
   return state === 'up' && mark !== undefined ? 'in use' : state
 }
 
-/** A service with one pool for all clients needs no line for its website. */
+/** True if a service needs lines for its websites. One with a single pool for all clients does not. */
 export function hasWebsites({ websites }: Pick<ServiceRow, 'websites'>): boolean {
   return websites.length > 1 || websites.some(({ names, pools }) => names.length > 0 || pools.length > 1)
 }
 
-/** `2 of 3 up`, `2 up, but 1 fails`, `unused` */
+/** Summarizes a pool: `2 of 3 up`, `2 up, but 1 fails`, `unused`. */
 export function describePool({ servers, isUnused, hasServer }: PoolRow): string {
   if (isUnused) return 'unused'
   const { length } = servers.filter(
@@ -250,7 +260,7 @@ export function describePool({ servers, isUnused, hasServer }: PoolRow): string 
   return harmful.length === 0 ? up : `${up}, but ${harmful.join(' and ')}`
 }
 
-/** The picture must not fold this real server away. */
+/** True if a server has a problem or an unusual state, so that the diagram must not omit it. */
 export function isNoteworthy({ state, fails, outlier, mark }: ServerRow): boolean {
   return mark !== undefined || outlier !== undefined || fails || !['up', 'standby', 'unknown'].includes(state)
 }

@@ -8,16 +8,19 @@ import type { DirectorBox, Picture, VipGroup } from './picture.ts'
 import { describeServer, type ServerRow } from './services.ts'
 
 const width = 80
-/** With the sentence above it, the picture fits a terminal of 24 lines in most cases, and one of 40 lines always. */
+/**
+ * The size limits of the diagram.
+ * With the sentence above it, it fits a terminal of 24 lines in most cases, and one of 40 lines always.
+ */
 const room = { vips: 3, servers: 4, websites: 4, besideTrouble: 0, lines: 10 }
 const wideBox = { columns: 30, gap: '  ' }
-/** Three of them fit into a line. */
+/** Three narrow boxes fit into a line. */
 const narrowBox = { columns: 22, gap: ' ' }
 const maxDirectors = 4
 
 interface Style {
   readonly colour: boolean
-  /** The number of faults: with several, each mark has that of its own. */
+  /** The number of faults. With several, each mark names the number of its fault. */
   readonly faults: number
 }
 
@@ -37,7 +40,7 @@ export function renderTerminal(picture: Picture, style: Style): string[] {
   ].map(line => line.trimEnd())
 }
 
-/** Five columns are those of the tree. */
+/** Renders a line with its fault mark, within the width of the terminal. The tree takes five columns. */
 function withMark(text: (columns: number) => string, mark: FaultMark | undefined, style: Style): string {
   const label = mark === undefined ? '' : `${mark.isCause ? '<==' : '<-'} ${describeMark(mark, style.faults)}`
   const columns = width - 5 - (label === '' ? 0 : label.length + 2)
@@ -45,14 +48,14 @@ function withMark(text: (columns: number) => string, mark: FaultMark | undefined
   return mark === undefined ? line : `${line}  ${paint(mark.state, style, label)}`
 }
 
-/** Other characters may take two columns. Names of hosts and addresses do not have them. */
+/** Shortens a text to a number of columns. It replaces characters that may take two columns; host names and addresses have none. */
 function cut(text: string, columns: number): string {
   // clean() has replaced the first character of `<1 % failed`.
   const narrow = (character: string): string => (character === '‹' ? '<' : '?')
   return shorten(clean(text).replace(/[^ -~\u2588\u2591\u2026]/gu, narrow), columns)
 }
 
-/** Numbers never cut the rest of a line. */
+/** Appends the rates to a line only if they fit, so that they never cut the rest of it. */
 function addRates(line: string, rates: Rates | undefined, columns: number): string {
   const longer: string[] = abbreviateRates(rates).map(each => `${line}  ${each}`)
   return longer.find(({ length }) => length <= columns) ?? line
@@ -69,7 +72,7 @@ function drawVips({ addresses, holder, mark }: VipGroup, style: Style): string {
   return withMark(columns => choices.find(({ length }) => length <= columns) ?? bare, mark, style)
 }
 
-/** Up to three boxes in a row. The line from the clients leads through the first director that has a VIP. */
+/** Draws the directors, up to three boxes in a row. The line from the clients leads through the first director that has a VIP. */
 function drawDirectors(directors: readonly DirectorBox[], hasBelow: boolean, style: Style): string[] {
   const urgencyOf = ({ mark, isActive }: DirectorBox) => 2 * Number(mark !== undefined) + Number(isActive)
   const kept = directors.toSorted((one, other) => urgencyOf(other) - urgencyOf(one)).slice(0, maxDirectors)
@@ -107,7 +110,7 @@ function drawRow(row: readonly DirectorBox[], goesOn: boolean, style: Style): st
   return [`  └${way}┐`, ...lines, ...(goesOn ? [`  ┌${way}┘`] : [])]
 }
 
-/** Beside a long name, the role gets its own line. */
+/** Returns the lines inside the box of a director. After a long name, the role gets its own line. */
 function fillBox({ name, role, mark }: DirectorBox, columns: number, style: Style): string[] {
   const fit = (text: string) => cut(text, columns).padEnd(columns)
   const title = `${name}  ${role}`

@@ -8,7 +8,7 @@ import type { Refusal } from '#site/options/refusal.ts'
 import type { Predicted } from '#what-if.ts'
 import { describeLimit, findVerdict, type Style, verdicts } from './verdict.ts'
 
-/** Everything as one JSON object. It names each key itself, so that the model may change. */
+/** Renders everything as one JSON object. It names each key explicitly, so that the model can change without changing the JSON. */
 export function renderJson({ cluster, predictions }: Predicted, { isTable }: Style): string {
   return `${renderFacts({
     cluster: cluster.name,
@@ -29,7 +29,10 @@ function describeState(state: State): object {
   return { verdict: verdicts[state], state, exitCode: exitCodes[state] }
 }
 
-/** With thousands of failures, each only lists the VIPs that it concerns. */
+/**
+ * Converts one prediction to JSON.
+ * With `isBrief` it lists only the VIPs that it concerns, because there may be thousands of failures.
+ */
 function describePrediction(prediction: Prediction, isBrief: boolean): object {
   const { question, condition, outcome, concerns, vips, services, broken, notes, changes, steps } = prediction
   const isConcerned = (each: VipCourse) =>

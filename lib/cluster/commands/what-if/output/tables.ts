@@ -1,4 +1,4 @@
-/** The tables below the sentences. */
+/** The tables in the text output of `lvs-checks what-if`. */
 
 import { stripVTControlCharacters } from 'node:util'
 import { groupAlike, orderBy, unique } from '@lvs/checks/core'
@@ -16,7 +16,7 @@ import { type Style, verdicts } from './verdict.ts'
 
 const max = { failures: 20, rows: 10, names: 3 }
 
-/** One line for each failure. If there are too many, the harmless ones are cut. */
+/** Renders one line for each failure. If there are too many, the harmless ones are cut. */
 export function renderFailures(predictions: readonly Prediction[], style: Style): string[] {
   const isLong = !style.isVerbose && predictions.length > max.failures + 1
   const ordered = isLong ? predictions.toSorted(orderBy(each => severity(stateOf(each)))) : predictions
@@ -51,7 +51,7 @@ function summarize(prediction: Prediction): string[] {
   ]
 }
 
-/** @param gap the seconds in which no client of a VIP gets an answer */
+/** Describes how long clients get no response. `gap` is the time in seconds in which no client of a VIP gets one. */
 function describeSilence(gap: number, services: readonly ServiceCourse[]): string {
   if (services.some(awaitsLeader)) return 'until then'
   const noticed = findMax(services, each => each.noticed?.most)
@@ -63,7 +63,7 @@ function describeSilence(gap: number, services: readonly ServiceCourse[]): strin
   return parts.filter(Boolean).join(', ')
 }
 
-/** Only the database knows how long that takes. */
+/** True if the service waits for a new database leader. Only the database knows how long that takes. */
 function awaitsLeader({ cause }: ServiceCourse): boolean {
   return cause === 'leader'
 }
@@ -90,7 +90,7 @@ function describeHolders(course: VipCourse): string {
   return nameHolders(course) ?? 'unknown'
 }
 
-/** Who has each VIP. VIPs with the same fate share a line. */
+/** Renders the owner of each VIP, before and afterwards. VIPs with the same outcome share a line. */
 export function renderVips({ vips }: Prediction, style: Style): string[] {
   const describe = (each: VipCourse) => {
     const gap = nameHolders(each) === undefined ? undefined : findGap(each)
@@ -109,7 +109,7 @@ export function renderVips({ vips }: Prediction, style: Style): string[] {
   return [...alignColumns(['VIP', 'now', 'afterwards', 'no answer'], rows), ...rest]
 }
 
-/** The real servers that remain. Services with the same ones share a line. */
+/** Renders the real servers that remain for each service. Services with the same ones share a line. */
 export function renderServices(prediction: Prediction, { realServers }: Cluster, style: Style): string[] {
   const { services } = prediction
   const hosts = new Map(
@@ -133,7 +133,7 @@ export function renderServices(prediction: Prediction, { realServers }: Cluster,
   return [...alignColumns(['service', `${nameServers(services)}s afterwards`], rows), ...rest]
 }
 
-/** Lines with aligned columns. A column that only has its heading is omitted, and so is a table without rows. */
+/** Formats a table with aligned columns. A column that only has its heading is omitted, and so is a table without rows. */
 export function alignColumns(heading: readonly string[], rows: readonly (readonly string[])[]): string[] {
   if (rows.length === 0) return []
   const measure = (cell = '') => stripVTControlCharacters(cell).length
@@ -148,7 +148,7 @@ export function alignColumns(heading: readonly string[], rows: readonly (readonl
   )
 }
 
-/** The first items, and a line about the rest. */
+/** Returns the first items of a long list, and a line that counts the rest. */
 export function cutList<Item>(
   items: readonly Item[],
   max: number,

@@ -20,7 +20,7 @@ import { describeLimit, findVerdict, type Style, verdicts } from './verdict.ts'
 
 const max = { concerns: 4, changes: 20, gaps: 6 }
 
-/** The verdict comes first. Sentences are not wrapped, so that commands can be pasted. */
+/** Renders the predictions as text, the verdict first. Sentences are not wrapped, so that commands can be pasted. */
 export function renderText({ cluster, predictions }: Predicted, style: Style): string {
   const blocks = style.isTable
     ? renderAll(predictions, cluster, style)
@@ -89,7 +89,7 @@ function renderPastFailovers(predictions: readonly Prediction[]): string[] {
   return listPastFailovers(predictions).map(each => clean(`because: ${each}`))
 }
 
-/** One mistake that shows in several failures is one block. */
+/** Renders one block for each concern. A mistake that shows in several failures gets only one block. */
 function renderConcerns(predictions: readonly Prediction[], style: Style): (readonly string[])[] {
   const all = predictions
     .flatMap(({ condition, concerns }) => concerns.map(concern => ({ condition, concern })))

@@ -4,7 +4,7 @@ import { type Prediction, stateOf } from '#predict/prediction.ts'
 import type { TextStyle } from '../../status/output/text.ts'
 
 export interface Style extends TextStyle {
-  /** The question is about every single failure. */
+  /** True if the prediction covers every single failure, which is shown as a table. */
   readonly isTable: boolean
 }
 
@@ -19,7 +19,7 @@ export function findVerdict(predictions: readonly Prediction[]): State {
   return worst(predictions.map(stateOf))
 }
 
-/** Why an answer does not cover the whole way of the clients. undefined if it does. */
+/** Returns why a prediction does not cover the whole path of the clients; undefined if it does. */
 export function describeLimit({ isFilesOnly, services }: Cluster): string | undefined {
   if (services.length === 0) return 'covers only the VIPs: no service is known'
   return isFilesOnly ? 'covers only the VIPs and the files: no host was asked' : undefined

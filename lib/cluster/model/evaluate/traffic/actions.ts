@@ -1,4 +1,4 @@
-/** What to do about harm to real clients. */
+/** Chooses the actions for failed or slow requests of real clients: which log to read, and whether to drain a server. */
 
 import { formatLogCommand, type Server, slowMs, splitAddress } from '@lvs/checks/balancers'
 import { type Action, fix, inspect, orElse, shortenKey, sumOf } from '@lvs/checks/core'
@@ -13,10 +13,10 @@ import type { Parts } from '../../parts.ts'
 import type { TrafficFinding } from './subject.ts'
 import { lacksServers, listSuspects } from './words.ts'
 
-/** Nothing shows whether a server can take more than so many times its load. */
+/** The maximum factor by which a drain may raise the load of the other servers. Nothing shows whether they can take more. */
 const maxLoad: number = 2.5
 
-/** @param all a server may fail in several pools */
+/** Returns the actions for one finding. It needs `all` findings, because a server may fail in several pools. */
 export function adviseOnTraffic(
   finding: TrafficFinding,
   all: readonly TrafficFinding[],
@@ -65,7 +65,7 @@ function adviseOnHarm(finding: TrafficFinding, all: readonly TrafficFinding[], p
           orElse(fix(`If this time is normal, raise ${balancer.timeoutSetting} of ${balancer.name}`)),
         ]
       : [ofServer, ...(balancer.proxy && failure !== 'status' ? [ofProxy] : [])]
-  // A sibling that refuses its work also ends its connections at once.
+  // Another server that refuses its work also ends its connections at once.
   if (finding.source === 'lifetimes' && kind === 'slow')
     return [
       ofServer,
@@ -77,7 +77,10 @@ function adviseOnHarm(finding: TrafficFinding, all: readonly TrafficFinding[], p
   return [drain, hasOtherPools(finding, all) ? inspect(ofServer.text + again) : ofServer]
 }
 
-/** A pool with fewer requests needs longer to prove the same fault, so the drain omits it. */
+/**
+ * True if the outliers also serve a pool without a finding.
+ * A pool with fewer requests needs longer to prove the same fault, so the drain omits it.
+ */
 function hasOtherPools({ tree, outliers }: TrafficFinding, all: readonly TrafficFinding[]): boolean {
   const hosts = new Set(outliers.map(({ server }) => splitAddress(server.address).host))
   return tree.pools.some(
@@ -87,7 +90,7 @@ function hasOtherPools({ tree, outliers }: TrafficFinding, all: readonly Traffic
   )
 }
 
-/** undefined unless the siblings can take over. */
+/** Returns the action that drains the outliers; undefined unless the other servers of the pool can take over. */
 function adviseDrain(
   finding: TrafficFinding,
   all: readonly TrafficFinding[],
@@ -127,7 +130,7 @@ function listStaying({ siblings }: TrafficFinding): Witness[] {
   return siblings.filter(({ seen }) => seen.requests > 0)
 }
 
-/** The factor by which the load of the siblings grows. */
+/** Returns the factor by which the load of the other servers grows if the outliers are drained. */
 function findLoad(finding: TrafficFinding): number {
   const weigh = (some: readonly Witness[]): number => sumOf(some, ({ server }) => server.weight ?? 1)
   return 1 + weigh(finding.outliers) / weigh(listStaying(finding))
@@ -146,7 +149,7 @@ function canTakeOver(finding: TrafficFinding, parts: Parts): boolean {
   )
 }
 
-/** The new weight also reaches the standby, whose file may differ. */
+/** True if the servers can be drained on each director. The new weight also reaches the standby, whose file may differ. */
 function canDrainEverywhere(key: string, leaving: readonly Server[], parts: Parts): boolean {
   const addresses = new Set(leaving.map(({ address }) => splitAddress(address).host))
   const verdicts: boolean[] = parts.directors.flatMap(({ model, table, kernel }) => {

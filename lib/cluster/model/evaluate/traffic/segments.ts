@@ -1,4 +1,7 @@
-/** Reports the hosts whose packets get lost. An IPVS director only forwards packets, so its real servers show a loss there. */
+/**
+ * Reports the hosts whose packets get lost, from their TCP retransmissions and pings.
+ * An IPVS director only forwards packets, so a loss there shows on its real servers.
+ */
 
 import { findHarm, type Harm, type Server, shareOf, splitAddress } from '@lvs/checks/balancers'
 import { type Action, elsewhere, groupAlike, inspect, sumOf } from '@lvs/checks/core'
@@ -19,18 +22,18 @@ import { findLimits } from '../../traffic.ts'
 interface Loss {
   readonly host: string
   readonly harm: Harm
-  /** `link`: its pings to each neighbour get lost too. */
+  /** `link`: its pings to each neighbour get lost too. `way`: the loss may be anywhere on the path. */
   readonly place: 'link' | 'way'
   /** Only the pings to this server get lost. */
   readonly server: string | undefined
   readonly pings: NonNullable<Segments['pings']>
 }
 
-/** Clients on the Internet cause this share. */
+/** The share of retransmitted segments that clients on the Internet cause anyway. */
 const usualShare: number = 0.02
 const heavyLoss = { begin: 0.1, end: 0.06 }
 const min = { resent: 15, peers: 3 }
-/** Seconds after a failover in which the old connections still resend. */
+/** Seconds after a failover in which the old connections still retransmit. */
 const settling: number = 15
 
 export function judgeLosses(facts: Facts): Problem[] {
@@ -57,7 +60,7 @@ export function judgeLosses(facts: Facts): Problem[] {
   return [...ofServers, ...ofDirectors, ...(isKnown ? [] : [blameCommonPath(common, shared)])]
 }
 
-/** Since the last failover or outage. */
+/** Returns the seconds since the last failover or outage. */
 function findCalmSeconds(snapshot: Snapshot): number {
   const { views, ended } = snapshot
   const failovers = views.flatMap(({ instances = [], clock, time = ended }) =>
@@ -74,7 +77,10 @@ function findCalmSeconds(snapshot: Snapshot): number {
   )
 }
 
-/** Counters cannot tell one client with a bad line from a loss for all. So pings or several peers must confirm them. */
+/**
+ * Finds packet loss on one host.
+ * Counters cannot tell one client with a bad line from a loss for all, so pings or several peers must confirm them.
+ */
 function findLoss({ host, segments }: View, since: number): Loss | undefined {
   const { traffic, pings = [], others = { peers: 0, sent: 0, resent: 0 } } = segments ?? {}
   const lossy = pings.filter(({ lost }) => lost > 0)

@@ -1,4 +1,4 @@
-/** Judges one pool, website or program, with what the earlier runs know about it. */
+/** Judges the traffic of one pool, website or program, and continues the alarm that earlier runs have opened for it. */
 
 import {
   courseSeconds,
@@ -37,27 +37,27 @@ import { isOutageOf, listEarlierOccurrences } from '../../occurrences/outages.ts
 import type { OwnTree } from '../../parts.ts'
 import { findLimits } from '../../traffic.ts'
 
-/** Harm to the clients of a pool, of a website, or of a whole program. */
+/** Failed or slow requests of the clients of a pool, of a website, or of a whole program. */
 export interface TrafficFinding extends AlarmVerdict {
-  /** The subject and the kind of harm. It is the same in each run, and on each director. */
+  /** The subject and the kind of impact. It is the same in each run, and on each director. */
   readonly id: string
-  /** Of its open alarm. */
+  /** The occurrence of its open alarm. */
   readonly sighting: Occurrence | undefined
   readonly hasPast: boolean
   readonly tree: OwnTree
   readonly pool: Pool | undefined
-  /** As people call them. */
+  /** The websites, as people call them. */
   readonly websites: readonly string[]
-  /** As formatService() writes them. */
+  /** The keys of the services, as formatService() writes them. */
   readonly services: readonly string[]
 }
 
 export interface TrafficSubject
   extends Pick<TrafficFinding, 'kind' | 'tree' | 'pool' | 'websites' | 'services'> {
   readonly label: string
-  /** Those that the site file and a downtime may use. */
+  /** The names that the site file and a downtime may use for it. */
   readonly names: readonly string[]
-  /** Of a website or a program. */
+  /** The traffic of a website or a program. A pool has its own. */
   readonly traffic?: readonly Traffic[] | undefined
 }
 
@@ -80,7 +80,7 @@ export function readEarlierRuns(snapshot: Snapshot, unseen: ReadonlySet<string>)
   }
 }
 
-/** The subject has a downtime, or the site file has turned it off. */
+/** True if the subject has a downtime, or the site file has turned off its traffic thresholds. */
 export function isExcused(
   names: readonly string[],
   services: readonly string[],
@@ -94,7 +94,7 @@ function identify({ kind, tree, label }: TrafficSubject): string {
   return shorten(`${kind} ${tree.balancer.name} ${label}`, 300)
 }
 
-/** Whether an alarm is about the same kind of harm on one of the same services. */
+/** True if an alarm is about the same kind of impact on one of the same services. */
 export function sharesClients({ alarm }: Occurrence, { kind, services }: TrafficSubject): boolean {
   return alarm?.kind === kind && alarm.services.some(key => services.includes(key))
 }
@@ -123,7 +123,7 @@ export function judgeSubject(subject: TrafficSubject, runs: EarlierRuns): Traffi
   }
   const { repairs, failedPages } = listRepairs(subject, runs)
   const first: Verdict | undefined = ask(repairs)
-  // One page that has failed is not an outage. It only explains the failures that our own requests may have caused.
+  // One page that has failed is not an outage. It only explains the failures that test requests may have caused.
   const fresh =
     first && failedPages.length > 0 && mayBeOwn(first.harm) ? ask([...repairs, ...failedPages]) : first
   const verdict = continueAlarm(occurrence?.alarm, fresh, { pool, traffic, limits }, snapshot.ended)
@@ -160,25 +160,31 @@ function listRepairs(
   }
 }
 
-/** The life of an alarm about real clients: harm opens it, and only the evidence of a repair ends it. Silence changes nothing. */
-
+/**
+ * A verdict that takes the open alarm into account.
+ * Failures of real clients open an alarm, and only the evidence of a repair ends it.
+ * A time without requests changes nothing.
+ */
 interface AlarmVerdict extends Verdict {
   readonly isCritical: boolean
-  /** This run proves neither harm nor a repair, so it repeats this alarm. */
+  /** The open alarm, if this run proves neither failures nor a repair, and so repeats it. */
   readonly held?: Alarm
 }
 
 interface Watched {
   readonly pool: Pool | undefined
-  /** Of a website or a program. */
+  /** The traffic of a website or a program. */
   readonly traffic: readonly Traffic[]
   readonly limits: TrafficLimits
 }
 
-/** A run ends some seconds after an agent has measured its ages. */
+/** A smaller difference in the time of the last failure is jitter: a run ends some seconds after an agent has measured its ages. */
 const maxJitterMs: number = 15_000
 
-/** @param fresh what this run proves alone */
+/**
+ * Combines the open alarm with `fresh`, the verdict that this run proves alone.
+ * Returns undefined if there is no alarm, or if it has ended.
+ */
 function continueAlarm(
   open: Alarm | undefined,
   fresh: Verdict | undefined,
@@ -187,14 +193,17 @@ function continueAlarm(
 ): AlarmVerdict | undefined {
   if (fresh === undefined) return open && holdAlarm(open, watched, now)
   const addedMs: number = now - 1000 * fresh.harm.lastSeen - (open?.lastHarm ?? 0)
-  // Without new harm, the requests after a repair would only dilute the proof.
+  // Without new failures, the requests after a repair would only dilute the proof.
   if (open !== undefined && fresh.harm.lastSeen >= presentSeconds && addedMs < maxJitterMs)
     return holdAlarm(open, watched, now)
   const lasted: number = open ? open.lasted + Math.max(0, Math.round(addedMs / 1000)) : fresh.harm.lasted
   return { ...fresh, harm: { ...fresh.harm, lasted }, isCritical: isCritical(fresh, open, watched.limits) }
 }
 
-/** Each change of the state sends a mail. So a share near the limit keeps the state that it has. */
+/**
+ * True if the alarm is CRITICAL.
+ * Each change of the state sends a notification, so a share near the threshold keeps the state that it has.
+ */
 function isCritical(
   { kind, harm, part, outliers }: Verdict,
   open: Alarm | undefined,
@@ -217,7 +226,7 @@ function isCritical(
 function holdAlarm(open: Alarm, watched: Watched, now: number): AlarmVerdict | undefined {
   const { pool, limits } = watched
   const { kind, source, minMs, slowShare, lasted, isCritical } = open
-  // The user has raised the limit.
+  // The user has raised the threshold.
   if (kind === 'slow' && open.outliers.length === 0 && Number(limits.slowMs) > Number(open.shown.ms))
     return undefined
   const lastSeen: number = Math.max(0, (now - open.lastHarm) / 1000)
@@ -237,10 +246,10 @@ function holdAlarm(open: Alarm, watched: Watched, now: number): AlarmVerdict | u
   const whole: Traffic | undefined = pool
     ? (findPoolTraffic(pool, source) ?? select(pool.traffic))
     : select(watched.traffic)
-  // A server that has left its pool hurts nobody.
+  // A server that has left its pool affects no client.
   const outliers = open.outliers.flatMap(({ name, proof }) => {
     const server: Server | undefined = judged.find(each => each.name === name)
-    // A large answer has lost the traffic of all servers.
+    // A large response of the agent has lost the traffic of all servers.
     const isUnproven: boolean =
       pool?.traffic && !server?.traffic ? lasts(whole, open.proof) : lasts(select(server?.traffic), proof)
     return server && isUnproven ? { server, seen: { ...harm, ...proof, proof } } : []
@@ -251,7 +260,10 @@ function holdAlarm(open: Alarm, watched: Watched, now: number): AlarmVerdict | u
     : undefined
 }
 
-/** Scanners leave failed connections on all servers, so an outlier only has to be like the others again. */
+/**
+ * Returns the share of failed connections on the other servers of the pool.
+ * Scanners leave failed connections on all servers, so an outlier only has to be like the others again.
+ */
 function rateSiblings(
   { source, outliers }: Alarm,
   servers: readonly Server[],

@@ -1,4 +1,4 @@
-/** Reports the harm that real clients have had, and the servers that stand out. */
+/** Reports failed and slow requests of real clients, and the servers that do worse than the others of their pool. */
 
 import {
   courseSeconds,
@@ -36,9 +36,15 @@ import {
 } from './subject.ts'
 import { describeCause, describeHarm, describeNumbers } from './words.ts'
 
-/** A broken agent must not keep the judge busy. The open alarms come first, because they would end otherwise. */
+/**
+ * The maximum number of findings, so that a broken agent cannot keep the judge busy.
+ * The open alarms come first, because they would end otherwise.
+ */
 const maxFindings: number = 50
-/** An alarm outlasts a night without visitors. After a day, nobody knows whether its fault still exists. */
+/**
+ * After this time without a proof, an alarm becomes UNKNOWN.
+ * It outlasts a night without visitors, but after a day nobody knows whether its fault still exists.
+ */
 const maxUnprovenSeconds: number = 86_400
 export function judgeTraffic(facts: Facts): Problem[] {
   const findings: TrafficFinding[] = listFindings(facts, listUnseenServices(facts))
@@ -53,7 +59,7 @@ export function judgeTraffic(facts: Facts): Problem[] {
     const advice: Action[] = adviseOnTraffic(traffic, findings, facts)
     const confirmation: Action | undefined = adviseConfirmation(traffic, facts)
     const actions: Action[] = confirmation ? [confirmation, ...advice.slice(0, 1)] : advice
-    // The variant lets a cause name this harm, and no other.
+    // The variant lets a cause name this problem, and no other.
     const harm: Problem = { ...reportHarm(traffic, facts), variant: `${at}`, actions, confirmation, traffic }
     if (traffic.harm.lastSeen > maxUnprovenSeconds)
       return [
@@ -68,7 +74,7 @@ export function judgeTraffic(facts: Facts): Problem[] {
   })
 }
 
-/** Without visitors, only a person can tell that a fault is fixed. */
+/** Returns the action with which a person confirms a repair. Without visitors, only a person can tell that a fault is fixed. */
 function adviseConfirmation({ harm, sighting }: TrafficFinding, { snapshot }: Facts): Action | undefined {
   if (sighting === undefined || harm.lastSeen < courseSeconds) return undefined
   const command: string = `${writeCommandLine('status', snapshot.naming ?? [])} --confirm-repair`
@@ -108,7 +114,10 @@ function reportHarm(finding: TrafficFinding, parts: Parts): Omit<Problem, 'actio
   }
 }
 
-/** A proxy logs no error if it only passes on the status of a server. */
+/**
+ * Returns a sentence with the proxy's last logged error, if it belongs to these failures.
+ * A proxy logs no error if it only passes on the status of a server.
+ */
 function quoteError({ tree, kind, harm }: TrafficFinding, parts: Parts): string {
   const { director, balancer } = tree
   const { error } = findProgramOfTree(tree, parts) ?? {}
@@ -135,14 +144,15 @@ function reportOutliers(finding: TrafficFinding, harm: Problem): Problem {
   }
 }
 
-/** Asks the judge about each pool, and about the websites and programs whose harm no pool shows. */
-
-/** @param unseen the services whose alarm has lost its source */
+/**
+ * Judges each pool, and the websites and programs whose failures no pool shows.
+ * `unseen` are the services whose alarm has lost its source.
+ */
 function listFindings(facts: Facts, unseen: ReadonlySet<string>): TrafficFinding[] {
   const runs: EarlierRuns = readEarlierRuns(facts.snapshot, unseen)
   const trees: readonly OwnTree[] = listActiveTrees(facts)
   const failed: TrafficFinding[] = trees.flatMap(tree => judgeTree(tree, 'failed', runs))
-  // A short burst of failures must not end an alarm about slow answers.
+  // A short burst of failures must not end an alarm about slow responses.
   const isShown = ({ tree, pool, sighting }: TrafficFinding): boolean =>
     sighting !== undefined ||
     !failed.some(each => each.tree === tree && (pool === undefined || each.pool === pool))
@@ -156,7 +166,8 @@ function judgeTree(tree: OwnTree, kind: Verdict['kind'], runs: EarlierRuns): Tra
     tree.websites.flatMap(website => listPoolNames([website]).map(pool => ({ pool, website }))),
     ({ pool }) => pool,
   )
-  // The harm of a settled pool would count again for its websites, and for the whole program.
+  // The pools that are judged already, or skipped.
+  // Their failures would count again for their websites, and for the whole program.
   const settled = new Set<string>()
   const ofPools = tree.pools.flatMap(pool => {
     const { name, services } = pool
@@ -178,7 +189,10 @@ function judgeTree(tree: OwnTree, kind: Verdict['kind'], runs: EarlierRuns): Tra
     return finding ?? []
   })
   const found: TrafficFinding[] = [...ofPools]
-  /** An open alarm only gives way to a more exact one that has lasted. */
+  /**
+   * Judges a website or the program, unless its pools explain it.
+   * An open alarm only gives way to a more exact one that has lasted.
+   */
   const judgeRest = (
     subject: TrafficSubject,
     isSettled: boolean,
@@ -237,7 +251,10 @@ function judgeTree(tree: OwnTree, kind: Verdict['kind'], runs: EarlierRuns): Tra
   return [...found, ...judgeRest({ ...program, traffic }, isSettled, found)]
 }
 
-/** The log of a real server may not tell its virtual servers apart. Then they all have the same finding. */
+/**
+ * Merges the findings that come from the same log.
+ * The log of a real server may not tell its virtual servers apart, so they all have the same finding.
+ */
 function joinShared(findings: readonly TrafficFinding[]): TrafficFinding[] {
   const groups = Map.groupBy(findings, finding => {
     const { pool, source, part } = finding

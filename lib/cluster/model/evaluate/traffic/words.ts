@@ -1,4 +1,4 @@
-/** The sentences about harm to real clients. */
+/** The sentences about failed and slow requests of real clients. */
 
 import {
   courseSeconds,
@@ -18,7 +18,7 @@ import type { TrafficFinding } from './subject.ts'
 
 const maxNamed: number = 3
 
-/** `49 % of the requests for shop.example.com have failed in the last minute` */
+/** Describes the impact: `49 % of the requests for shop.example.com have failed in the last minute`. */
 export function describeHarm(finding: TrafficFinding): string {
   const { kind, harm, source, outliers } = finding
   const seen: string[] = finding.part?.servers.map(({ name }) => name) ?? []
@@ -63,13 +63,13 @@ export function listSuspects({ outliers, pool, part }: TrafficFinding): Server[]
   return part ? [...part.servers] : pool ? listServing(pool) : []
 }
 
-/** The source does not show which of several servers has got a request. */
+/** True if the source does not show which of several servers has got a request. */
 export function lacksServers({ pool, tree, source }: TrafficFinding): boolean {
   const servers: Server[] = (pool ? [pool] : tree.pools).flatMap(each => listServing(each))
   return servers.length > 1 && !servers.some(({ traffic }) => traffic?.some(each => each.source === source))
 }
 
-/** `app2 answers 500, although it passes its health check` */
+/** Describes the cause: `app2 answers 500, although it passes its health check`. */
 export function describeCause(finding: TrafficFinding): string {
   return `${isSeenNow(finding) ? '' : 'Last seen: '}${describeAnswers(finding)}`
 }
@@ -143,13 +143,13 @@ const verbs: Readonly<
   'broken off': ['gives no complete answer', 'give no complete answer'],
 }
 
-/** The list of connections is only exact to a second. */
+/** Formats a response time. A time from the list of connections is only exact to a second. */
 function describeTime(seen: TimeBucket | undefined, { source }: TrafficFinding): string {
   const ms: number = seen?.ms ?? 0
   return source === 'lifetimes' && ms < 1_000 ? 'less than 1 s' : describeWait(ms)
 }
 
-/** `app2: 191 of 193 failed. app1: 0 of 195` */
+/** Returns the numbers behind a finding: `app2: 191 of 193 failed. app1: 0 of 195`. */
 export function describeNumbers(finding: TrafficFinding): string {
   const { kind, harm, source, outliers, siblings } = finding
   const unit: string = describeUnit(source)

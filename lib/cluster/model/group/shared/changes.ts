@@ -1,4 +1,4 @@
-/** Faults are one fault if the same change has triggered them. */
+/** Joins the faults that the same change of a setting has triggered. */
 
 import type { Fault } from '../../fault.ts'
 import { identifySetting } from '../../settings/changes.ts'
@@ -19,16 +19,19 @@ interface Candidate {
 
 interface Group {
   readonly members: [Fault, ...Fault[]]
-  /** That of its first member. */
+  /** The path of its first member. */
   readonly way: FaultPath
-  /** Those that all members have. */
+  /** The triggers that all members have. */
   triggers: ReadonlySet<string>
 }
 
-/** The search for suspects takes long, so further faults stay apart. */
+/** The maximum number of faults that are examined. The search for suspects takes long, so further faults stay apart. */
 const maxFaults: number = 10
 
-/** The fault that knows the change best gives the cause and the step. The others become its consequences. */
+/**
+ * Joins the faults with a common trigger. The one that knows the change best gives the cause and the next step.
+ * The others become its consequences.
+ */
 export function joinByChange(context: Context): readonly Fault[] {
   const open: Fault[] = context.faults.filter(({ isPlanned, cause }) => !isPlanned && !cause.isDoubted)
   const { settings } = context
@@ -55,7 +58,10 @@ export function joinByChange(context: Context): readonly Fault[] {
   )
 }
 
-/** Lost packets hit many services. But a wrong answer comes from one program, which need not serve the other clients. */
+/**
+ * True if two faults may have one cause. Lost packets hit many services.
+ * But a wrong response comes from one program, which need not serve the other clients.
+ */
 function mayShareCause(one: FaultPath, other: FaultPath): boolean {
   if ([one, other].every(({ isAnswered, defect }) => !isAnswered || defect === 'way')) return true
   return (
@@ -87,7 +93,7 @@ function describeFault(ranking: Ranking | undefined): Candidate | undefined {
   }
 }
 
-/** The same edit of several hosts is one change. */
+/** Returns the key of a change. It omits the host, because the same edit of several hosts is one change. */
 function identify({ suspect }: Rated): string {
   return `${identifySetting(suspect)}\n${suspect.before}\n${suspect.after}`
 }

@@ -1,4 +1,4 @@
-/** Pools that fail together and in the same way are one fault, if they share something that the working ones do not. */
+/** Joins the pools that fail together and in the same way into one fault, if they share something that the working ones do not. */
 
 import { isPaused, locateDefect, type Server, splitAddress } from '@lvs/checks/balancers'
 import {
@@ -26,10 +26,10 @@ interface Group {
   readonly cut: Change | undefined
 }
 
-/** A broken agent must not keep the judge busy, so further faults stay apart. */
+/** The maximum number of faults that are examined. A broken agent must not keep the judge busy, so further faults stay apart. */
 const maxFaults: number = 1_000
 
-/** A joined fault takes the place of its first member. */
+/** Returns the faults after joining those with a shared cause. A joined fault takes the place of its first member. */
 export function joinSharedCauses(context: Context): readonly Fault[] {
   const { faults } = context
   if (!faults.some(({ cause }) => findManner(cause))) return faults
@@ -55,7 +55,10 @@ export function joinSharedCauses(context: Context): readonly Fault[] {
   return unique(faults.map(each => joined.get(each) ?? each))
 }
 
-/** One fault of IPVS may cover several pools. And a rule cannot blame a line that is gone. */
+/**
+ * True if the shared cause says more than a single fault does alone. One fault of IPVS may cover several pools.
+ * And a rule cannot blame a line that is gone.
+ */
 function saysMore({ losses: [{ pools }], part, cut }: Group): boolean {
   if (cut?.kind === 'filter' && cut.after === undefined) return true
   const kinds = new Set(pools.map(({ servers }) => `${servers.map(({ host }) => host).sort()}`))
@@ -72,7 +75,10 @@ function splitByTime(losses: readonly Loss[]): NonEmpty<Loss>[] {
   return groupAlike(losses, each => leaders.get(each))
 }
 
-/** The first scope that fits decides. But one edit of the directors may block the servers of several scopes. */
+/**
+ * Splits simultaneous losses by what their servers share. The first scope that fits decides.
+ * But one edit of the directors may block the servers of several scopes.
+ */
 function splitByPart(together: NonEmpty<Loss>, findCut: FindCut, context: Context): Group[] {
   // Two hosts may well die on their own, unless a change explains both.
   const findPart = indexParts(together, findCut(together) ? 2 : 3, context)
@@ -106,8 +112,10 @@ function merge({ losses, part, cut }: Group, effects: readonly Fault[], context:
   }
 }
 
-/** A change in the network of the directors is common to all servers whose packets it may block. */
-
+/**
+ * The kinds of setting that belong to the network of a director.
+ * A change there is common to all servers whose packets it may block.
+ */
 const ofNetwork: readonly SettingKind[] = ['filter', 'link', 'address', 'route']
 const maxCuts: number = 50
 
@@ -133,7 +141,7 @@ function indexCuts(context: Context): FindCut {
   }
 }
 
-/** A line of another program, such as a rule of iptables. */
+/** Returns the text of a changed setting: a line of another program, such as a rule of iptables. */
 function readSetting({ kind, within, name, before, after = before }: Change): string {
   return kind === 'route' ? name : `${within} ${name} ${after}`
 }
@@ -158,7 +166,7 @@ function concerns(setting: string, { host = '', port = 0 }: ReturnType<typeof sp
   return hasHost && (ports.length === 0 || ports.some(range => isInRange(port, range)))
 }
 
-/** A negated or shortened list may mean any packet. */
+/** Returns the networks and ports that a setting names. A negated or shortened list may mean any packet, so it yields none. */
 function readTargets(setting: string): Record<'networks' | 'ports', string[]> {
   if (/!|,\u2026/.test(setting)) return { networks: [], ports: [] }
   return {
@@ -167,7 +175,7 @@ function readTargets(setting: string): Record<'networks' | 'ports', string[]> {
   }
 }
 
-/** The change that cuts off the servers may also block clients, adverts and ping. */
+/** True if a fault follows from the change that cuts off the servers. That change may also block clients, adverts and ping. */
 function isSideEffect(fault: Fault, cut: Change, { directors }: Loss, context: Context): boolean {
   const setting: string = readSetting(cut)
   const [address = ''] = context.findDirector(directors[0])?.addresses ?? []
@@ -188,9 +196,7 @@ function isSideEffect(fault: Fault, cut: Change, { directors }: Loss, context: C
   return from < cut.until && until >= cut.until
 }
 
-/** Finds what some lost servers have in common, but no working server has. */
-
-/** A Scope returns the part of its kind that a loss lies in. */
+/** Returns the shared part of one kind, such as a subnet, in which a loss lies. */
 type Scope = (loss: Loss) => SharedPart | undefined
 
 const maxNamed: number = 10
@@ -199,9 +205,9 @@ const findHost = ({ address }: Server): string => splitAddress(address).host ?? 
 const findPort = ({ address }: Server): string => `${splitAddress(address).port}`
 
 /**
- * Returns the search for the widest part that a loss may share with the others.
- * @param losses they have the same directors and the same manner, and have begun together
- * @param minHosts fewer lost hosts do not show that a network or a port is at fault
+ * Returns a function that finds the widest part that the servers of a loss share with the other lost ones, but with no
+ * working server. The `losses` have the same directors and the same `manner`, and have begun together.
+ * Fewer lost hosts than `minHosts` do not show that a network or a port is at fault.
  */
 function indexParts(losses: NonEmpty<Loss>, minHosts: number, context: Context): (loss: Loss) => SharedPart {
   const [{ manner, directors }] = losses
@@ -225,13 +231,13 @@ function indexParts(losses: NonEmpty<Loss>, minHosts: number, context: Context):
   return loss => inAll(loss) ?? inSubnet(loss) ?? onPort(loss) ?? onDirector(loss) ?? onHosts(loss)
 }
 
-/** Another director still reaches the servers. */
+/** Blames the director if another director still reaches the servers. */
 function onDirector({ fault }: Loss): SharedPart | undefined {
   const { witnesses, reachedByOtherDirector } = fault.cause.values
   return (witnesses ?? reachedByOtherDirector) ? { kind: 'director' } : undefined
 }
 
-/** The largest loss stands for those that have no further server. */
+/** Returns a function that groups losses by their servers. The largest loss stands for those that have no further server. */
 function indexServers(
   losses: readonly Loss[],
   identify: (server: Server) => string,
@@ -248,7 +254,7 @@ function indexServers(
   }
 }
 
-/** The servers on other hosts that these directors reach, or may. A refusal is an answer too. */
+/** Returns the servers on other hosts that these directors reach, or may reach. A refusal is a response too. */
 function listReachable(directors: readonly string[], { trees }: Context): Server[] {
   return trees
     .filter(({ director }) => directors.includes(director))
@@ -263,7 +269,7 @@ function listReachable(directors: readonly string[], { trees }: Context): Server
     )
 }
 
-/** Behind a router, the usual size of a subnet must do. */
+/** Returns a function that finds the subnet of a server. Behind a router, it assumes the usual size: /24 or /64. */
 function indexSubnets(
   [director = '']: readonly string[],
   { settings }: Context,

@@ -1,4 +1,4 @@
-/** Describes each fault in which directors lose servers in the same terms, whatever their balancer is. */
+/** Describes each fault in which directors lose servers in common terms, whatever their balancer is. */
 
 import { isPaused, locateDefect, type Pool, type Server } from '@lvs/checks/balancers'
 import { unique } from '@lvs/checks/core'
@@ -8,7 +8,7 @@ import { identifyProblem } from '../../occurrences/troubles.ts'
 import { hostsOf, type Problem } from '../../problem.ts'
 import type { Context } from '../context.ts'
 
-/** A Period contains the moment in which something has begun. */
+/** A time range that contains the moment in which something has begun. */
 export interface Period {
   readonly from: number
   readonly until: number
@@ -23,11 +23,11 @@ export interface Loss {
   readonly onset: Period
 }
 
-/** What the repeated health checks of keepalived report if no packet returns. */
+/** Matches what the repeated health checks of keepalived report if no packet returns. */
 const ofSilence: RegExp =
   /^(?:silent|no-ping|no-host|denied|unreachable|own-drops|no-own-route|no-route-at-router|E[A-Z]+)$/
 
-/** undefined unless this problem of a director shows how its servers fail. */
+/** Returns where the connections to the servers fail; undefined unless this problem of a director shows that. */
 export function findManner(problem: Problem): Manner | undefined {
   const { rule, place, shows, servers, values } = problem
   if (place !== 'director' || !servers?.size) return undefined
@@ -39,7 +39,7 @@ export function findManner(problem: Problem): Manner | undefined {
   return failures.every(each => each === 'closed-port') ? 'port' : 'program'
 }
 
-/** Its rule has found the setting that blocks the servers. */
+/** True if the rule of this problem has found the setting of the director that blocks the servers. */
 export function blamesDirector({ rule }: Problem): boolean {
   return rule === 'real-server-filtered' || rule === 'real-server-unroutable'
 }
@@ -82,7 +82,10 @@ function isDown(server: Server): boolean {
   return !isPaused(server) && (alive === 'no' || whyUnused === 'missing' || whyUnused === 'weight 0')
 }
 
-/** HAProxy knows the second in which a server fell, but it forgets that in a reload. The occurrences only know the run. */
+/**
+ * Returns when a fault has begun. HAProxy knows the second in which a server went down, but it forgets that in a reload.
+ * The occurrences only know the run.
+ */
 export function findOnset(
   { cause }: Fault,
   { sightings, began, ended }: Context,
@@ -103,7 +106,7 @@ export function findOnset(
 const usualNoticeSeconds: number = 60
 const slackSeconds: number = 5
 
-/** The period in which the cause of a loss has struck. Its health checks have needed some time to notice it. */
+/** Returns the time range in which the cause of a loss has occurred. Its health checks have needed some time to notice it. */
 export function findStrike({ onset: { from, until }, pools }: Loss): Period {
   const seconds: number = pools.reduce(
     (longest, { noticeSeconds = usualNoticeSeconds }) => Math.max(longest, noticeSeconds),

@@ -5,8 +5,8 @@ import { problemsOf } from '../../problem.ts'
 import type { Context } from '../context.ts'
 
 /**
- * Returns all faults of the context. The first fault of each group takes the others as its consequences, and the place of the
- * one that came first.
+ * Joins each group of faults, and returns all faults of the context.
+ * The first fault of a group takes the others as its consequences, and the place of the one that came first.
  */
 export function absorb(groups: readonly NonEmpty<Fault>[], context: Context): Fault[] {
   const joined = new Map<Fault, Fault>()
@@ -23,7 +23,10 @@ export function absorb(groups: readonly NonEmpty<Fault>[], context: Context): Fa
   return unique(context.faults.map(each => joined.get(each) ?? each))
 }
 
-/** The first member gives the cause. Each keeps its problems and its harms, so the pager keeps its keys. */
+/**
+ * Merges faults into one, whose cause is that of the first.
+ * Each keeps its problems and its impacts, so the keys of the notifications stay the same.
+ */
 export function mergeFaults(members: NonEmpty<Fault>, context: Context): Fault {
   const [first] = members
   const felt: Fault[] = members.filter(({ hurtsUsers }) => hurtsUsers)
@@ -43,7 +46,7 @@ export function mergeFaults(members: NonEmpty<Fault>, context: Context): Fault {
   }
 }
 
-/** A harm that a check only expects adds nothing to an outage that a request has shown. */
+/** Joins the impacts of several faults. One that a check only expects adds nothing to an outage that a request has shown. */
 function joinHarms(harms: readonly Harm[], { trees }: Context): Harm[] {
   const allWebsites = new Set(
     trees.flatMap(({ websites }) => websites.flatMap(({ names }) => names[0] ?? [])),

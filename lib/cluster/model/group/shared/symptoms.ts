@@ -1,4 +1,4 @@
-/** Requests that fail together and in the same way are one fault, if they share their service or their servers. */
+/** Merges faults whose requests fail at the same time and in the same way, if they share their service or their servers. */
 
 import { nameWebsites } from '@lvs/checks/balancers'
 import type { NonEmpty } from '@lvs/checks/core'
@@ -10,11 +10,11 @@ import type { Context } from '../context.ts'
 import { findOnset, type Period } from './losses.ts'
 import { absorb } from './merge.ts'
 
-/** A Symptom is what our own requests or those of real clients get. */
+/** A failure that test requests or real clients get: an HTTP status, no response or a slow response. */
 interface Symptom {
   readonly problem: Problem
   readonly answer: number | 'none' | 'slow'
-  /** The servers that it blames. Empty if it does not know them. */
+  /** The servers that the problem blames. Empty if they are unknown. */
   readonly servers: ReadonlySet<string>
 }
 
@@ -22,16 +22,16 @@ interface Candidate {
   readonly fault: Fault
   readonly symptoms: readonly Symptom[]
   readonly onset: Period
-  /** A rule knows more about it than what the clients get. */
+  /** True if a rule knows more about the fault than the response that clients get. */
   readonly hasCause: boolean
 }
 
-/** Each fault is compared with each other one. */
+/** Limits the work, because each fault is compared with every other one. */
 const maxFaults: number = 50
-/** The proof from real clients may need so much longer than our own request. */
+/** Client traffic may need this much longer than a test request to prove a failure. */
 const trafficLagMs: number = 60_000
 
-/** A fault without a known cause becomes a consequence of the first fault that shows the same. */
+/** Makes each fault without a known cause a consequence of the first fault that has the same symptoms. */
 export function joinSymptoms(context: Context): readonly Fault[] {
   const { faults } = context
   const felt: Fault[] = faults.filter(each => each.hurtsUsers && !each.isUnproven && !each.cause.isDoubted)
@@ -48,7 +48,10 @@ export function joinSymptoms(context: Context): readonly Fault[] {
   return absorb([...groups.values()], context)
 }
 
-/** A known cause has the best step. Real clients show more about the servers than one request. */
+/**
+ * Returns the priority of a fault as the leader of a group. A known cause comes first, because it has the best next step.
+ * Client traffic comes second, because it shows more about the servers than one test request.
+ */
 function rank({ hasCause, fault: { cause } }: Candidate): number {
   return hasCause ? 2 : Number(cause.traffic !== undefined)
 }
@@ -70,7 +73,10 @@ function describeFault(fault: Fault, context: Context): Candidate {
   }
 }
 
-/** A silent back end that still gets clients lets some requests of its websites wait. */
+/**
+ * Returns the symptom to expect from a backend that times out but still gets clients: some requests to its websites get no
+ * response.
+ */
 function expectSilence(cause: Problem, { trees }: Context): Symptom[] {
   const { rule, clients, values, host, servers } = cause
   if (rule !== 'back-end-down' || clients !== 'some fail' || values.defect !== 'timeout') return []
@@ -83,7 +89,10 @@ function expectSilence(cause: Problem, { trees }: Context): Symptom[] {
   return [{ problem: { ...cause, about: { websites } }, answer: 'none', servers: new Set() }]
 }
 
-/** undefined if the problem says more, as about a certificate or a database. */
+/**
+ * Returns the response that clients get.
+ * Returns undefined if the problem says more than that, such as about a certificate or a database.
+ */
 function findAnswer({ traffic, values, clients }: Problem): Symptom['answer'] | undefined {
   if (values.namesCause || traffic?.held) return undefined
   if (clients === 'slow') return 'slow'
@@ -113,7 +122,7 @@ function follows(own: Candidate, leader: Candidate): boolean {
   return !own.hasCause && isTogether && own.symptoms.every(each => isCovered(each, leader.symptoms, isOfPart))
 }
 
-/** Whether some of the others have the same answer, and the same servers, websites or services. */
+/** True if symptoms in `all` have the same response as this one, and the same servers, websites or services. */
 function isCovered(
   { answer, servers, problem }: Symptom,
   all: readonly Symptom[],

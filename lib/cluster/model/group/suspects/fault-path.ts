@@ -1,4 +1,7 @@
-/** The way of the clients that a fault hurts, or would hurt. */
+/**
+ * Computes the hosts, services and names that the clients of a fault depend on.
+ * The search for suspects uses them to decide which changed settings matter.
+ */
 
 import { locateDefect, type Pool, type Server, splitAddress, sumPresent } from '@lvs/checks/balancers'
 import { addressesOf, type SettingKind, shortenKey, unique } from '@lvs/checks/core'
@@ -15,10 +18,11 @@ import type { Problem } from '../../problem.ts'
 import type { Context } from '../context.ts'
 import { hasTakenOver } from './past.ts'
 
+/** The path of the clients that a fault affects, or would affect. */
 export interface FaultPath {
   /** The hosts that the checks name. */
   readonly failing: ReadonlySet<string>
-  /** These, and the others that the clients pass. */
+  /** The failing hosts, and the other hosts that the clients pass through. */
   readonly hosts: ReadonlySet<string>
   /** The real servers that a check names, or whose own traffic fails. */
   readonly failingServers: readonly string[]
@@ -26,24 +30,24 @@ export interface FaultPath {
   readonly siblings: ReadonlySet<string>
   /** The directors that have taken over since the last good snapshot. */
   readonly successors: readonly string[]
-  /** Clients get wrong answers, so their packets pass. */
+  /** True if clients get wrong responses, which proves that their packets pass. */
   readonly isAnswered: boolean
-  /** The answer may be that of a proxy that does not reach its servers. */
+  /** True if the response may come from a proxy that cannot reach its servers. */
   readonly isGatewayError: boolean
-  /** Where the defect of a back end lies, if that is the cause. */
+  /** Where the defect of a backend lies, if a backend is the cause. */
   readonly defect: ReturnType<typeof locateDefect> | undefined
-  /** A failing director still reaches other servers. */
+  /** True if a failing director still reaches other servers. */
   readonly reachesOthers: boolean
-  /** The fault concerns VRRP, or the place of a VIP. */
+  /** True if the fault concerns VRRP, or which director holds a VIP. */
   readonly isOfElection: boolean
   readonly services: readonly Service[]
-  /** The addresses, ports and names of all that fails. */
+  /** The addresses, ports and names of everything that fails. */
   readonly words: ReadonlySet<string>
-  /** Those of the failing servers, or else of all servers of these services. */
+  /** The addresses of the failing servers, or else of all servers of these services. */
   readonly endpoints: readonly { readonly host?: string | undefined; readonly port?: number | undefined }[]
   /** The services, pools and websites that work. */
   readonly working: ReadonlySet<string>
-  /** The rule of the cause is about such settings. */
+  /** The kinds of settings that the rule of the cause blames. */
   readonly blamed: readonly SettingKind[]
   readonly usesIpv6: boolean
 }
@@ -76,7 +80,7 @@ export function findFaultPath(
   ])
   const servers = new Set(all.flatMap(each => [...(each.servers ?? [])]))
   const behind = new Set(services.flatMap(each => index.serversOf(each)))
-  // A director only witnesses the fault of one real server.
+  // When one real server fails, the director that reports it is only a witness.
   const reporters = alike.filter(
     ({ place, rule, shows }) =>
       (place === 'director' || place === 'real server') && rule !== 'server-outlier' && shows !== 'answers',
@@ -150,7 +154,7 @@ function hasFailures({ traffic = [] }: Server): boolean {
   return traffic.some(each => each.source === 'log' && isFailing(sumPresent(each)))
 }
 
-/** The status of a wrong answer: 0 if it is unknown. undefined if the clients get no answer. */
+/** Returns the HTTP status of a wrong response, or 0 if the status is unknown. Returns undefined if clients get no response. */
 function findStatus({ rule, values, traffic }: Problem): number | undefined {
   const { kind, code = 0 } = (traffic?.outliers[0]?.seen ?? traffic?.harm)?.failure ?? {}
   if (kind === 'status' || kind === 'proxy' || code >= 500) return code
@@ -190,16 +194,17 @@ function splitTrees(
   return { pools, names: [...names], otherNames: allNames.filter(each => each !== '' && !names.has(each)) }
 }
 
+/** Splits the blocks, the name and both values of a changed setting into words. */
 export function listWords({ within, name, before = '', after = '' }: SectionDifference): string[] {
   return withoutChecksum([...within, name, before, after].join(' ')).match(wordOfSetting) ?? []
 }
 
-/** A mere number does not count, because it is seldom a port. */
+/** True if a setting mentions an address or name that fails. A plain number does not count, because it is seldom a port. */
 export function namesFailing(difference: SectionDifference, { words }: FaultPath): boolean {
   return listWords(difference).some(word => words.has(word) && !/^\d+$/.test(word))
 }
 
-/** The setting belongs to another service, website, pool or address family. */
+/** True if a setting belongs to another service, website, pool or address family than the fault. */
 export function isBeside(difference: SectionDifference, path: FaultPath): boolean {
   const { kind, name, within, before, after } = difference
   if (!path.usesIpv6 && /ipv6|ip6|::/i.test(name)) return true

@@ -1,4 +1,4 @@
-/** Which packets a rule, a route or an address is about. */
+/** Decides whether a firewall rule, a route or an address applies to the packets that fail. */
 import { unique } from '@lvs/checks/core'
 import { contains, spanOf } from '@lvs/checks/parsers'
 import type { SectionDifference } from '#wire/settings/pack.ts'
@@ -7,7 +7,7 @@ import { findArea } from '../../settings/effect.ts'
 import type { Context } from '../context.ts'
 import type { FaultPath } from './fault-path.ts'
 
-/** undefined if the setting names no packets, or if the failing ones are unknown. */
+/** Which packets a setting applies to. undefined if the setting names no packets, or if the failing packets are unknown. */
 type Match = 'failing' | 'unlikely' | 'others' | undefined
 
 const loopback: RegExp = /^(?:127\.|::1$|localhost$)/
@@ -41,7 +41,10 @@ export function matchPackets(
   return (['others', 'unlikely', 'failing'] as const).find(each => matches.includes(each))
 }
 
-/** The directors reach these addresses in their own subnets, so the route to a wider network does not carry their packets. */
+/**
+ * True if a route does not carry the packets to these addresses: it leads to a wider network, and the directors reach the
+ * addresses in their own subnets.
+ */
 export function isRouteAside(
   { name, before, after, hosts }: OnHosts<SectionDifference>,
   addresses: readonly string[],
@@ -75,7 +78,7 @@ function matchPorts(
       loopback.test(host) ||
       directors.some(({ name, addresses }) => name === host || addresses.includes(host)),
   )
-  // A range may contain the ports at which the answers of the back ends arrive.
+  // A range may contain the ports at which the responses of the backends arrive.
   if (isIncoming && isOnDirector && defect === 'way' && !hasLocalTarget)
     return /[:-]/.test(list) ? undefined : 'others'
   const targets = isOutgoing || defect !== undefined ? endpoints : [...services, ...endpoints]
@@ -83,7 +86,7 @@ function matchPorts(
     .split(',')
     .some(range => targets.some(({ port }) => !port || isInRange(port, range)))
   if (isHit) return 'failing'
-  // A health check and a tracked script may ask another port.
+  // A health check or a tracked script may probe another port.
   return !isOnDirector ? undefined : isOutgoing || isOfElection ? 'unlikely' : 'others'
 }
 

@@ -1,4 +1,4 @@
-/** The changes in the journals of a look that somebody has made. */
+/** Lists the changes that somebody has made to the settings of the hosts, from the journals in a snapshot. */
 
 import { groupAlike, unique } from '@lvs/checks/core'
 import { ofHealth } from '#balancers/ipvs/settings.ts'
@@ -9,15 +9,18 @@ import type { GoodSnapshot } from '#wire/settings/schema.ts'
 import { joinHosts, type OnHosts, sumChanges } from '../../settings/changes.ts'
 import type { Context } from '../context.ts'
 
-/** Milliseconds. Health checks, caches and timeouts may hide a harmful change from some looks. */
+/**
+ * How long a change may take to show its impact, in milliseconds.
+ * Health checks, caches and timeouts may hide it from some snapshots.
+ */
 export const incubation: number = 15 * 60_000
 
-/** The journal of this host has all changes since that look. */
+/** True if the journal of a host has all changes since the last good snapshot. */
 export function isCovered(host: string, good: GoodSnapshot | undefined, { settings }: Context): boolean {
   return good !== undefined && Number(settings.readJournal(host)?.since) <= good.time
 }
 
-/** What remains of the changes after a time. */
+/** Returns the net changes of these hosts after a time. A change that was undone is left out. */
 export function listChanges(
   hosts: readonly string[],
   since: number,
@@ -30,7 +33,7 @@ export function listChanges(
   return joinHosts(all).map(each => ({ ...each, found: 'changed' }))
 }
 
-/** Also those that were undone: one list for each look that has found some, the oldest first. */
+/** Returns all changes after a time, including those that were undone: one list for each snapshot that found some, oldest first. */
 export function listAllChanges(since: number, context: Context): OnHosts<Change>[][] {
   const { settings, directors } = context
   const all = unique([...namesOf(directors), ...settings.listHosts()]).flatMap(host => {
@@ -47,7 +50,10 @@ export function hasTakenOver(host: string, { active }: GoodSnapshot, { findDirec
   return findDirector(host)?.isActive === true && !active.includes(host)
 }
 
-/** keepalived writes the IPVS table, according to its file and its health checks. Only the work of others counts there. */
+/**
+ * Drops the IPVS changes that keepalived made itself, according to its file and its health checks.
+ * Only changes that others made to the IPVS table count.
+ */
 export function withoutEchoes<Own extends SectionDifference>(
   all: readonly Own[],
   host: string,

@@ -1,4 +1,7 @@
-/** Asks for one fault what has changed since it worked, and how the failing host differs from one that works. */
+/**
+ * Finds and rates the suspects of one fault: the settings that changed since it last worked, and those in which a failing
+ * host differs from a working one.
+ */
 
 import { namesOf } from '#core/lists.ts'
 import { hasTrait } from '#rules/rule-index.ts'
@@ -15,28 +18,31 @@ import { type Case, isBlamed, isReadAtStart, outranksCause, rate } from './rate.
 import { findWorkingSibling, hasWorkedWithSameSettings } from './weak.ts'
 
 export type Suspect =
-  /** `earlier`: before the last good snapshot. */
+  /** `earlier` means that the change was made before the last good snapshot. */
   | (OnHosts<Change> & { readonly found: 'changed' | 'earlier' })
   | (OnHosts<SectionDifference> & { readonly found: 'not loaded' })
   | (OnHosts<SectionDifference> & { readonly found: 'differs'; readonly other: string })
 
-/** A Ranking has all suspects of a fault, also those that no alarm would show. */
+/** All suspects of a fault, including those that no alert would show. */
 export interface Ranking {
   readonly own: Case
   readonly good: GoodSnapshot | undefined
-  /** It works with the setting that the rule blames. */
+  /** A host that works with the setting that the rule blames. */
   readonly workingHost: string | undefined
-  /** A change of the proxy is likelier than the cause that the rule names. */
+  /** True if a change to the proxy is likelier than the cause that the rule names. */
   readonly isProxyLikelier: boolean
-  /** No rule names a setting to fix. */
+  /** True if no rule names a setting to fix. */
   readonly lacksFix: boolean
-  /** All since the last good snapshot. */
+  /** All changes since the last good snapshot. */
   readonly changes: readonly OnHosts<Change>[]
-  /** The likeliest first. */
+  /** The suspects, likeliest first. */
   readonly rated: readonly Rated[]
 }
 
-/** undefined for planned work, for a door, and if no host has sent its settings. */
+/**
+ * Rates and sorts the suspects of a fault.
+ * Returns undefined for planned work, for a failure of the privileged helper, and if no host has sent its settings.
+ */
 export function rankSuspects(fault: Fault, context: Context): Ranking | undefined {
   const { alike, hurting, hurtsUsers } = fault
   const known: string[] = context.settings.listHosts()
@@ -86,16 +92,19 @@ export function isOnPath({ hosts }: Pick<Suspect, 'hosts'>, path: FaultPath): bo
   return hosts.some(each => path.hosts.has(each))
 }
 
-/** The cluster has worked with this change. So it only counts if it has just come into effect, or if its harm may be delayed. */
+/**
+ * True if a change from before the last good snapshot can still explain the fault.
+ * The cluster has worked with it, so it must have just come into effect, or its impact must be delayed.
+ */
 function hasLateEffect(change: OnHosts<Change>, good: GoodSnapshot, own: Case): boolean {
   const { fault, way, context, isOpen } = own
   const { hosts, kind, until } = change
   if (hosts.every(host => hasTakenOver(host, good, context))) return true
   if (isReadAtStart(change) && hosts.some(host => hasRestarted(host, good, context))) return true
   if (until <= good.time - incubation) return false
-  // A rule may see the wrong setting before the clients feel it.
+  // A rule may see the wrong setting before clients are affected.
   if (isBlamed(change, own)) return until > (context.settings.findGoodLook(fault.alike)?.time ?? 0)
-  // If the harm has begun with a failover, the former director has worked with this change.
+  // If the failures began with a failover, the former director has worked with this change.
   if (way.successors.length > 0 && hosts.some(each => good.active.includes(each) && !way.hosts.has(each)))
     return false
   if (!isOpen || kind === 'certificate' || kind === 'listener') return false
@@ -115,7 +124,10 @@ function hasRestarted(host: string, { time }: GoodSnapshot, { settings }: Contex
     )
 }
 
-/** For a silent host, a stopped program or lost packets, the rule knows the next step. */
+/**
+ * True if the rule of the cause only reports a symptom.
+ * For a silent host, a stopped program or lost packets, the rule knows the next step.
+ */
 function showsOnlySymptom(fault: Fault): boolean {
   const { rule, shows, place, values } = fault.cause
   if (hasTrait(rule, 'silent host') && place !== 'VIP') return false
@@ -151,7 +163,7 @@ function listPending(hosts: readonly string[], context: Context): Suspect[] {
 
 const maxCompared: number = 3
 
-/** Those in which a failing host differs from all that work. */
+/** Returns the settings in which a failing host differs from all working hosts that it is compared with. */
 function listDifferences(
   hosts: readonly string[],
   path: FaultPath,
@@ -195,10 +207,13 @@ const penalties: Readonly<Record<Suspect['found'], number>> = {
   differs: 2,
 }
 
-/** The earlier change of a standby only meets clients after its takeover, so it is nearly as good as a new one. */
+/**
+ * Returns the points that a suspect loses if it is not a new change.
+ * An earlier change on a standby only meets clients after its takeover, so it counts nearly as new.
+ */
 function findPenalty({ found, hosts }: Suspect, { successors }: FaultPath): number {
   return found === 'earlier' && hosts.every(each => successors.includes(each)) ? 0.5 : penalties[found]
 }
 
-/** An unknown sysctl on a failing host just reaches this as a mere difference. */
+/** The lowest rating of a suspect. An unknown sysctl that only differs on a failing host just reaches it. */
 const minRating: number = 1

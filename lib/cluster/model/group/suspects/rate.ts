@@ -1,4 +1,4 @@
-/** Whether a setting can explain a fault, and how well. This only selects facts, and proves nothing. */
+/** Rates how well a setting can explain a fault. The rating only selects facts to show, and proves nothing. */
 
 import { findRule, hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
 import type { SectionDifference } from '#wire/settings/pack.ts'
@@ -10,20 +10,20 @@ import type { Context } from '../context.ts'
 import { type FaultPath, isBeside, listWords, namesFailing } from './fault-path.ts'
 import { matchPackets } from './packets.ts'
 
-/** A Case is a fault with all that decides about its suspects. */
+/** A fault, with everything that is needed to rate its suspects. */
 export interface Case {
   readonly fault: Fault
   readonly way: FaultPath
   readonly context: Context
-  /** No rule has proven a cause. */
+  /** True if no rule has proven a cause. */
   readonly isOpen: boolean
-  /** The setting that the rule blames has worked. */
+  /** True if the cluster has worked with the setting that the rule blames. */
   readonly isWeak: boolean
 }
 
 export const points: Readonly<Record<Severity, number>> = { drastic: 6, unknown: 3, mild: -1 }
 
-/** A higher number is a better suspect. 0 or less: the setting cannot explain the fault. */
+/** Rates a setting as a suspect: higher is likelier. 0 or less means that the setting cannot explain the fault. */
 export function rate(difference: OnHosts<SectionDifference>, own: Case): number {
   const { fault, way, context, isOpen } = own
   const { kind, hosts } = difference
@@ -79,7 +79,7 @@ export function rate(difference: OnHosts<SectionDifference>, own: Case): number 
   return reasons.reduce((sum, [applies, more]) => sum + (applies ? more : 0), points[severity])
 }
 
-/** A real server has got an address of the directors, on an interface that answers ARP. */
+/** True if a real server has got an address of the directors, on an interface that answers ARP. */
 function takesAddress({ kind, after = '', hosts }: OnHosts<SectionDifference>, context: Context): boolean {
   const [address = ''] = after.split('/')
   const { index, directors, findDirector } = context
@@ -88,7 +88,7 @@ function takesAddress({ kind, after = '', hosts }: OnHosts<SectionDifference>, c
   return index.isVip(address) || directors.some(({ addresses }) => addresses.includes(address))
 }
 
-/** The rule of the cause finds fault with such a setting of this host. */
+/** True if the rule of the cause blames this kind of setting on this host. */
 export function isBlamed(difference: OnHosts<SectionDifference>, { fault, way, isWeak }: Case): boolean {
   const { kind, name, hosts } = difference
   const { check, rule } = fault.cause
@@ -108,7 +108,7 @@ function canCause(difference: OnHosts<SectionDifference>, own: Case): boolean {
   const { fault, way, isOpen } = own
   const { kind, name, hosts } = difference
   const { check, rule, values, place } = fault.cause
-  // No setting has stopped keepalived. But the failover may have brought harm into effect that no check sees.
+  // No setting has stopped keepalived. But the failover may have activated a wrong setting that no check sees.
   if (values.ending === 'stopped')
     return findSeverity(difference) === 'drastic' && hosts.every(each => way.successors.includes(each))
   if (values.program !== undefined) return isReadAtStart(difference) || kind === 'proxy' || name === 'script'
@@ -129,7 +129,7 @@ function canCause(difference: OnHosts<SectionDifference>, own: Case): boolean {
   return findSeverity(difference) === 'drastic' && (fault.hurtsUsers || namesFailing(difference, way))
 }
 
-/** Compares what a setting controls with the way in which the clients fail. */
+/** True if what a setting controls fits the way in which clients fail. */
 function fitsSymptom(difference: OnHosts<SectionDifference>, { fault, way, context }: Case): boolean {
   const { kind, name, within, hosts } = difference
   const { defect, isAnswered, isGatewayError, isOfElection, services } = way
@@ -159,7 +159,7 @@ function fitsSymptom(difference: OnHosts<SectionDifference>, { fault, way, conte
           : namesFailing(difference, way)
       if (defect !== undefined)
         return defect === 'way' || isDrastic || (defect === 'program' && kind === 'link')
-      // An answer of the application has passed the director in both directions.
+      // A response of the application has passed the director in both directions.
       return !isAnswered || (usesProxy && isGatewayError)
     case 'process':
       if (within[0] === 'keepalived') return usesProxy ? isOfElection : !isAnswered
@@ -177,12 +177,15 @@ function runsProxy(host: string, { section }: SectionDifference, { settings }: C
   return settings.of(host).sections.some(({ name, isStopped }) => name === section && !isStopped)
 }
 
-/** A program only meets these sysctls when it opens its ports. */
+/** True for a sysctl that only affects a program when it opens its ports. */
 export function isReadAtStart({ kind, name }: SectionDifference): boolean {
   return kind === 'sysctl' && /nonlocal_bind|bindv6only|disable_ipv6|unprivileged_port|somaxconn/.test(name)
 }
 
-/** Two rules guess: which stopped unit belongs to a closed port, and that any mistake in keepalived.conf may hurt clients. */
+/**
+ * True if a change to the proxy is likelier than the cause that the rule names. Two rules only guess: which stopped unit
+ * belongs to a closed port, and that any mistake in keepalived.conf may affect clients.
+ */
 export function outranksCause(
   change: OnHosts<SectionDifference>,
   fault: Fault,

@@ -1,11 +1,14 @@
-/** Some rules only see a setting on the director that has the clients. Without the same fix on its standby, the next failover brings the fault back. */
+/**
+ * Extends a fault to the standby directors. Some rules only see a setting on the director that has the clients.
+ * Without the same fix on its standby, the next failover brings the fault back.
+ */
 
 import type { Fault } from '../../fault.ts'
 import type { Problem } from '../../problem.ts'
 import type { Context } from '../context.ts'
 import type { Suspect } from './ranking.ts'
 
-/** Adds the cause for each other director that has the change which its fix undoes. */
+/** Repeats the cause of a fault for each standby that has the change which the fix undoes. */
 export function addStandbys(fault: Fault, change: Suspect | undefined, context: Context): Fault {
   const { cause, alike } = fault
   const { findDirector, problems, services, index } = context
@@ -23,7 +26,7 @@ export function addStandbys(fault: Fault, change: Suspect | undefined, context: 
   return { ...fault, alike: [...alike, ...standbys.map(host => ({ ...cause, host }))] }
 }
 
-/** The rule has found this very setting. */
+/** True if the suspect is exactly the setting that the rule has found. */
 function isCause({ kind, name, within, before }: Suspect, { values }: Problem): boolean {
   const { cause, interface: device } = values
   if (kind === 'sysctl') return ['all', device].some(each => name === `net.ipv4.conf.${each}.${cause}`)

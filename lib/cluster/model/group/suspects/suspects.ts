@@ -1,4 +1,4 @@
-/** Chooses the suspects that an alarm shows. */
+/** Chooses the suspects (changed or differing settings) that the alert for a fault shows. */
 
 import { findRule, hasTrait } from '#rules/rule-index.ts'
 import type { Change } from '#wire/settings/pack.ts'
@@ -14,17 +14,23 @@ import { listTriggers } from './triggers.ts'
 import { findUnprovenHarm } from './unproven.ts'
 
 export interface Inquiry extends Pick<Ranking, 'good' | 'workingHost' | 'isProxyLikelier'> {
-  /** The likeliest first. */
+  /** The chosen suspects, likeliest first. */
   readonly suspects: readonly Suspect[]
-  /** The first suspect is a good one, and no rule knows better. */
+  /** True if the first suspect is a good lead, and no rule knows better. */
   readonly isLead: boolean
-  /** The lead blocks or diverts the failing traffic, and has no rival. */
+  /** True if the lead blocks or diverts the failing traffic, and has no rival. */
   readonly isClear: boolean
-  /** If no cause is proven, and not all changes are suspects: when the first one was found. */
+  /** When the first change was found. Only set if no cause is proven and not all changes are suspects. */
   readonly moreSince: number | undefined
-  /** If nothing has changed on the way since then: the hosts that show it. */
+  /**
+   * The hosts whose journals show that nothing on the path has changed since the last good snapshot.
+   * Empty if something has changed.
+   */
   readonly unchanged: readonly string[]
-  /** The cause is only a weak suspect. Its setting works on `workingHost`, or has worked before, or a change of the proxy is likelier. */
+  /**
+   * True if the cause is only a weak suspect: its setting works on `workingHost` or has worked before, or a change to the
+   * proxy is likelier.
+   */
   readonly isWeak: boolean
 }
 
@@ -72,7 +78,7 @@ function hasLead([best]: readonly Rated[], ranking: Ranking): boolean {
   return own.isWeak || best.rating >= (seesWholePath(own) ? points.unknown : points.drastic - 1)
 }
 
-/** Whether undoing the trigger helps more than the step of the rule. */
+/** True if undoing the triggering change helps more than the next step that the rule proposes. */
 function isBetterThanRule(best: Rated, ranking: Ranking): boolean {
   const { own } = ranking
   if (!isStrong(best, own) || !listTriggers(ranking).includes(best)) return false
@@ -86,7 +92,10 @@ function isBetterThanRule(best: Rated, ranking: Ranking): boolean {
   return step?.kind !== 'fix' || step.command === undefined
 }
 
-/** The change of a standby only meets clients after its takeover. */
+/**
+ * True if a suspect is new, drastic and highly rated.
+ * An earlier change on a standby counts as new, because it only meets clients after the takeover.
+ */
 function isStrong({ suspect, rating }: Rated, { way }: Case): boolean {
   const isNew: boolean =
     suspect.found === 'changed' ||
@@ -94,7 +103,10 @@ function isStrong({ suspect, rating }: Rated, { way }: Case): boolean {
   return isNew && findSeverity(suspect) === 'drastic' && rating > points.drastic
 }
 
-/** The hosts of a fault that have sent their settings before, but are silent. Only their console shows what has changed. */
+/**
+ * Returns the hosts of a fault that have sent their settings before, but do not respond.
+ * Only their console shows what has changed.
+ */
 export function listCutOff({ alike }: Fault, { settings }: Context): string[] {
   const silent = hostsOf(alike.filter(({ rule }) => rule === 'agent-silent' || hasTrait(rule, 'silent host')))
   return silent.filter(host => settings.readJournal(host) !== undefined && !settings.hasSent(host))
@@ -117,7 +129,10 @@ function choose({ rated: [best, ...others], own }: Ranking): Rated[] {
   return rival === undefined ? [best] : [best, rival]
 }
 
-/** While something else may hurt the clients, the change behind a known cause or a lost result would only distract. */
+/**
+ * True if the fault is minor and something else may affect clients.
+ * The change behind a known cause or a missing result would then only distract.
+ */
 function isSideIssue({ fault, context, isOpen }: Case): boolean {
   const { hurtsUsers, state, cause } = fault
   const isMinor: boolean =
@@ -129,7 +144,10 @@ function isSideIssue({ fault, context, isOpen }: Case): boolean {
   )
 }
 
-/** One edit often changes the same keyword in several blocks. */
+/**
+ * True if a suspect is a real alternative to the best one.
+ * One edit often changes the same keyword in several blocks, so these do not count.
+ */
 function isRival({ found, kind, name }: Suspect, best: Suspect): boolean {
   return found === best.found && (name !== best.name || kind === 'filter')
 }

@@ -1,4 +1,4 @@
-/** A trigger is a change that explains a fault well enough to act on it. */
+/** Finds the triggers of a fault: the changes that explain it well enough to act on them. */
 
 import type { RuleId } from '#rules/findings.ts'
 import { hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
@@ -10,10 +10,10 @@ import type { Ranking, Rated } from './ranking.ts'
 import { type Case, isBlamed, points } from './rate.ts'
 import { canCompare } from './weak.ts'
 
-/** A drastic sysctl of a standby that has taken over just reaches this. */
+/** The lowest rating of a trigger. A drastic sysctl on a standby that has taken over just reaches it. */
 const minRating: number = points.drastic - 1.5
 
-/** These rules only see that a service or a certificate differs from what it was. */
+/** The rules that only see that a service or a certificate differs from what it was. */
 const followingEdits: readonly RuleId[] = [
   'website-failed',
   'site-outdated',
@@ -21,11 +21,11 @@ const followingEdits: readonly RuleId[] = [
   'port-not-monitored',
 ]
 
-/** The likeliest first. */
+/** Returns the triggers of a fault, likeliest first. */
 export function listTriggers({ own, good, lacksFix, rated }: Ranking): Rated[] {
   const { fault, way, context, isWeak } = own
   const { cause } = fault
-  // The cause of such a fault may have nothing to do with its harm.
+  // The cause of such a fault may have nothing to do with its impact.
   if (good === undefined || isWeak || fault.isUnproven) return []
   const { until: onset } = findOnset(fault, context, listLosses([fault], context)[0]?.servers)
   const changes: Rated[] = rated.filter(
@@ -49,12 +49,12 @@ export function listTriggers({ own, good, lacksFix, rated }: Ranking): Rated[] {
   return hasNoCause ? likely.filter(({ rating }) => rating >= Number(changes[0]?.rating) - 1) : []
 }
 
-/** The rule finds fault with the very line that has changed. */
+/** True if the rule reports exactly the line that has changed. */
 export function isAtMistake({ suspect: { place } }: Rated, { values }: Problem): boolean {
   return place === `${values.file}:${values.line}`
 }
 
-/** A small mistake in a file may be old, so the change must name its block. */
+/** True if the fault may result from the change. A small mistake in a file may be old, so the change must name its block. */
 function mayFollow({ suspect }: Rated, { fault, way }: Case): boolean {
   const { check, rule, state } = fault.cause
   return state === 'CRITICAL' || !isMistakeInFile(check, rule) || namesFailing(suspect, way)

@@ -1,4 +1,7 @@
-/** Our own requests come from one place, and only ask some pages. So a change may hurt clients although no check proves it. */
+/**
+ * Finds a recent change that may affect clients although no check proves it.
+ * Test requests can miss that, because they come from one place and cover only some pages.
+ */
 import { sumPresent, type Traffic, usualLimit } from '@lvs/checks/balancers'
 import { parseAddress } from '@lvs/checks/core'
 import { wordOfSetting } from '#core/setting-values.ts'
@@ -10,13 +13,13 @@ import { listActiveTrees, listSeen } from '../../traffic.ts'
 import type { Context } from '../context.ts'
 import { listChanges } from './past.ts'
 
-/** An UnprovenHarm is a sign in the traffic that raises no alarm, with a new change that can explain it. */
+/** A sign in the traffic that raises no alert, with a new change that can explain it. */
 export interface UnprovenHarm {
   readonly sign: 'silence' | 'failures' | 'rejections'
   readonly change: OnHosts<Change>
 }
 
-/** The traffic only shows the last minute, so an older change would be a coincidence. */
+/** The maximum age of the change. The traffic only shows the last minute, so an older change would be a coincidence. */
 const maxAgeMs: number = 120_000
 
 export function findUnprovenHarm(context: Context): UnprovenHarm | undefined {
@@ -51,7 +54,10 @@ function canExplain(change: OnHosts<Change>, sign: UnprovenHarm['sign'], context
   return sign === 'failures' ? severity === 'drastic' : canHitOnlyClients(change, context)
 }
 
-/** Our own requests still pass, so the setting must tell remote clients from the hosts of the cluster. */
+/**
+ * True if a setting can treat remote clients differently from the hosts of the cluster.
+ * Only such a setting fits, because test requests still pass.
+ */
 function canHitOnlyClients(
   { kind, name, before, after }: Change,
   { directors, realServers }: Context,

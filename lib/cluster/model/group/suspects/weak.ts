@@ -1,4 +1,4 @@
-/** A rule may blame a setting with which the cluster has worked. Its fix would change healthy hosts. */
+/** Detects that a rule blames a setting with which the cluster has worked. The fix of that rule would change healthy hosts. */
 
 import { findRule } from '#rules/rule-index.ts'
 import type { SectionDifference } from '#wire/settings/pack.ts'
@@ -10,10 +10,13 @@ import type { Context } from '../context.ts'
 import { type FaultPath, isBeside, namesFailing } from './fault-path.ts'
 import { hasTakenOver, incubation, isCovered } from './past.ts'
 
-/** With these lines, keepalived.conf tells the checks what the other settings must be. */
+/** The keywords of keepalived.conf from which the checks derive what the other settings must be. */
 const demanding: RegExp = /^(?:lb_kind|lvs_method|virtual_server|real_server|protocol|connect_port)$/
 
-/** A table, a certificate and the limit of a program can fail although no setting has changed. */
+/**
+ * True if comparing settings can confirm or refute the cause.
+ * An IPVS table, a certificate and the limit of a program can fail although no setting has changed.
+ */
 export function canCompare({ blamed }: FaultPath): boolean {
   return (
     blamed.length > 0 && !blamed.some(kind => kind === 'ipvs' || kind === 'certificate' || kind === 'program')
@@ -30,7 +33,10 @@ export function findWorkingSibling(
   return alike.find(({ place, host }) => place === 'real server' && !failing.has(host))?.host
 }
 
-/** The last good snapshot had the same settings. For a proven cause, that only counts if keepalived.conf has changed what they must be. */
+/**
+ * True if the last good snapshot had the same settings.
+ * For a proven cause, that only counts if keepalived.conf has changed what they must be.
+ */
 export function hasWorkedWithSameSettings(
   fault: Fault,
   path: FaultPath,

@@ -1,3 +1,8 @@
+/**
+ * Judges whether a server can be stopped without affecting clients: its weights, its connections, and the order of the steps
+ * so far.
+ */
+
 import { elsewhere, fix, inspect, orElse, unique } from '@lvs/checks/core'
 import { findScheduler } from '@lvs/checks/parsers'
 import { count, joinWords, plural, withVerb } from '@lvs/plugin/text'
@@ -36,7 +41,7 @@ function describeUses(uses: readonly Use[], { host }: Progress) {
   }
 }
 
-/** A drain takes the writers away from a leader, but gives them no other one. */
+/** Reports that the server is the leader of a database. A drain takes the writers away from it, but gives them no other leader. */
 export function* judgeLeading({ host, leading }: Progress): Generator<Concern> {
   const services = leading.flatMap(each => (each.isCertain ? each.services : []))
   if (services.length === 0) return
@@ -51,12 +56,12 @@ export function* judgeLeading({ host, leading }: Progress): Generator<Concern> {
   }
 }
 
-/** keepalived has a health check for the server in each of these virtual servers. */
+/** True if keepalived has a health check for the server in each of these virtual servers. */
 function isChecked(uses: readonly Use[]): boolean {
   return uses.every(({ share }) => share?.own.some(hasHealthCheck))
 }
 
-/** It still gets new clients, or would get them after a failover. */
+/** Warns if the server still gets new clients, or would get them after a failover. */
 export function* judgeWeights(progress: Progress, courses: readonly ServiceCourse[]): Generator<Concern> {
   const { host, uses } = progress
   const { active = [], standby = [] } = Object.groupBy(
@@ -101,7 +106,7 @@ export function* judgeWeights(progress: Progress, courses: readonly ServiceCours
   }
 }
 
-/** Clients that it has, or that come back although it has weight 0. */
+/** Reports the clients that the server still has, or that come back although it has weight 0. */
 export function* judgeClients(progress: Progress): Generator<Concern> {
   const { host, uses, open, flows, sticky, remembered, reusable } = progress
   const busy = uses.filter(
@@ -162,7 +167,7 @@ export function* judgeClients(progress: Progress): Generator<Concern> {
     }
 }
 
-/** Harm that an earlier step has already done. */
+/** Reports the impact that an earlier step has already had. */
 export function* judgeOrder(progress: Progress): Generator<Concern> {
   const { host, shares, serving, service, binding, open = 0 } = progress
   const isRemoved = binding === 'removed' || binding === 'partly removed'
@@ -211,7 +216,7 @@ export function* judgeOrder(progress: Progress): Generator<Concern> {
   }
 }
 
-/** Other real servers of its services are out too. That only matters as long as it has clients. */
+/** Warns if other real servers of the same services are out too. That only matters as long as this server has clients. */
 export function* judgeOthers(progress: Progress, cluster: Cluster): Generator<Concern> {
   const { host, serving } = progress
   const others = serving.flatMap(({ pool }) =>
@@ -242,7 +247,7 @@ export function* judgeOthers(progress: Progress, cluster: Cluster): Generator<Co
   }
 }
 
-/** Before the drain: a setting that would make it endless. */
+/** Advises, before the drain, on a setting with which persistent clients would never leave. */
 export function* advisePersistence(progress: Progress): Generator<Concern> {
   const own = progress.serving.filter(
     each => keepsClients(each) && each.director.kernel?.settings.expire_quiescent_template === 0,

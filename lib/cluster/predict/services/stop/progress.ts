@@ -1,3 +1,5 @@
+/** Computes how far the drain of a server has come, from the IPVS tables, the pools of the proxies and the agent of the server. */
+
 import { type Balancer, ipvs, listChosen, listServing } from '@lvs/checks/balancers'
 import { sumOf, unique } from '@lvs/checks/core'
 import type { Cluster } from '#model/cluster.ts'
@@ -14,17 +16,17 @@ export interface Share extends Placed {
   readonly own: readonly Member[]
 }
 
-/** One pool of one director that has the server, with any balancer. */
+/** One pool of one director that contains the server, with any balancer. */
 export interface Use {
   readonly director: string
   readonly isActive: boolean
   readonly balancer: Balancer
   readonly services: readonly Pick<ServiceCourse, 'key' | 'vip' | 'websites'>[]
-  /** It gets new clients there, or may. */
+  /** True if the server gets new clients there, or may. */
   readonly isServing: boolean
   /** The established connections. undefined if they are unknown. */
   readonly open: number | undefined
-  /** One of the two: the entries in a table of IPVS, or the pool of a proxy. */
+  /** Either `share` or `membership` is set: the entries in an IPVS table, or the pool of a proxy. */
   readonly share?: Share
   readonly membership?: Membership
 }
@@ -33,24 +35,27 @@ export interface Use {
 export interface Progress {
   readonly host: Subject
   readonly uses: readonly Use[]
-  /** The pools for writers in which it is the leader, or may be. */
+  /** The pools for writers in which the server is the leader, or may be. */
   readonly leading: readonly (Pick<Use, 'services'> & { readonly isCertain: boolean })[]
-  /** The rest is about IPVS, apart from `open`. */
+  /** The virtual servers that contain the server. This and the following fields are about IPVS, apart from `open`. */
   readonly shares: readonly Share[]
-  /** The virtual servers with clients in which it has a weight above 0. */
+  /** The virtual servers with clients in which the server has a weight above 0. */
   readonly serving: readonly Share[]
-  /** Established connections. undefined: some entries may be such. */
+  /** The number of established connections. undefined if it is unknown which entries are established. */
   readonly open: number | undefined
-  /** Entries for UDP. Their clients stay until they have been silent for some minutes. */
+  /** The number of UDP entries. Their clients stay until they have been silent for some minutes. */
   readonly flows: number
-  /** The virtual servers whose remembered clients still come, although it has weight 0. */
+  /** The virtual servers whose persistent clients still come, although the server has weight 0. */
   readonly sticky: readonly Share[]
-  /** undefined if they are unknown. */
+  /** The number of persistent clients, and the longest time that is left for one. undefined if they are unknown. */
   readonly remembered?: { readonly clients: number; readonly seconds: number }
-  /** With conn_reuse_mode 0, an entry that has ended leads a new connection from the same port to it. */
+  /**
+   * The number of entries that have ended.
+   * With conn_reuse_mode 0, each leads a new connection from the same port to the server.
+   */
   readonly reusable: number
   readonly service: 'runs' | 'stopped' | 'unknown'
-  /** The VIPs that it needs on lo, and whether it has them. */
+  /** The VIPs that the server needs on lo. `binding` says whether it has them. */
   readonly vips: readonly string[]
   readonly binding: 'bound' | 'partly removed' | 'removed' | 'unknown'
 }
@@ -124,7 +129,7 @@ function listServices({ tree, pool }: Membership, { index }: Cluster): Use['serv
   return pool.services.map(key => ({ key, vip: index.findServices(key)[0]?.vip, ...named }))
 }
 
-/** Another leader can only be chosen if the pool has another server. */
+/** Returns the pool if the server is its leader, or may be. Another leader can only be chosen if the pool has another server. */
 function findLeading(membership: Membership, cluster: Cluster): Progress['leading'] {
   const { pool, own, active, unseen } = membership
   const serving = new Set(listServing(pool))
@@ -192,7 +197,7 @@ function readAgent(
   }
 }
 
-/** The command that lists the connections of a proxy to each port of the server, also the idle ones. */
+/** Returns the command that lists the connections of a proxy to each port of the server, including the idle ones. */
 export function formatConnections(uses: readonly Use[]): string | undefined {
   const addresses: string[] = uses
     .flatMap(({ membership }) => membership?.own.map(({ address }) => address) ?? [])

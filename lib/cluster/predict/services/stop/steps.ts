@@ -1,3 +1,5 @@
+/** Lists the steps that take a server out of service, and marks those that are done. */
+
 import { ipvs, isPaused, type Switch, type SwitchRequest } from '@lvs/checks/balancers'
 import { type Action, elsewhere, familyOf, fix, groupAlike, unique } from '@lvs/checks/core'
 import { count, joinWords, plural } from '@lvs/plugin/text'
@@ -9,28 +11,34 @@ import { formatSeconds, lowerFirst, nameServices } from '../../words.ts'
 import { adviseOnHash } from '../outcomes.ts'
 import { formatConnections, type Progress, type Share, type Use } from './progress.ts'
 
-/** `isDone` is undefined if nobody can see it. */
+/** A step before it gets its status. `isDone` is undefined if no check can see it. */
 type Draft = readonly [isDone: boolean | undefined, action: Action, detail?: string]
 
 interface Findings {
-  /** The tables of all directors are known. */
+  /** True if the tables of all directors are known. */
   readonly isSeen: boolean
-  /** The other servers of these pools cannot serve its clients. */
+  /** The pools whose other servers cannot serve the clients of this one. */
   readonly short: readonly ServiceCourse[]
   readonly hasStandby: boolean
 }
 
-/** The order in which no client notices: the leader, the standby, the active director, the connections, the service, the VIP, the files. */
+/**
+ * Lists the steps in the order in which no client notices: the leader, the standby, the active director, the connections,
+ * the service, the VIP, the files.
+ */
 export function listSteps(progress: Progress, findings: Findings): Step[] {
   return toSteps([...draftSteps(progress, findings)])
 }
 
-/** Only the steps before the service of a director stops. Its VIPs move meanwhile, so each other director may have clients. */
+/**
+ * Lists only the steps before the service on a director stops.
+ * Its VIPs move in the meantime, so each other director may have clients.
+ */
 export function listDrainSteps(progress: Progress, isSeen: boolean): Step[] {
   return toSteps([...draftLeader(progress), ...draftDrain(progress, isSeen, () => true)])
 }
 
-/** The steps that undo a drain. */
+/** Lists the steps that undo a drain. */
 export function listReturnSteps({ host, uses }: Progress): Step[] {
   return switchAll(uses, 'ready', host.name).map(action => ({ status: 'later', action: elsewhere(action) }))
 }
@@ -61,14 +69,14 @@ function listServers(uses: readonly Use[]): SwitchRequest['servers'] {
   return uses.flatMap(({ membership: each }) => each?.own.map(server => ({ pool: each.pool, server })) ?? [])
 }
 
-/** The command prints nothing once the server has no clients. */
+/** Returns a command that prints nothing once the server has no clients. */
 function formatCount(uses: readonly Use[]): string | undefined {
   const [[first] = [], other] = groupAlike(uses, ({ balancer }) => balancer.name)
   const request = { servers: listServers(uses), socket: first?.membership?.tree.socket }
   return (other === undefined ? first?.balancer.spellCount?.(request) : undefined) ?? formatConnections(uses)
 }
 
-/** One action for each balancer. */
+/** Returns one action for each balancer that puts the server into the given state. */
 function switchAll(uses: readonly Use[], to: Switch, subject: string): Action[] {
   return groupAlike(uses, ({ balancer }) => balancer.name).flatMap(same => {
     const [{ balancer, membership }] = same
@@ -79,7 +87,10 @@ function switchAll(uses: readonly Use[], to: Switch, subject: string): Action[] 
   })
 }
 
-/** HAProxy does not show the drain of a server that has another role. Another pool of the same director may show it. */
+/**
+ * Returns the pools in which the server is not drained.
+ * HAProxy does not show the drain of a server that has another role, but another pool of the same director may show it.
+ */
 function listUndrained(uses: readonly Use[]): Use[] {
   const draining = new Set(uses.flatMap(each => (each.membership?.own.some(isPaused) ? each.director : [])))
   return uses.filter(
@@ -151,7 +162,10 @@ function describeNeed(lacking: readonly ServiceCourse[], [first]: readonly Use[]
   return `Make sure that the other ${first?.balancer.noun ?? 'real server'}s can serve all clients${rest}`
 }
 
-/** The table lacks the virtual server, but its file has a weight. A script may fill the table when the director becomes MASTER. */
+/**
+ * True if the table lacks the virtual server, but the file gives the server a weight.
+ * A script may fill the table when the director becomes MASTER.
+ */
 function hidesWeight({ own, pool }: Share): boolean {
   return pool.isMissing && own.some(({ real }) => (real?.weight ?? 0) > 0)
 }
@@ -182,7 +196,7 @@ function drain(shares: readonly Share[], host: string): Draft[] {
   return action === undefined ? [] : [[isUnknown ? undefined : serving.length === 0, action, detail]]
 }
 
-/** undefined if nothing is left. */
+/** Describes the connections and clients that are left. Returns undefined if there are none. */
 function describeLeft({ open = 0, flows, sticky, remembered, reusable }: Progress): string | undefined {
   const parts = [
     open > 0 && count(open, 'open connection'),
@@ -196,7 +210,7 @@ function describeLeft({ open = 0, flows, sticky, remembered, reusable }: Progres
   return parts.length === 0 ? undefined : `left: ${joinWords(parts)}`
 }
 
-/** Many addresses are the work of a script. */
+/** Returns the command that removes the VIPs from lo, or undefined if there are so many that a script must have added them. */
 function removeVips(vips: readonly string[]): string | undefined {
   if (vips.length > 4) return undefined
   return vips.map(vip => `ip address del ${vip}/${familyOf(vip) === 4 ? 32 : 128} dev lo`).join('; ')
