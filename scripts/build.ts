@@ -4,7 +4,7 @@ import { execFile } from 'node:child_process'
 import { copyFileSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { promisify } from 'node:util'
-import { Turns } from '../lib/checks/probe/turns.ts'
+import { Semaphore } from '../lib/checks/probe/turns.ts'
 import { packPages, pagesAsset, readPages } from '../lib/cluster/commands/explain/pages.ts'
 import { registry } from '../lib/cluster/registry.ts'
 import { alignCaches, padCache } from './build/align-caches.ts'
@@ -203,7 +203,7 @@ async function makeCaches(
   work: string,
 ): Promise<(readonly [string, Buffer])[]> {
   // The calls mostly wait.
-  const turns = new Turns(3)
+  const turns = new Semaphore(3)
   const made = [...listCaches([...new Set(names.map(findScript))])].map(async ([key, calls]) => {
     const [name = ''] = key.split(' ', 1)
     const cache = join(work, `cache:${key}`)

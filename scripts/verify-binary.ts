@@ -12,7 +12,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { text } from 'node:stream/consumers'
-import { Turns } from '../lib/checks/probe/turns.ts'
+import { Semaphore } from '../lib/checks/probe/turns.ts'
 import { type BinaryCase, listCalls, listMoreCalls } from './build/binary-cases.ts'
 import { bare, type Environment, hostile } from './build/hostile-environments.ts'
 import { program } from './build/output.ts'
@@ -54,7 +54,7 @@ async function main(): Promise<number> {
     process.stdout.write(`${String(found.calls).padStart(3)} calls, ${result}: ${environment.name}\n`)
   }
   // Many of the calls only wait for a time-out.
-  const turns = new Turns(3)
+  const turns = new Semaphore(3)
   await Promise.all([bare, ...hostile].map(environment => turns.run(() => verify(environment))))
   server.closeAllConnections()
   server.close()

@@ -6,7 +6,7 @@
 import { balancers } from '@lvs/checks/balancers'
 import { fix, groupAlike } from '@lvs/checks/core'
 import { type ConfigFiles, readFiles } from '@lvs/checks/parsers'
-import { readWhole, repeatCheck } from '@lvs/checks/probe'
+import { parseCompleteConfig, repeatCheck } from '@lvs/checks/probe'
 import { remaining } from '@lvs/plugin'
 import { quoteWord } from '@lvs/plugin/text'
 import { listMistakes } from './agent/describe/mistakes.ts'
@@ -93,7 +93,7 @@ async function readSide(
   const files = await probes.configFiles(path, configId, deadline, model.global.version, 'unknown')
   if (!files.ok) throw new Refusal(`--reload: ${files.text}`)
   refuseProxyFile(path, files.value)
-  const read = await readWhole(files.value)
+  const read = await parseCompleteConfig(files.value)
   if (!read.ok) throw new Refusal(`--reload: ${read.text}`, read.hint)
   const { model: whole, parsed } = read.value
   const { interfaces } = description?.edited ?? description ?? {}

@@ -1,7 +1,7 @@
 /** The dispatcher of `lvs-checks`: selects a check or a command from the command line, and loads it on demand. */
 
 import { basename } from 'node:path'
-import { type Check, ownProcess, parts, world } from '@lvs/checks/runtime'
+import { type Check, ownProcess, parts, realProbes } from '@lvs/checks/runtime'
 import { mayColour, type Result } from '@lvs/plugin/runner'
 import { unknownCheck } from './core/command.ts'
 import { registry, runCheck } from './registry.ts'
@@ -80,12 +80,12 @@ async function diff(words: readonly string[], signal: AbortSignal): Promise<Resu
 async function setup(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runSetup } = await import('./commands/setup/command.ts')
   const checks = await loadChecks()
-  return runSetup(words, signal, { checks, loaders: parts, probes: world })
+  return runSetup(words, signal, { checks, loaders: parts, probes: realProbes })
 }
 
 async function init(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runInit } = await import('./commands/init/init.ts')
-  return runInit(words, signal, { checks: parts, probes: world, siteFolder })
+  return runInit(words, signal, { checks: parts, probes: realProbes, siteFolder })
 }
 
 async function explain(words: readonly string[]): Promise<Result> {
@@ -96,28 +96,28 @@ async function explain(words: readonly string[]): Promise<Result> {
 async function objects(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runObjects } = await import('./commands/objects/objects.ts')
   const checks = await loadChecks()
-  return runObjects(words, signal, { checks, runCheck, probes: world, colour: mayColour() })
+  return runObjects(words, signal, { checks, runCheck, probes: realProbes, colour: mayColour() })
 }
 
 async function permissions(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runPermissions } = await import('./commands/permissions/permissions.ts')
-  return runPermissions(words, signal, registry, world)
+  return runPermissions(words, signal, registry, realProbes)
 }
 
 async function door(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runDoor } = await import('./commands/door/command.ts')
-  return runDoor(words, signal, world)
+  return runDoor(words, signal, realProbes)
 }
 
 async function tryScript(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runTryScript } = await import('./commands/try-script/command.ts')
-  return runTryScript(words, signal, world)
+  return runTryScript(words, signal, realProbes)
 }
 
 async function sshSetup(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runSshSetup } = await import('./commands/ssh/setup.ts')
   const checks = await loadChecks()
-  return runSshSetup(words, signal, { checks, probes: world })
+  return runSshSetup(words, signal, { checks, probes: realProbes })
 }
 
 async function sshCommand(words: readonly string[], signal: AbortSignal): Promise<Result> {

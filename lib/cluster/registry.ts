@@ -1,4 +1,4 @@
-import { type Check, parts, type Surroundings, world } from '@lvs/checks/runtime'
+import { type Check, type CheckEnvironment, parts, realProbes } from '@lvs/checks/runtime'
 import type { Signal } from '@lvs/plugin'
 import { type Result, run } from '@lvs/plugin/runner'
 import { unknownCheck } from './core/command.ts'
@@ -18,7 +18,7 @@ export const registry: Readonly<Record<string, () => Promise<Check>>> = {
 export async function runCheck(
   argv: readonly string[],
   signal: Signal,
-  surroundings: Surroundings = { probes: world, colour: false },
+  surroundings: CheckEnvironment = { probes: realProbes, colour: false },
 ): Promise<Result> {
   const [name = '', ...words] = argv
   const load = Object.hasOwn(registry, name) ? registry[name] : undefined

@@ -5,8 +5,8 @@
 
 import type { Given } from './options/common.ts'
 import type { IniFiles } from './options/extra-opts/files.ts'
-import type { Idle } from './options/idle.ts'
-import type { Table } from './options/option.ts'
+import type { IneffectiveOptions } from './options/idle.ts'
+import type { OptionTable } from './options/option.ts'
 import type { Synonyms } from './options/synonyms.ts'
 import type { Result } from './output/print.ts'
 import type { Finding } from './result/finding.ts'
@@ -24,7 +24,7 @@ export interface Example {
  * One way to run a check, with its own options. Most checks have one. A check that replaces both check_http
  * and check_tcp needs two, because these use the same letters for different options.
  */
-export interface Mode<T extends Table = Table, Facts = unknown, Probes = unknown> {
+export interface Mode<T extends OptionTable = OptionTable, Facts = unknown, Probes = unknown> {
   /** The flag that selects this mode (`tcp` for `--tcp`). The first mode is the default. */
   readonly flag?: string
   /** The release that has added this mode to a released check. Its flag then takes no abbreviation away from an option. */
@@ -44,7 +44,7 @@ export interface Mode<T extends Table = Table, Facts = unknown, Probes = unknown
   /** The time that these options need, in seconds. If it exceeds the default of -t, it replaces that default. */
   neededSeconds?(options: Given<T>): number
   /** Declares when an option has no effect. */
-  readonly idle?: readonly Idle<Given<T>>[]
+  readonly idle?: readonly IneffectiveOptions<Given<T>>[]
   /** The rules that this call can report, if the check has others too. `--state` gets a note for those. */
   listRules?(options: Given<T>): Rules
   /** Notes about options whose meaning differs between releases. Each shows how to make the call explicit. */
@@ -82,7 +82,7 @@ export interface Check {
 }
 
 /** Lets the compiler check a mode against its own option table. */
-export function defineMode<const T extends Table, Facts>(mode: Mode<T, Facts>): Mode {
+export function defineMode<const T extends OptionTable, Facts>(mode: Mode<T, Facts>): Mode {
   return mode as unknown as Mode
 }
 
@@ -90,14 +90,14 @@ export function defineMode<const T extends Table, Facts>(mode: Mode<T, Facts>): 
 export interface Call<C extends Check = Check> {
   readonly check: C
   readonly mode: C['modes'][number]
-  readonly values: Given<Table>
+  readonly values: Given<OptionTable>
   readonly argv: readonly string[]
   /** The options of --extra-opts, as `--NAME=VALUE` or `--NAME`. They may be secret. */
   readonly fileWords?: readonly string[]
 }
 
 /** What a program that runs checks gives to each of them. */
-export interface Surroundings<Probes = unknown> {
+export interface RunEnvironment<Probes = unknown> {
   /** Whatever the checks use for I/O. The library only passes it on. */
   readonly probes: Probes
   /** Whether stdout is a terminal with colours. */
@@ -113,7 +113,7 @@ export interface Surroundings<Probes = unknown> {
 }
 
 /** The result of a call before it is rendered. */
-export interface Examined {
+export interface UnrenderedResult {
   readonly finding: Finding
   /** undefined if the check has not finished. */
   readonly facts?: unknown
@@ -141,7 +141,7 @@ export interface Suite {
 /** One run of a call. */
 export interface Run<C extends Check = Check, Probes = unknown> {
   readonly call: Call<C>
-  readonly surroundings: Surroundings<Probes>
+  readonly surroundings: RunEnvironment<Probes>
   readonly deadline: Deadline
   /** Aborts if the caller stops the run. */
   readonly signal: Signal
@@ -158,5 +158,5 @@ export interface Supervisor {
   /** Calls `judge` of the mode, if the facts have come in time. */
   judge(facts: unknown): Promise<Finding> | Finding
   /** Gets each result, also after a timeout. `--state` has been applied. */
-  conclude?(examined: Examined): Promise<Examined>
+  conclude?(examined: UnrenderedResult): Promise<UnrenderedResult>
 }

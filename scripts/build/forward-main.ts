@@ -1,17 +1,17 @@
 /** `lvs-checks ssh-command` begins with this small script. It only loads that of the agent if the door does not answer the call. */
 
 import { programService } from '../../lib/checks/core/program.ts'
-import type { Unanswered } from '../../lib/checks/runtime/door/ask.ts'
+import type { FailedHelperCall } from '../../lib/checks/runtime/door/ask.ts'
 import { forwardCalls } from '../../lib/cluster/commands/ssh/stay.ts'
 import { printResult } from '../../lib/plugin/output/print.ts'
-import { Switch } from '../../lib/plugin/run/signal.ts'
+import { AbortableSignal } from '../../lib/plugin/run/signal.ts'
 
 declare global {
   /** For the script of the agent, which shares no module with this one. */
-  var unansweredByDoor: Unanswered | undefined
+  var unansweredByDoor: FailedHelperCall | undefined
 }
 
-void forwardCalls(process.argv.slice(3), new Switch()).then(answer => {
+void forwardCalls(process.argv.slice(3), new AbortableSignal()).then(answer => {
   if (answer && 'exitCode' in answer)
     process.exit(printResult(programService, answer, Number.POSITIVE_INFINITY))
   globalThis.unansweredByDoor = answer

@@ -4,15 +4,15 @@
  * That is safe, because a quick script can neither write a file nor ask a host.
  */
 
-import type { Check, Surroundings } from '../../lib/checks/runtime/check.ts'
+import type { Check, CheckEnvironment } from '../../lib/checks/runtime/check.ts'
 import { ownProcess } from '../../lib/checks/runtime/main.ts'
 import { run } from '../../lib/plugin/run/run.ts'
-import { Switch } from '../../lib/plugin/run/signal.ts'
+import { AbortableSignal } from '../../lib/plugin/run/signal.ts'
 import { hasGivenUp } from './gap.ts'
 
 export function runQuick(check: Check): void {
-  const surroundings: Surroundings = ownProcess()
-  void run(check, process.argv.slice(2), new Switch(), surroundings).then(result =>
+  const surroundings: CheckEnvironment = ownProcess()
+  void run(check, process.argv.slice(2), new AbortableSignal(), surroundings).then(result =>
     hasGivenUp ? require('check_lvs_cluster') : surroundings.exit?.(result),
   )
 }

@@ -2,7 +2,7 @@ import type { Check } from '../../lib/checks/runtime/check.ts'
 import { aboutAdvice, describeCases, stateOf } from '../../lib/cluster/commands/explain/render.ts'
 import { commonOptionsBeside } from '../../lib/plugin/options/common.ts'
 import { helpOf, labelMode, usageOf } from '../../lib/plugin/options/help.ts'
-import type { Table } from '../../lib/plugin/options/option.ts'
+import type { OptionTable } from '../../lib/plugin/options/option.ts'
 import { quoteWord } from '../../lib/plugin/text/shell-word.ts'
 import { escapeCell } from './cell.ts'
 import { linkToRule } from './rule-pages.ts'
@@ -70,7 +70,7 @@ function titleOf(check: Check, mode: Check['modes'][0]): string {
     : `Options with \`--${mode.flag}\`${mode === check.modes[0] ? ' (the default)' : ''}`
 }
 
-function renderOptions(title: string, table: Table): string[] {
+function renderOptions(title: string, table: OptionTable): string[] {
   const rows = Object.entries(table).map(
     ([name, option]) => `| \`${escapeCell(usageOf(name, option).trim())}\` | ${escapeCell(helpOf(option))} |`,
   )

@@ -12,7 +12,7 @@ import { tryScriptOptions } from '../../lib/cluster/commands/try-script/options.
 import { whatIfOptions } from '../../lib/cluster/commands/what-if/options.ts'
 import { statusOptions } from '../../lib/cluster/site/options/options.ts'
 import { commonOptionsBeside } from '../../lib/plugin/options/common.ts'
-import type { Option, Table } from '../../lib/plugin/options/option.ts'
+import type { Option, OptionTable } from '../../lib/plugin/options/option.ts'
 
 /** How the value of an option is completed. */
 export type Values =
@@ -23,7 +23,7 @@ export type Values =
 export interface Completed {
   /** `check_vip_service`, `check_vip_service --tcp` or `objects`. */
   readonly key: string
-  readonly table: Table
+  readonly table: OptionTable
   /** Rules of the check, for `--state`. */
   readonly rules: readonly string[]
   /** Words without a dash are file names. */

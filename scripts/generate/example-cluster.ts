@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Check } from '../../lib/checks/runtime/check.ts'
-import { world } from '../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../lib/checks/runtime/real-probes.ts'
 import { renderClassicFiles } from '../../lib/cluster/commands/objects/classic/files.ts'
 import { toClassicCluster } from '../../lib/cluster/commands/objects/classic/site.ts'
 import { planObjects } from '../../lib/cluster/commands/objects/plan-objects.ts'
@@ -25,7 +25,7 @@ const example = 'nagios-cfg/example'
  */
 export async function renderExampleCluster(all: readonly Check[]): Promise<[path: string, text: string][]> {
   const checks: Checks = new Map(all.map(each => [each.name, each]))
-  const site: Site = refuseSkipped(await readSiteFile(join(root, example, 'shop.yaml'), world))
+  const site: Site = refuseSkipped(await readSiteFile(join(root, example, 'shop.yaml'), realProbes))
   const sources: DirectorSource[] = await Promise.all((site.directors ?? []).map(readDirector))
   return (['nagios', 'icinga2', 'nrpe'] as const).flatMap(format => {
     const plan = planObjects(format, { site, sources }, { site: join(siteFolder, 'shop.yaml') }, checks)
@@ -66,7 +66,7 @@ function locateConfig(director: string | undefined): string {
 /** The lab plays the same cluster, so its files replace the answers of the directors. */
 async function readDirector(given: SiteDirector): Promise<DirectorSource> {
   const deadline = startDeadline(60, new AbortController().signal)
-  const copy = await readCopy(locateConfig(given.name), given, world, deadline).finally(deadline.stop)
+  const copy = await readCopy(locateConfig(given.name), given, realProbes, deadline).finally(deadline.stop)
   if (!copy.ok) throw new Error(copy.text)
   return { given, copy: copy.value, model: copy.value.model }
 }

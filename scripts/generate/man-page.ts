@@ -14,7 +14,7 @@ import { whatIfOptions } from '../../lib/cluster/commands/what-if/options.ts'
 import { statusOptions } from '../../lib/cluster/site/options/options.ts'
 import { commonOptionsBeside } from '../../lib/plugin/options/common.ts'
 import { helpOf, labelMode } from '../../lib/plugin/options/help.ts'
-import type { Option, Table } from '../../lib/plugin/options/option.ts'
+import type { Option, OptionTable } from '../../lib/plugin/options/option.ts'
 import { quoteWord } from '../../lib/plugin/text/shell-word.ts'
 import { bold, italic, roffLines, roffText, roffWord, tagged, verbatim } from './roff.ts'
 
@@ -216,7 +216,7 @@ function renderSynopsis(check: Check, mode: AnyMode): string[] {
   return [...(isDefault ? [] : ['.br']), words.join(' ')]
 }
 
-function renderOptions(table: Table, suffix: string): string[] {
+function renderOptions(table: OptionTable, suffix: string): string[] {
   const sections = new Set(Object.values(table).map(option => option.section ?? 'Options'))
   return [...sections].flatMap(section => [
     `.SS ${roffWord(section + suffix)}`,

@@ -1,8 +1,8 @@
-import { type Source, sources } from '../../lib/checks/core/permissions.ts'
+import { type FactSource, factSources } from '../../lib/checks/core/permissions.ts'
 
 /** docs/reference/permissions.md: `lvs-checks permissions`, and the sources that some hosts close. */
 export function renderPermissionsPage(): string {
-  const all = Object.values<Source>(sources)
+  const all = Object.values<FactSource>(factSources)
   const open = all.filter(({ why }) => why === undefined)
   const lines = [
     '# Permissions',

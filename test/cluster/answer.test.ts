@@ -2,7 +2,7 @@ import { randomBytes, randomInt } from 'node:crypto'
 import { deflateSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { publishPool } from '../../lib/checks/balancers/program.ts'
-import { borders, type Traffic } from '../../lib/checks/balancers/traffic/traffic.ts'
+import { bucketBorders, type Traffic } from '../../lib/checks/balancers/traffic/traffic.ts'
 import type { TableRow } from '../../lib/checks/simulation/situation.ts'
 import { findExceededLimit, readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
@@ -56,8 +56,8 @@ test.each([
   [650, undefined, undefined],
 ])('a proxy with %d failing pools loses traffic before its tree', (length, ofPool, ofServer) => {
   const draw = (): Traffic[] => {
-    const stretches = borders.slice(1).map((_, at) => ({
-      age: borders[at] ?? 0,
+    const stretches = bucketBorders.slice(1).map((_, at) => ({
+      age: bucketBorders[at] ?? 0,
       seconds: 2,
       requests: randomInt(50_000, 100_000),
       failed: randomInt(50_000),

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { parts } from '../../lib/checks/registry.ts'
-import { world } from '../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../lib/checks/runtime/real-probes.ts'
 import { runStatus } from '../../lib/cluster/commands/status/command.ts'
 import { runWhatIf } from '../../lib/cluster/commands/what-if/command.ts'
 import { readSavedSnapshot } from '../../lib/cluster/wire/saved-snapshot.ts'
@@ -17,7 +17,7 @@ function readSnapshot(name: string) {
 }
 
 async function run(command: typeof runStatus, name: string, ...words: string[]): Promise<string> {
-  const program = { checks: parts, probes: world, siteFolder: '/none', colour: false }
+  const program = { checks: parts, probes: realProbes, siteFolder: '/none', colour: false }
   return (await command(['--from', pathOf(name), ...words], new AbortController().signal, program)).stdout
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Values } from '../../lib/checks/core/values.ts'
-import type { Readiness } from '../../lib/checks/lvs-realserver/on-director/readiness.ts'
+import type { ServiceReadiness } from '../../lib/checks/lvs-realserver/on-director/readiness.ts'
 import { describeCluster } from '../../lib/cluster/site/plan/plan-layout.ts'
 import type { Instance, Report, View } from '../../lib/cluster/wire/answer.ts'
 import { isUnsettled } from '../../lib/cluster/wire/floating.ts'
@@ -113,7 +113,11 @@ describe('a floating address', () => {
 describe('a dead service on an address that does not show the role', () => {
   const key = `TCP ${address}:80`
   const about = { vips: [address], services: [key] }
-  const withSockets = (facts: Snapshot, isHeld: boolean, ...sockets: Readiness['socket'][]): Snapshot => ({
+  const withSockets = (
+    facts: Snapshot,
+    isHeld: boolean,
+    ...sockets: ServiceReadiness['socket'][]
+  ): Snapshot => ({
     ...facts,
     views: facts.views.map((view, at) => ({
       ...view,

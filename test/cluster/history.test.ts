@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { LocalFacts } from '../../lib/checks/lvs-director/facts.ts'
-import { digest } from '../../lib/checks/lvs-director/log/gather.ts'
+import { summarizeDirectorLog } from '../../lib/checks/lvs-director/log/gather.ts'
 import { success } from '../../lib/checks/probe/outcome.ts'
 import { describePast } from '../../lib/cluster/agent/history.ts'
 import type { Report } from '../../lib/cluster/wire/answer.ts'
@@ -25,7 +25,7 @@ function withLogs(facts: Snapshot, logs: Logs): Snapshot {
       knowsKeepalived: true,
       unread: [],
     }
-    const log = success(digest(reading, now - 900_000, clock.now, { now }))
+    const log = success(summarizeDirectorLog(reading, now - 900_000, clock.now, { now }))
     const keepalived = success({ running: view.instances?.[0]?.role === 'stopped' ? undefined : {} })
     const past = describePast('X', { now, log, keepalived } as LocalFacts)
     return { ...view, instances: view.instances?.map(each => ({ ...each, past })) }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Part } from '../../lib/checks/core/part.ts'
+import type { ClusterComponent } from '../../lib/checks/core/part.ts'
 import { logErrorKinds } from '../../lib/checks/parsers/log/errors.ts'
 import { dependencies, linksOf } from '../../lib/checks/shared/dependencies.ts'
 import { checks } from '../support/contract.ts'
@@ -23,7 +23,7 @@ test('rules explain only rules that exist', () => {
 })
 
 test('no part depends on itself, and some symptom depends on each part that a rule breaks', () => {
-  const reach = (part: Part, way: readonly Part[] = []): Part[] => {
+  const reach = (part: ClusterComponent, way: readonly ClusterComponent[] = []): ClusterComponent[] => {
     expect(way).not.toContain(part)
     return [part, ...(dependencies[part] ?? []).flatMap(({ on }) => reach(on, [...way, part]))]
   }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { fix } from '../../lib/checks/core/action.ts'
-import type { Readiness } from '../../lib/checks/lvs-realserver/on-director/readiness.ts'
+import type { ServiceReadiness } from '../../lib/checks/lvs-realserver/on-director/readiness.ts'
 import { matchInterrupted } from '../../lib/cluster/collect/failover.ts'
 import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
 import { judgePresent } from '../../lib/cluster/predict/present.ts'
@@ -17,7 +17,7 @@ const about = { vips: [vip], services: [key] }
 
 interface Situation {
   /** Of d1, which holds the VIP, and of d2. */
-  readonly sockets?: readonly [Readiness['socket'], Readiness['socket']]
+  readonly sockets?: readonly [ServiceReadiness['socket'], ServiceReadiness['socket']]
   readonly answers?: readonly [Answer, Answer]
   readonly reports?: readonly Report[]
 }

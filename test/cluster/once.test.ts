@@ -6,7 +6,7 @@ import { failure, success } from '../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../lib/checks/probe/probes.ts'
 import { shareSources } from '../../lib/checks/probe/share.ts'
 import { parts } from '../../lib/checks/registry.ts'
-import { world } from '../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../lib/checks/runtime/real-probes.ts'
 import { gatherCluster } from '../../lib/cluster/gather.ts'
 import { type ClusterOptions, clusterOptions } from '../../lib/cluster/site/options/options.ts'
 import { readDescription } from '../../lib/cluster/wire/description/read.ts'
@@ -41,11 +41,11 @@ describe('the agent', () => {
     const [models, folders] = [[] as unknown[], [] as string[]]
     const probes: Probes = {
       ...probesThatAnswer(missing),
-      readFile: async (path, limit) => (path === '/proc/1/stat' ? world.readFile(path, limit) : missing),
+      readFile: async (path, limit) => (path === '/proc/1/stat' ? realProbes.readFile(path, limit) : missing),
       listFolder: async path => (folders.push(path) && path === '/proc' ? success(['1']) : missing),
       configFiles: async (path, id, deadline, _, ...rest) => {
         // On a director, all checks find the same keepalived.
-        const files = await world.configFiles(path, id, deadline, '2.2.7', ...rest)
+        const files = await realProbes.configFiles(path, id, deadline, '2.2.7', ...rest)
         if (files.ok) models.push(readConfigOf(files.value))
         return files
       },
@@ -69,7 +69,7 @@ describe('the agent', () => {
     let elapsed = 0
     const deadline = makeManualDeadline(() => elapsed, 30)
     const listFolder = vi.fn(async () => success([]))
-    const probes = shareSources({ ...world, listFolder }, deadline)
+    const probes = shareSources({ ...realProbes, listFolder }, deadline)
     const countInstances = async () => {
       const files = await probes.configFiles(config, 'd1', deadline, '2.2.7')
       return files.ok && readConfigOf(files.value).model.instances.length
@@ -86,7 +86,7 @@ describe('the agent', () => {
   test('reads the firewall once for all checks, but the addresses each time', async () => {
     const command = vi.fn(async () => missing)
     const deadline = makeManualDeadline(undefined, 30)
-    const probes = shareSources({ ...world, command }, deadline)
+    const probes = shareSources({ ...realProbes, command }, deadline)
     const withSudo = 'sudo -n /usr/bin/timeout -k 0.1 60'
     const once = [
       'nft -j list chains',

@@ -10,7 +10,7 @@ import { readConfig } from '../../lib/checks/balancers/proxy/running.ts'
 import { parseRulesFile } from '../../lib/checks/parsers/ipvs/rules-file.ts'
 import { success } from '../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../lib/checks/probe/probes.ts'
-import { world } from '../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../lib/checks/runtime/real-probes.ts'
 import { answerBoot } from '../../lib/cluster/agent/boot/answer.ts'
 import { explainFate } from '../../lib/cluster/predict/reboot/judge.ts'
 import { runCheck } from '../../lib/cluster/registry.ts'
@@ -32,7 +32,7 @@ afterAll(async () => {
 const { signal } = new AbortController()
 
 async function check(...words: string[]): Promise<string> {
-  return (await runCheck(words, signal, { probes: world, colour: false, isTerminal: true })).stdout
+  return (await runCheck(words, signal, { probes: realProbes, colour: false, isTerminal: true })).stdout
 }
 
 const askServer = (...words: string[]): Promise<string> =>
@@ -50,11 +50,11 @@ const service = (lines: string): string =>
 
 async function readProxy(reader: ProxyReader, text: string): Promise<string> {
   const paths: string[] = [folder.write('proxy.cfg', text)]
-  const config = await readConfig(reader, paths, new ProxyFiles(world))
+  const config = await readConfig(reader, paths, new ProxyFiles(realProbes))
   if (!config.ok) return config.text
   const stderr = '[ALERT] invalid address'
   const probes: Probes = {
-    ...world,
+    ...realProbes,
     command: async () => success({ exitCode: 1, signal: undefined, stdout: '', stderr, cut: false }),
   }
   const proxy = {

@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest'
 import type { DatabaseResult } from '../../lib/checks/core/observed.ts'
 import { follows, type Replication } from '../../lib/checks/core/replication.ts'
-import type { Condition } from '../../lib/checks/parsers/exchange/condition.ts'
-import type { Standing } from '../../lib/checks/parsers/exchange/standing.ts'
+import type { DatabaseHealth } from '../../lib/checks/parsers/exchange/condition.ts'
+import type { HandshakeResult } from '../../lib/checks/parsers/exchange/standing.ts'
 import { success } from '../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../lib/checks/probe/probes.ts'
 import { check } from '../../lib/cluster/checks/lvs-cluster.ts'
@@ -28,8 +28,12 @@ const key: string = `TCP ${vip}:80`
 const serving = (isHeld: boolean) =>
   ({ view: { services: [{ key, socket: 'open', isHeld }] } }) as Partial<Director>
 const onDirectors: Director[] = pair(instance, serving(true), serving(false))
-const primary = (condition: Condition = {}): Standing => ({ kind: 'serves', isReadOnly: false, condition })
-const replica = (replication: Replication): Standing => ({
+const primary = (condition: DatabaseHealth = {}): HandshakeResult => ({
+  kind: 'serves',
+  isReadOnly: false,
+  condition,
+})
+const replica = (replication: Replication): HandshakeResult => ({
   kind: 'serves',
   isReadOnly: true,
   condition: { replication },
@@ -39,7 +43,7 @@ const interrupted: Replication = { state: 'interrupted', reason: 'no link' }
 
 /** @param answers by address. Each other host is a healthy primary. */
 async function takeSnapshot(
-  answers: Readonly<Record<string, Standing>>,
+  answers: Readonly<Record<string, HandshakeResult>>,
   directors: readonly Director[] = onDirectors,
   store = new Map<string, string>(),
 ): Promise<Snapshot> {
@@ -80,7 +84,7 @@ test.each<[string, Replication, string[], string]>([
 })
 
 test('the old source of the director with the VIP does not count', async () => {
-  const promoted: Standing = primary({ replication: stopped })
+  const promoted: HandshakeResult = primary({ replication: stopped })
   const snapshot: Snapshot = await takeSnapshot({
     [vip]: promoted,
     '192.0.2.1': promoted,
@@ -117,13 +121,13 @@ test('a real server of IPVS is named once', async () => {
   expect(listRules(snapshot)).toEqual(['replica-outdated'])
 })
 
-test.each<[string, Condition]>([
+test.each<[string, DatabaseHealth]>([
   ['writes-refused', { refusal: 'memory' }],
   ['commits-hang', { stall: { cause: 'replica', clients: 3 } }],
   ['database-nearly-full', { connections: { used: 95, limit: 100 } }],
   ['clients-wait-for-lock', { waiting: { clients: 3, seconds: 40 } }],
 ])('%s is the only fault', async (rule, condition) => {
-  const own: Standing = primary(condition)
+  const own: HandshakeResult = primary(condition)
   const snapshot: Snapshot = await takeSnapshot({
     [vip]: own,
     '192.0.2.1': own,
@@ -133,7 +137,7 @@ test.each<[string, Condition]>([
 })
 
 test('a stopped standby and the commits that wait for it are one fault', async () => {
-  const own: Standing = primary({ stall: { cause: 'replica', clients: 3 } })
+  const own: HandshakeResult = primary({ stall: { cause: 'replica', clients: 3 } })
   const snapshot: Snapshot = await takeSnapshot({
     [vip]: own,
     '192.0.2.1': own,

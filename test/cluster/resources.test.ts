@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { parseNginxFile } from '../../lib/checks/balancers/nginx/config.ts'
 import { listNeeds, parseComplaints } from '../../lib/checks/balancers/nginx/needs.ts'
 import type { LocalFacts } from '../../lib/checks/lvs-realserver/facts.ts'
-import type { Space } from '../../lib/checks/probe/files/disk-space.ts'
+import type { DiskSpace } from '../../lib/checks/probe/files/disk-space.ts'
 import type { FileFacts } from '../../lib/checks/probe/files/file-facts.ts'
 import type { StoredText } from '../../lib/checks/probe/files/store.ts'
 import { findFrequentError } from '../../lib/checks/probe/host/unit-log.ts'
@@ -30,7 +30,7 @@ import { healthy, reportOf, show, withReports } from './support.ts'
 const missing = failure('missing', 'it does not exist')
 
 /** A host as its files and programs show it. A program has its first two words as its key. */
-function makeHost(texts: Record<string, string>, space?: Space) {
+function makeHost(texts: Record<string, string>, space?: DiskSpace) {
   const memory = new Map<string, StoredText>()
   const clock = { time: 1e12 }
   const probes: Probes = {
@@ -71,7 +71,7 @@ describe('the program of a real server', () => {
     `${each.state} ${formatPhrase(each.text)}. ${formatHint(each.actions) ?? ''}`
 
   /** The result of the last look. Each one changes some files, and comes a minute later. */
-  async function play(changes: readonly Record<string, string>[], space?: Space): Promise<string> {
+  async function play(changes: readonly Record<string, string>[], space?: DiskSpace): Promise<string> {
     const texts: Record<string, string> = { ...usual }
     const { clock, context } = makeHost(texts, space)
     let found: Finding[] = []

@@ -7,12 +7,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { failure } from '../../lib/checks/probe/outcome.ts'
-import { world } from '../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../lib/checks/runtime/real-probes.ts'
 import { check } from '../../lib/cluster/checks/lvs-cluster.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { loadCall } from '../../lib/plugin/run/call.ts'
 import { examine } from '../../lib/plugin/run/run.ts'
-import { Switch } from '../../lib/plugin/run/signal.ts'
+import { AbortableSignal } from '../../lib/plugin/run/signal.ts'
 import { makeStore } from '../support/probes.ts'
 
 const writeConfig = (port: number): string => `virtual_server 127.0.0.10 ${port} {
@@ -43,13 +43,14 @@ services: { "127.0.0.10:${port}": { check: http } }
 `,
   )
   const probes = {
-    ...world,
+    ...realProbes,
     store: makeStore(new Map()),
     command: async () => failure('missing', 'no program'),
   }
   const call = await loadCall(check, ['--site', site, '-t', '60'], probes)
   if ('exitCode' in call) throw new Error(call.stdout)
-  const { timings = [] } = (await examine(call, new Switch(), { probes, colour: false })).facts as Snapshot
+  const { timings = [] } = (await examine(call, new AbortableSignal(), { probes, colour: false }))
+    .facts as Snapshot
   return Object.fromEntries(
     timings.map(({ server, traffic }) => {
       const { requests = 0, ms = 0 } = traffic[0]?.stretches[0] ?? {}

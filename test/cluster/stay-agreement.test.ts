@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { compareFailovers, compareWeights } from '../../lib/checks/keepalived-config/pair/gather/gather.ts'
-import { playFailures } from '../../lib/checks/keepalived-config/pair/gather/trials.ts'
+import { simulateSingleFailures } from '../../lib/checks/keepalived-config/pair/gather/trials.ts'
 import { readConfig } from '../../lib/checks/parsers/keepalived/read.ts'
 import type { PingRequest } from '../../lib/checks/probe/net/ping.ts'
 import { success } from '../../lib/checks/probe/outcome.ts'
@@ -81,7 +81,7 @@ async function askPredictions(config: Config, standby: Partial<Director>) {
 function askPeer(config: Config): string[] {
   const names: Record<string, string> = { host: 'lvs1', peer: 'lvs2' }
   const models = { own: modelOf(config(150)), peer: modelOf(config(100)) }
-  const trials = playFailures(models) ?? []
+  const trials = simulateSingleFailures(models) ?? []
   const found = [...compareWeights(trials, models), ...compareFailovers(trials, models)]
   const texts = found.flatMap(({ text, fixes }) => [text, ...fixes])
   return texts.map(each => formatPhrase(each, ({ of, text }) => names[of] ?? text))

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { digest } from '../../lib/checks/lvs-director/log/gather.ts'
+import { summarizeDirectorLog } from '../../lib/checks/lvs-director/log/gather.ts'
 import type { LogLine } from '../../lib/checks/parsers/log/event.ts'
 import { success } from '../../lib/checks/probe/outcome.ts'
 import { findStandings } from '../../lib/cluster/agent/standing.ts'
@@ -41,7 +41,10 @@ function view(host: string, usual: Instance['role'], director: Director): View {
     }))
     Object.assign(known(local.expected), { instances: expected })
     Object.assign(local, {
-      log: log === 'unreadable' ? undefined : success(digest(reading, now, now - 600_000, { now })),
+      log:
+        log === 'unreadable'
+          ? undefined
+          : success(summarizeDirectorLog(reading, now, now - 600_000, { now })),
     })
   })
   const standings = findStandings(facts.local ?? expect.fail())

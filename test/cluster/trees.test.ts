@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest'
 import { publishPool } from '../../lib/checks/balancers/program.ts'
 import type { Pool, Server, Tree } from '../../lib/checks/balancers/tree.ts'
 import { parts } from '../../lib/checks/registry.ts'
-import { world } from '../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../lib/checks/runtime/real-probes.ts'
 import { loadUsedPools } from '../../lib/cluster/collect/whole-cluster.ts'
 import { runStatus } from '../../lib/cluster/commands/status/command.ts'
 import { runWhatIf } from '../../lib/cluster/commands/what-if/command.ts'
@@ -53,7 +53,7 @@ function lookWith(onMaster: Tree, onStandby = onMaster, more = {}) {
 async function run(command: typeof runStatus, look: object, ...words: string[]): Promise<string> {
   using folder = makeFolder()
   const file = folder.write('look.json', JSON.stringify({ ...saved, look }))
-  const program = { checks: parts, probes: world, siteFolder: '/none', colour: false }
+  const program = { checks: parts, probes: realProbes, siteFolder: '/none', colour: false }
   return (await command(['--from', file, ...words], new AbortController().signal, program)).stdout
 }
 

@@ -1,7 +1,7 @@
 import { afterAll, expect, test } from 'vitest'
 import { failure, success } from '../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../lib/checks/probe/probes.ts'
-import { world } from '../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../lib/checks/runtime/real-probes.ts'
 import { runObjects } from '../../lib/cluster/commands/objects/objects.ts'
 import { runWhatIf } from '../../lib/cluster/commands/what-if/command.ts'
 import { parseTypedHost } from '../../lib/cluster/core/typed-host.ts'
@@ -30,12 +30,12 @@ async function ask(
 ): Promise<{ stdout: string; calls: string[] }> {
   const calls: string[] = []
   const probes: Probes = {
-    ...world,
+    ...realProbes,
     findProgram: async path =>
       path.endsWith('check_nrpe') ? success('check_nrpe') : failure('missing', 'not installed'),
     command: async (program, argv, deadline) => {
       calls.push([program, ...argv].join(' '))
-      return world.command('sh', ['-c', 'echo "$0" >&2; exit 255', message], deadline)
+      return realProbes.command('sh', ['-c', 'echo "$0" >&2; exit 255', message], deadline)
     },
     store: makeStore(),
   }
@@ -102,12 +102,12 @@ test.each([[[]], [['--ssh']]])('with %j, an unknown name needs no site file', as
 test('a file keeps its meaning, whatever its name is', async () => {
   const config: string[] = ['a,b', 'copy.yaml'].map(name => folder.write(name, keepalived))
   const given = { ...defaultsOf(directorsOptions), config }
-  expect(await expandWords(given, world)).toEqual(given)
+  expect(await expandWords(given, realProbes)).toEqual(given)
 })
 
 test('a site file needs no --site', async () => {
   const checks = await Promise.all(Object.values(registry).map(load => load()))
-  const program = { probes: world, colour: false }
+  const program = { probes: realProbes, colour: false }
   const answer = (...words: string[]) =>
     Promise.all([
       runObjects(['nagios', '--offline', ...words], signal, { ...program, checks, runCheck }),
@@ -134,7 +134,7 @@ test.each([
   const { stdout } = await runObjects(['nagios', '--offline', path], signal, {
     checks,
     runCheck,
-    probes: world,
+    probes: realProbes,
     colour: false,
   })
   for (const call of expected) expect(stdout).toMatch(call)

@@ -8,12 +8,12 @@ import { expect, onTestFinished, test } from 'vitest'
 import { parseHaproxyConfig } from '../../lib/checks/balancers/haproxy/config.ts'
 import { observeNginx } from '../../lib/checks/balancers/nginx/observe.ts'
 import { type OwnProgram, publishPool } from '../../lib/checks/balancers/program.ts'
-import type { WatchRequest } from '../../lib/checks/balancers/proxy/proxy.ts'
+import type { ProxyObservationRequest } from '../../lib/checks/balancers/proxy/proxy.ts'
 import { nameError } from '../../lib/checks/parsers/foreign/errors.ts'
 import type { Target } from '../../lib/checks/probe/net/target.ts'
 import { failure, success } from '../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../lib/checks/probe/probes.ts'
-import { world } from '../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../lib/checks/runtime/real-probes.ts'
 import { askWebsites } from '../../lib/cluster/collect/websites/ask-websites.ts'
 import { siteSchema } from '../../lib/cluster/site/file/site.ts'
 import { handoverLine } from '../../lib/cluster/wire/handover.ts'
@@ -106,11 +106,11 @@ async function start(names: readonly string[] = [shop, blog]) {
   }
   let stored: string | undefined
   const probes: Probes = {
-    ...world,
-    tcp: (request, deadline) => world.tcp(redirect(request), deadline),
-    http: (request, deadline) => world.http(redirect(request), deadline),
+    ...realProbes,
+    tcp: (request, deadline) => realProbes.tcp(redirect(request), deadline),
+    http: (request, deadline) => realProbes.http(redirect(request), deadline),
     store: {
-      ...world.store,
+      ...realProbes.store,
       remove: async () => undefined,
       read: async () => (stored === undefined ? failure('missing', '') : success({ text: stored, time: 0 })),
       async write(_, text) {
@@ -512,14 +512,14 @@ test('nginx logs that it may not read a page, and its service gets 403', async (
   const log: Buffer = Buffer.from(
     `${new Date().toISOString().slice(0, 19).replaceAll('-', '/').replace('T', ' ')} ${line}\n`,
   )
-  const probes = { ...world, readFileEnd: async () => success({ bytes: log }) } as unknown as Probes
+  const probes = { ...realProbes, readFileEnd: async () => success({ bytes: log }) } as unknown as Probes
   const request = {
     proxy: { name: 'nginx' },
     services: [],
     config: { errorLogs: ['/error.log'], pools: [], entrances: [] },
     pools: [],
     entrances: [],
-  } as unknown as WatchRequest
+  } as unknown as ProxyObservationRequest
   const { error } = await within(30, deadline => observeNginx(request, probes, deadline))
   const own = await start()
   own.program = { name: 'nginx', error }

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { parts } from '../../lib/checks/registry.ts'
-import { world } from '../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../lib/checks/runtime/real-probes.ts'
 import { runStatus } from '../../lib/cluster/commands/status/command.ts'
 import { runWhatIf } from '../../lib/cluster/commands/what-if/command.ts'
 import { ask } from '../cluster/pager/support.ts'
@@ -29,7 +29,7 @@ async function answer(look: string, command: string): Promise<string> {
   using folder = makeFolder()
   folder.write('look.json', looks.get(look) ?? '')
   const [, , verb, ...words] = command.replace(/ lvs1 lvs2 --ssh| sudo/g, '').split(' ')
-  const program = { checks: parts, probes: world, siteFolder: '/none', colour: false }
+  const program = { checks: parts, probes: realProbes, siteFolder: '/none', colour: false }
   const run = verb === 'status' ? runStatus : runWhatIf
   const argv: string[] = ['--from', join(folder.path, 'look.json'), ...words]
   return (await run(argv, new AbortController().signal, program)).stdout

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { readFiles } from '../../lib/checks/parsers/keepalived/read-config.ts'
 import { repeatCheck } from '../../lib/checks/probe/host/health/repeat.ts'
-import { world } from '../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../lib/checks/runtime/real-probes.ts'
 import { within } from '../support/deadline.ts'
 import { configFiles } from '../support/keepalived-config.ts'
 import { healthServers, timeoutSeconds, writeVirtualServer } from './health-servers.ts'
@@ -13,7 +13,7 @@ test.concurrent.each(Object.entries(healthServers))(
     const { model } = readFiles(configFiles(writeVirtualServer(entry, server.port))).read
     const [checker] = model.virtualServers[0]?.realServers[0]?.checkers ?? []
     if (checker === undefined) throw new Error(`no health check: ${entry.check}`)
-    const verdict = await within(30, deadline => repeatCheck(checker, timeoutSeconds, world, deadline))
+    const verdict = await within(30, deadline => repeatCheck(checker, timeoutSeconds, realProbes, deadline))
     expect(verdict).toMatchObject(
       entry.failure === undefined
         ? { result: entry.isUndecided ? 'unknown' : 'passed' }

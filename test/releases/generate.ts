@@ -1,4 +1,4 @@
-import { world } from '../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../lib/checks/runtime/real-probes.ts'
 import type { Format, GeneratedFile } from '../../lib/cluster/commands/objects/files.ts'
 import { watchConfiguration } from '../../lib/cluster/commands/objects/plan-objects.ts'
 import type { Earlier } from '../../lib/cluster/commands/objects/publish/earlier.ts'
@@ -24,7 +24,7 @@ export async function generate(
   more: Partial<Site> = {},
 ): Promise<GeneratedFile[]> {
   const options = { ...defaultsOf(directorsOptions), site: siteOf(cluster) }
-  const read = await within(30, deadline => readCluster(options, world, deadline))
+  const read = await within(30, deadline => readCluster(options, realProbes, deadline))
   const site = { ...read.site, ...more }
   if (format === 'prometheus') return renderPrometheusFiles(site, { site: options.site })
   if (format === 'grafana') return renderGrafanaFiles(site)

@@ -1,10 +1,10 @@
-import type { Table } from '../../lib/plugin/options/option.ts'
+import type { OptionTable } from '../../lib/plugin/options/option.ts'
 
 /**
  * The lines of the public surface for a table of options.
  * @param program `check_vip_service --tcp`, `lvs-checks status`
  */
-export function describeOptions(program: string, table: Table, positional?: string): string[] {
+export function describeOptions(program: string, table: OptionTable, positional?: string): string[] {
   const lines = Object.entries(table).flatMap(([name, option]) => {
     const placeholder = 'kind' in option ? option.kind.placeholder : ''
     const words = /^[a-z\d-]+(?:\|[a-z\d-]+)+$|^DR\|/.test(placeholder) ? placeholder.split('|') : []

@@ -1,6 +1,6 @@
 import type { Action } from '../../lib/checks/core/action.ts'
-import type { About } from '../../lib/checks/core/finding.ts'
-import { world } from '../../lib/checks/runtime/real-probes.ts'
+import type { ProblemSubjects } from '../../lib/checks/core/finding.ts'
+import { realProbes } from '../../lib/checks/runtime/real-probes.ts'
 import { defineCheck } from '../../lib/checks/runtime/suite.ts'
 import type { Runner } from '../../lib/cluster/commands/serve/runner/runner.ts'
 import { describeWork } from '../../lib/cluster/commands/serve/status.ts'
@@ -44,7 +44,7 @@ const units: Readonly<Record<Unit, true>> = {
   B: true,
   c: true,
 }
-const about: Required<About> = {
+const about: Required<ProblemSubjects> = {
   host: 'x',
   instances: [],
   vips: [],
@@ -100,7 +100,8 @@ export async function describeCheckOutput(): Promise<string[]> {
       rules: {},
       modes: [mode],
     })
-    return (await run(check, words, new AbortController().signal, { probes: world, colour: false })).stdout
+    return (await run(check, words, new AbortController().signal, { probes: realProbes, colour: false }))
+      .stdout
   }
   const tooLong = { ...sample, details: ['x'.repeat(70_000)] }
   const texts = await Promise.all([sample, tooLong].map(each => render(each, '--output=json', '-vvv')))

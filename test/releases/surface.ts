@@ -20,7 +20,7 @@ import { siteSchema } from '../../lib/cluster/site/file/site.ts'
 import { statusOptions } from '../../lib/cluster/site/options/options.ts'
 import { answerSchema } from '../../lib/cluster/wire/read-answer.ts'
 import { snapshotSchema } from '../../lib/cluster/wire/snapshot.ts'
-import type { Table } from '../../lib/plugin/options/option.ts'
+import type { OptionTable } from '../../lib/plugin/options/option.ts'
 import { exitCodes } from '../../lib/plugin/result/state.ts'
 import { renderClassicCluster } from '../../scripts/generate/example-cluster.ts'
 import { renderRemoteCommands } from '../../scripts/generate/remote-commands.ts'
@@ -33,9 +33,9 @@ import { describeCheckOutput, describeServeOutput, describeStatusOutput } from '
 import { describeWhatIfOutput } from './what-if.ts'
 
 /** Every table of options, with the option that takes words without a name. */
-export const tables: ReadonlyMap<string, readonly [table: Table, positional?: string]> = new Map<
+export const tables: ReadonlyMap<string, readonly [table: OptionTable, positional?: string]> = new Map<
   string,
-  readonly [Table, string?]
+  readonly [OptionTable, string?]
 >([
   ...variants.map(({ title, table, mode }) => [title, [table, mode.positional]] as const),
   ['lvs-checks diff', [diffOptions, 'config']],

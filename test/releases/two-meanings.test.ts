@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { world } from '../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../lib/checks/runtime/real-probes.ts'
 import { formats } from '../../lib/cluster/commands/objects/files.ts'
 import { runObjects } from '../../lib/cluster/commands/objects/objects.ts'
 import { readEarlier } from '../../lib/cluster/commands/objects/publish/earlier.ts'
@@ -26,7 +26,7 @@ function prepare(format: 'nagios' | 'icinga2' | 'nrpe', release?: string) {
     const { stdout, stderr, exitCode } = await runObjects(
       [format, '--offline', '--site', site, '--main', main],
       new AbortController().signal,
-      { checks: [...checks.values()], probes: world, colour: false, runCheck },
+      { checks: [...checks.values()], probes: realProbes, colour: false, runCheck },
     )
     expect(exitCode, stdout).toBe(0)
     top.write(file, stdout)

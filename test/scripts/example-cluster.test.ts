@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { world } from '../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../lib/checks/runtime/real-probes.ts'
 import { runObjects } from '../../lib/cluster/commands/objects/objects.ts'
 import { runCheck } from '../../lib/cluster/registry.ts'
 import { checks } from '../support/contract.ts'
@@ -23,7 +23,7 @@ test.each(Object.entries({ ...objects, nrpe: 'example/nrpe/lvs1.cfg' }))(
       'shop.yaml',
       read('nagios-cfg/example/shop.yaml').replace(/\{ name: (lvs\d),/g, copy),
     )
-    const program = { checks, runCheck, probes: world, colour: false }
+    const program = { checks, runCheck, probes: realProbes, colour: false }
     const { stdout } = await runObjects(
       [format, '--site', site, '--offline'],
       new AbortController().signal,

@@ -18,7 +18,7 @@ import { statusHelp } from '../../lib/cluster/commands/status/command.ts'
 import { tryScriptHelp } from '../../lib/cluster/commands/try-script/options.ts'
 import { whatIfHelp } from '../../lib/cluster/commands/what-if/command.ts'
 import { renderHelp } from '../../lib/plugin/options/help.ts'
-import type { Table } from '../../lib/plugin/options/option.ts'
+import type { OptionTable } from '../../lib/plugin/options/option.ts'
 import { findName } from '../../lib/plugin/options/parse.ts'
 import { completedOf, programWords } from '../../scripts/generate/completion.ts'
 import { renderShellFiles, type ShellFiles } from '../../scripts/package/shell-files.ts'
@@ -59,7 +59,7 @@ const pages = [
 ].map(([path, text]) => [path, text.replaceAll('\\-', '-').replace(/\\f[A-Z]/g, '')] as const)
 
 const commands = [...completedOf(checks), { key: 'ssh-command', table: sshCommandOptions }]
-const tablesOf = (command: string): Table[] =>
+const tablesOf = (command: string): OptionTable[] =>
   commands.flatMap(({ key, table }) => (key.split(' ')[0] === command ? [table] : []))
 const has = (command: string, option: string): boolean =>
   option === 'help' || tablesOf(command).some(table => findName(table, option) !== undefined)

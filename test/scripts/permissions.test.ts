@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { type Source, sources } from '../../lib/checks/core/permissions.ts'
+import { type FactSource, factSources } from '../../lib/checks/core/permissions.ts'
 import { readRecordings } from '../checks/readers/recording.ts'
 import { checks } from '../support/contract.ts'
 
@@ -17,10 +17,10 @@ test('every rule of every check declares what it reads', () => {
 
 test('at least one rule reads each source in the table', () => {
   const read = new Set<string>(rules.flatMap(({ reads = [] }) => reads))
-  expect(Object.keys(sources).filter(id => !read.has(id))).toEqual([])
+  expect(Object.keys(factSources).filter(id => !read.has(id))).toEqual([])
 })
 
-test.each(Object.entries<Source>(sources).filter(([, { everybody }]) => !everybody))(
+test.each(Object.entries<FactSource>(factSources).filter(([, { everybody }]) => !everybody))(
   '%s is not readable for everybody: the table shows who may read it, and why it matters',
   (_, { why, who }) => {
     expect(why).toBeDefined()

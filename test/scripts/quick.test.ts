@@ -3,10 +3,10 @@ import { crc32 } from 'node:zlib'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { checksum } from '../../lib/checks/core/checksum.ts'
 import { success } from '../../lib/checks/probe/outcome.ts'
-import { world } from '../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../lib/checks/runtime/real-probes.ts'
 import { findOutputs, readMoment, share } from '../../lib/cluster/collect/shared.ts'
 import { startDeadline } from '../../lib/plugin/run/clock.ts'
-import { Switch } from '../../lib/plugin/run/signal.ts'
+import { AbortableSignal } from '../../lib/plugin/run/signal.ts'
 import { bundleQuick, quickScripts, root } from '../../scripts/build/bundle.ts'
 import { type Run, runBinary, runProgram } from '../support/binary.ts'
 import { makeFolder } from '../support/temporary.ts'
@@ -29,13 +29,13 @@ beforeAll(async () => {
   for (const [name, allowed] of Object.entries(quickScripts))
     folder.write(name, await bundleQuick(name, allowed))
   await runBinary('check_lvs_cluster', `${cluster} --shared 600,new`.split(' '), { env })
-  const deadline = startDeadline(60, new Switch())
-  const moment = (await readMoment(world, deadline)) ?? expect.fail()
+  const deadline = startDeadline(60, new AbortableSignal())
+  const moment = (await readMoment(realProbes, deadline)) ?? expect.fail()
   deadline.stop()
   const write = async (name: string, text: string) =>
     success(folder.write(`user-${process.getuid?.()}/${name}`, text))
   const outputs: string = JSON.stringify([[['check_lvs_director'], 0, 'LVS DIRECTOR OK - fine\n']])
-  const probes = { ...world, store: { ...world.store, write } }
+  const probes = { ...realProbes, store: { ...realProbes.store, write } }
   await share(findOutputs({ site, 'ssh-option': [] }, '127.0.0.1'), outputs, moment, probes)
 })
 afterAll(() => folder[Symbol.dispose]())

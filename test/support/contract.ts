@@ -1,7 +1,7 @@
 import type { AnyMode, Check } from '../../lib/checks/runtime/check.ts'
 import { registry } from '../../lib/cluster/registry.ts'
 import type { Given } from '../../lib/plugin/options/common.ts'
-import type { Option, Table } from '../../lib/plugin/options/option.ts'
+import type { Option, OptionTable } from '../../lib/plugin/options/option.ts'
 import { parseOptions } from '../../lib/plugin/options/parse.ts'
 import { tableOf } from '../../lib/plugin/run/call.ts'
 
@@ -12,7 +12,7 @@ export const checks: readonly Check[] = await Promise.all(Object.values(registry
 export interface Variant {
   readonly check: Check
   readonly mode: AnyMode
-  readonly table: Table
+  readonly table: OptionTable
   /** The option that selects the mode. Empty for the default mode. */
   readonly choice: readonly string[]
   /** `check_vip_service --tcp` */
@@ -53,10 +53,10 @@ export const firstExamples: readonly Call[] = variants.flatMap(variant =>
 )
 
 /** The option values of a call, or the reason why it is rejected. */
-export function readCall({ variant, argv }: Call): { values: Given<Table> } | { problem: string } {
+export function readCall({ variant, argv }: Call): { values: Given<OptionTable> } | { problem: string } {
   const parsed = parseOptions(variant.table, argv, variant.mode.positional)
   if (!parsed.ok) return parsed
-  const values = parsed.values as Given<Table>
+  const values = parsed.values as Given<OptionTable>
   const problem = variant.mode.validate?.(values)
   return problem === undefined ? { values } : { problem }
 }

@@ -1,4 +1,4 @@
-import type { Flaw } from '../../lib/checks/parsers/http/flaws.ts'
+import type { HttpViolation } from '../../lib/checks/parsers/http/flaws.ts'
 
 const status = 'HTTP/1.1 200 OK\r\n'
 const rest = 'Content-Length: 2\r\n\r\nok'
@@ -6,7 +6,7 @@ const chunked = 'Transfer-Encoding: chunked\r\n'
 const chunks = '\r\n2\r\nok\r\n0\r\n\r\n'
 
 /** Answers with the status 200 and the body `ok`, and the rule that each breaks. */
-export const sloppyAnswers: readonly (readonly [Flaw, string])[] = [
+export const sloppyAnswers: readonly (readonly [HttpViolation, string])[] = [
   ['line-ends', 'HTTP/1.1 200 OK\nContent-Length: 2\n\nok'],
   ['line-ends', `HTTP/1.1 100 Continue\n\n${status}${rest}`],
   ['line-ends', 'HTTP/1.1 200 OK\r\r\n\r\r\nok'],

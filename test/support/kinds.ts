@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import type { Kind } from '../../lib/plugin/options/option.ts'
+import type { OptionValueType } from '../../lib/plugin/options/option.ts'
 
 export type KindCase = readonly [
   name: string,
-  kind: Kind<unknown>,
+  kind: OptionValueType<unknown>,
   good: readonly [string, unknown][],
   bad: readonly string[],
 ]

@@ -1,5 +1,5 @@
 import { success } from '../../lib/checks/probe/outcome.ts'
-import { world } from '../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../lib/checks/runtime/real-probes.ts'
 import { check } from '../../lib/checks/vip-service/check.ts'
 import { type HttpGiven, httpOptions } from '../../lib/checks/vip-service/http/options.ts'
 import { type TcpGiven, tcpOptions } from '../../lib/checks/vip-service/tcp/options.ts'
@@ -29,9 +29,9 @@ type Environment = Readonly<Record<string, string>>
 export function startVipService(argv: readonly string[], variables: Environment = {}): Promise<Result> {
   const environment = (name: string) => {
     const value = variables[name]
-    return value === undefined ? world.environment(name) : success(value)
+    return value === undefined ? realProbes.environment(name) : success(value)
   }
-  const probes = { ...world, environment }
+  const probes = { ...realProbes, environment }
   return run(check, argv, new AbortController().signal, { probes, colour: false })
 }
 

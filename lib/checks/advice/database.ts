@@ -1,7 +1,7 @@
 import { quoteWord } from '@lvs/plugin/text'
 import { type Action, fix, inspect, orElse } from '#core/action.ts'
 import type { Replication } from '#core/replication.ts'
-import type { Stall } from '#parsers/exchange/condition.ts'
+import type { CommitStall } from '#parsers/exchange/condition.ts'
 
 /** Returns the next step for the replica `name`, which has stopped replicating or is behind. */
 export function adviseOnReplication(
@@ -21,7 +21,7 @@ export function adviseOnReplication(
   return inspect(`Read the log of the database on ${name}: it shows why it cannot follow`)
 }
 
-export function adviseOnStall(protocol: string, cause: Stall['cause']): Action[] {
+export function adviseOnStall(protocol: string, cause: CommitStall['cause']): Action[] {
   if (cause === 'disk')
     return [
       fix(

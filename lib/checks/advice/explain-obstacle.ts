@@ -2,14 +2,14 @@
 
 import { joinWords, type Phrase, plural, say } from '@lvs/plugin/text'
 import { describeAge } from '#core/days.ts'
-import type { Tracked } from '#simulation/situation.ts'
-import type { Obstacle } from '#simulation/vrrp/course.ts'
+import type { TrackerRef } from '#simulation/situation.ts'
+import type { FailoverObstacle } from '#simulation/vrrp/course.ts'
 
-export interface Subject {
+export interface ExpectedFailover {
   readonly instance: string
   readonly vips: readonly string[]
   /** The trackers that fail on the VIP owner. */
-  readonly trackers: readonly Tracked[]
+  readonly trackers: readonly TrackerRef[]
   /** True if the trackers are not known to fail: the priorities are those that a failure would cause. */
   readonly isForeseen?: true | undefined
 }
@@ -21,8 +21,8 @@ export const promoteSecondaries =
   'On all directors, add promote_secondaries to the instances of these VIPs, and reload keepalived'
 
 export function explainObstacle(
-  obstacle: Exclude<Obstacle, { kind: 'deaf' }>,
-  { instance, vips, trackers, isForeseen }: Subject,
+  obstacle: Exclude<FailoverObstacle, { kind: 'deaf' }>,
+  { instance, vips, trackers, isForeseen }: ExpectedFailover,
   nameOf: (director: string) => Phrase = director => director,
 ): Explanation {
   const standby = nameOf(obstacle.director)
@@ -78,7 +78,7 @@ export function explainObstacle(
         order,
       ]
     case 'FAULT': {
-      const describe = ({ kind, name }: Tracked) => `${name} ${kind === 'interface' ? 'is down' : 'fails'}`
+      const describe = ({ kind, name }: TrackerRef) => `${name} ${kind === 'interface' ? 'is down' : 'fails'}`
       const failing = joinWords(obstacle.failing.map(describe), 3)
       return [say`${standby} is in FAULT state${failing && `: ${failing} there`}`]
     }
@@ -94,12 +94,12 @@ export function explainObstacle(
   }
 }
 
-function listTrackers(trackers: readonly Tracked[]): string {
+function listTrackers(trackers: readonly TrackerRef[]): string {
   const names = trackers.map(({ name }) => name)
   return joinWords(names, 3)
 }
 
 /** Names trackers in a sentence: `the tracked script chk_haproxy`. */
-export function nameTrackers(trackers: readonly Tracked[]): string {
+export function nameTrackers(trackers: readonly TrackerRef[]): string {
   return `the ${trackers.length === 1 ? `tracked ${trackers[0]?.kind}` : 'trackers'} ${listTrackers(trackers)}`
 }

@@ -10,16 +10,16 @@ import {
   inspect,
   intent,
   type Steps,
-  type Verb,
+  type SystemctlVerb,
 } from '#core/action.ts'
 import type { FindingOf } from '#core/finding.ts'
-import type { Manager } from '#probe/host/keepalived-manager.ts'
+import type { KeepalivedManager } from '#probe/host/keepalived-manager.ts'
 import { commandToStart } from './lasting.ts'
 
 /** Rewrites the keepalived commands in a finding and its children for its container or unit. */
 export function fitHints<Id extends string, Values extends object>(
   finding: FindingOf<Id, Values>,
-  manager: Manager | undefined,
+  manager: KeepalivedManager | undefined,
 ): FindingOf<Id, Values> {
   if (manager === undefined) return finding
   const actions = finding.actions?.map(action => fitAction(action, manager))
@@ -29,7 +29,7 @@ export function fitHints<Id extends string, Values extends object>(
 
 /** Returns one action for each different command that these directors need. `write` builds the action for a group of them. */
 export function fitToDirectors(
-  directors: readonly { readonly host: string; readonly manager?: Manager }[],
+  directors: readonly { readonly host: string; readonly manager?: KeepalivedManager }[],
   write: (names: string, isAll: boolean) => Action,
 ): Action[] {
   const groups = Map.groupBy(directors, ({ manager }) => fitAction(write('', true), manager).command)
@@ -44,7 +44,7 @@ export function runInside(pid: number | string, command: string): string {
   return `nsenter -t ${pid} -m -r ${command.includes('&&') ? `sh -c ${quoteWord(command)}` : command}`
 }
 
-function fitAction(action: Action, manager: Manager | undefined): Action {
+function fitAction(action: Action, manager: KeepalivedManager | undefined): Action {
   const { steps, lead, text = '' } = action[intent] ?? {}
   if (steps === undefined || manager === undefined || action.isElsewhere) return action
   const wanted = steps.map(step => (typeof step === 'string' ? undefined : step.wants))
@@ -67,11 +67,11 @@ function fitAction(action: Action, manager: Manager | undefined): Action {
 }
 
 /** True if keepalived can be reloaded. Otherwise only a restart loads the file. */
-function canReload({ isContainer, isCopied, unit, pid }: Manager): boolean {
+function canReload({ isContainer, isCopied, unit, pid }: KeepalivedManager): boolean {
   return !isCopied && (pid !== undefined || (!isContainer && unit !== undefined))
 }
 
-function writeCommand(step: Steps[number], manager: Manager): string | undefined {
+function writeCommand(step: Steps[number], manager: KeepalivedManager): string | undefined {
   if (typeof step === 'string') return step
   if (step.wants === undefined) return step.usual
   const { isContainer, pid, config, folder } = manager
@@ -97,8 +97,8 @@ const inWords = {
 const listContainers = 'crictl ps -a --name keepalived'
 
 function control(
-  step: Verb,
-  { isContainer, unit, engine, id, pid, words, unstarted }: Manager,
+  step: SystemctlVerb,
+  { isContainer, unit, engine, id, pid, words, unstarted }: KeepalivedManager,
 ): string | undefined {
   if (step === 'reload' && pid !== undefined && (isContainer || unit === undefined)) return `kill -HUP ${pid}`
   const isLook = step === 'status' || step === 'cat'
@@ -120,7 +120,7 @@ function control(
   return `${engine} ${isLook ? 'inspect' : step} ${shorten(id)}`
 }
 
-function showLog({ options }: DaemonStep & { wants: 'log' }, manager: Manager): string | undefined {
+function showLog({ options }: DaemonStep & { wants: 'log' }, manager: KeepalivedManager): string | undefined {
   const { isContainer, unit, engine, id, instance, logNamespace } = manager
   const namespace = logNamespace === undefined ? '' : ` --namespace=+${logNamespace}`
   if (unit !== undefined) return `journalctl${namespace} -u ${nameUnit(unit)} ${options}`

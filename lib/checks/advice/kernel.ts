@@ -1,25 +1,25 @@
 /** Commands and hints about kernel settings, links and routes that several checks share. */
 
 import { quoteWord } from '@lvs/plugin/text'
-import { type Action, type Command, cutting, fix, inspect } from '#core/action.ts'
+import { type Action, type Command, disruptiveStep, fix, inspect } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
 import { sysctlName } from '#parsers/host/arp-settings.ts'
-import type { Setting } from './lasting.ts'
+import type { SysctlSetting } from './lasting.ts'
 import { commandToSet, keepSysctls } from './lasting.ts'
 
-export function largerConntrack(limit: number): Setting {
+export function largerConntrack(limit: number): SysctlSetting {
   return ['net.netfilter.nf_conntrack_max', limit * 2]
 }
 
 export const listConntrack: Action = inspect('Find out what fills it', 'conntrack -L')
 
 /** Returns the rp_filter setting that accepts packets whose sender has any route. */
-export function looseRpFilter(link: string): Setting {
+export function looseRpFilter(link: string): SysctlSetting {
   return [sysctlName(4, link, 'rp_filter'), 2]
 }
 
 /** The sysctls with which a real server neither answers ARP for a VIP on lo, nor announces it. */
-export const quietArp: readonly Setting[] = [
+export const quietArp: readonly SysctlSetting[] = [
   ['net.ipv4.conf.all.arp_ignore', 1],
   ['net.ipv4.conf.all.arp_announce', 2],
 ]
@@ -52,7 +52,7 @@ export const showSnat: string = 'sysctl net.ipv4.vs.conntrack; iptables -t nat -
 
 /** A command that deletes a route, with the warning about its users. */
 export function cuttingRoute(command: string): Command {
-  return cutting(command, 'any service that needs this route')
+  return disruptiveStep(command, 'any service that needs this route')
 }
 
 export function checkCable(command: string): Action {
@@ -63,9 +63,9 @@ export function checkCable(command: string): Action {
  * Returns the fix that sets ip_nonlocal_bind, so that a program can listen on a VIP that its host lacks.
  * `start` is the command that starts the program, if it is known.
  */
-export function allowAbsent(vips: readonly string[], start: string | undefined): Action {
+export function adviseNonlocalBind(vips: readonly string[], start: string | undefined): Action {
   const settings = [...new Set(vips.map(familyOf))].map(
-    (family): Setting => [`net.ipv${family}.ip_nonlocal_bind`, 1],
+    (family): SysctlSetting => [`net.ipv${family}.ip_nonlocal_bind`, 1],
   )
   const text: string = 'Let it listen on a VIP that the host does not have yet'
   const command: string = commandToSet(settings)

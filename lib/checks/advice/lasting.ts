@@ -2,22 +2,22 @@
 
 import { quoteWord } from '@lvs/plugin/text'
 import { type Action, fix, inspect, runCommand, untilReboot } from '#core/action.ts'
-import type { Unstarted } from '#probe/host/systemd.ts'
+import type { BootStartBlocker } from '#probe/host/systemd.ts'
 
 /** A name for sysctl, and its value. */
-export type Setting = readonly [name: string, value: string | number]
+export type SysctlSetting = readonly [name: string, value: string | number]
 
-export function commandToSet(settings: readonly Setting[]): string {
+export function commandToSet(settings: readonly SysctlSetting[]): string {
   const words = settings.map(([name, value]) => `${quoteWord(name)}=${quoteWord(String(value))}`)
   return `sysctl -w ${words.join(' ')}`
 }
 
-export function setSysctls(settings: readonly Setting[], text?: string): Action {
+export function setSysctls(settings: readonly SysctlSetting[], text?: string): Action {
   const command: string = commandToSet(settings)
   return keepSysctls(text === undefined ? runCommand(command) : fix(text, command), settings)
 }
 
-export function keepSysctls(action: Action, settings: readonly Setting[]): Action {
+export function keepSysctls(action: Action, settings: readonly SysctlSetting[]): Action {
   if (settings.length === 0) return action
   return untilReboot(action, fix('Write it into /etc/sysctl.d for the next boot', writeSettings(settings)))
 }
@@ -55,7 +55,7 @@ export function raiseFileLimit(pid: number | string, limit: number): string {
 /** The sysctl prefixes of modules. At a boot, these settings only exist if their module is loaded first. */
 const moduleSettings = { ip_vs: 'net.ipv4.vs.', nf_conntrack: 'net.netfilter.nf_conntrack_' } as const
 
-export function writeSettings(settings: readonly Setting[]): string {
+export function writeSettings(settings: readonly SysctlSetting[]): string {
   // These names sort after 99-sysctl.conf, so their lines win.
   const files = settings.map(
     ([name, value]): File => [`/etc/sysctl.d/99-zz-${toFileName(name)}.conf`, `${name} = ${value}`],
@@ -90,7 +90,7 @@ export function toFileName(name: string): string {
 }
 
 /** The command that starts a unit, now and at each boot. */
-export function commandToStart(unit: string, unstarted: Unstarted | undefined): string {
+export function commandToStart(unit: string, unstarted: BootStartBlocker | undefined): string {
   const name: string = quoteWord(unit)
   if (unstarted === undefined) return `systemctl start ${name}`
   return `${unstarted === 'masked' ? `systemctl unmask ${name} && ` : ''}systemctl enable --now ${name}`

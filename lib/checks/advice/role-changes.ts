@@ -3,14 +3,14 @@
 import { quoteWord } from '@lvs/plugin/text'
 import { type Action, daemon, elsewhere, fix, inspect } from '#core/action.ts'
 import { groupAlike } from '#core/group-alike.ts'
-import type { Cause } from '#parsers/log/event.ts'
+import type { LoggedCause } from '#parsers/log/event.ts'
 import { checkCable } from './kernel.ts'
 
 /** A cause with its newest detail, and how often it happened. */
-export type Counted<T extends Cause = Cause> = T & { readonly times: number }
+export type Counted<T extends LoggedCause = LoggedCause> = T & { readonly times: number }
 
 /** Counts equal causes, which are given oldest first. The most frequent cause comes first, and of equals the newest one. */
-export function countCauses<T extends Cause>(
+export function countCauses<T extends LoggedCause>(
   causes: readonly T[],
   keyOf: (cause: T) => string = ({ text }) => text,
 ): Counted<T>[] {
@@ -24,7 +24,7 @@ export function countCauses<T extends Cause>(
  * `where` is inserted after the count, for example ` on lvs1`.
  */
 export function describeCause(
-  { text, detail, times }: Cause & { readonly times?: number },
+  { text, detail, times }: LoggedCause & { readonly times?: number },
   where = '',
 ): string {
   const often = times === undefined ? '' : times === 1 ? ' once' : ` ${times} times`
@@ -46,7 +46,10 @@ export function checkAdverts(device = 'any'): Action {
   return inspect('Check that adverts arrive', `tcpdump -c 20 -ni ${quoteWord(device)} vrrp`)
 }
 
-export function adviseOnCause({ kind, name = '' }: Pick<Cause, 'kind' | 'name'>, device?: string): Action[] {
+export function adviseOnCause(
+  { kind, name = '' }: Pick<LoggedCause, 'kind' | 'name'>,
+  device?: string,
+): Action[] {
   // Nagios removes quotes from a notification, so a dot stands for the blank.
   const find = (block: string) => daemon.search(`grep -r -A 5 ${quoteWord(`${block}.${name}`)}`)
   switch (kind) {

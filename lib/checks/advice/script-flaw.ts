@@ -1,10 +1,10 @@
 import { quote, quoteWord } from '@lvs/plugin/text'
 import { type Action, fix, runCommand } from '#core/action.ts'
-import type { Flaw } from '#parsers/host/script/script-flaw.ts'
+import type { ScriptDefect } from '#parsers/host/script/script-flaw.ts'
 
 /** Says why a script cannot run. The text follows the name of the script. */
-export function describeFlaw({ reason, line = 1, interpreter = '' }: Flaw): string {
-  const texts: Readonly<Record<Flaw['reason'], string>> = {
+export function describeFlaw({ reason, line = 1, interpreter = '' }: ScriptDefect): string {
+  const texts: Readonly<Record<ScriptDefect['reason'], string>> = {
     'line ends':
       line === 1
         ? 'cannot run: it has Windows line ends (CR LF)'
@@ -17,11 +17,11 @@ export function describeFlaw({ reason, line = 1, interpreter = '' }: Flaw): stri
   return texts[reason]
 }
 
-export function fixFlaw({ reason, interpreter }: Flaw, path: string): Action {
+export function fixFlaw({ reason, interpreter }: ScriptDefect, path: string): Action {
   const word: string = quoteWord(path)
   // Without this option, sed would replace a link such as /etc/rc.local with a file.
   const edit = (script: string): Action => runCommand(`sed -i --follow-symlinks '${script}' ${word}`)
-  const actions: Readonly<Record<Flaw['reason'], Action>> = {
+  const actions: Readonly<Record<ScriptDefect['reason'], Action>> = {
     'line ends': edit('1s/^\\xef\\xbb\\xbf//; s/\\r$//'),
     'byte order mark': edit('1s/^\\xef\\xbb\\xbf//'),
     'not executable': runCommand(`chmod a+x ${word}`),

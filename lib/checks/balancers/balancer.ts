@@ -4,10 +4,10 @@ import type { ProxyReader } from './proxy/proxy.ts'
 import type { Pool, Server } from './tree.ts'
 
 /** The state into which an operator puts a server. */
-export type Switch = 'drain' | 'maintenance' | 'ready'
+export type ServerAdminState = 'drain' | 'maintenance' | 'ready'
 
 export interface SwitchRequest {
-  readonly to: Switch
+  readonly to: ServerAdminState
   /** The names of the directors: `lvs1 and lvs2`. */
   readonly directors: string
   /** What the operator has named. */

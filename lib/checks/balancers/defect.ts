@@ -40,7 +40,7 @@ export interface Defect {
 export const contrastKinds = ['request', 'path', 'port', 'status'] as const
 
 /** How the failing health check of a server differs from a request of the agent that the server has answered. */
-export interface Contrast {
+export interface HealthCheckContrast {
   readonly of: (typeof contrastKinds)[number]
   /** `check` and `client` are both ports, or requests such as `GET /health without Host`. */
   readonly check: string

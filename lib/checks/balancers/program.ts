@@ -3,7 +3,7 @@
 import { joinWords, plural } from '@lvs/plugin/text'
 import type { LoggedError } from '#probe/host/unit-log.ts'
 import { describeDefect } from './defect.ts'
-import type { Usage } from './proxy/proxy.ts'
+import type { ConnectionUsage } from './proxy/proxy.ts'
 import type { SourceReport } from './source.ts'
 import { type Pool, type Server, type serverStates, summarizeServer, type Tree } from './tree.ts'
 
@@ -61,15 +61,15 @@ export interface ProgramFacts extends OwnProgram, Tree {
   /** The connection limits that the program has reached, in two samples in a row. */
   readonly full?: readonly { readonly services: readonly string[]; readonly limit: number }[]
   /** The connection limits that it has nearly reached. */
-  readonly nearlyFull?: readonly (Usage & { readonly services: readonly string[] })[] | undefined
+  readonly nearlyFull?: readonly (ConnectionUsage & { readonly services: readonly string[] })[] | undefined
   readonly change?: FailedChange | undefined
-  readonly rivals?: readonly Rival[] | undefined
+  readonly rivals?: readonly DuplicateProxy[] | undefined
   /** True if a notify script may start the program. */
   readonly isScripted?: boolean
 }
 
 /** A second proxy that listens for these services too. */
-export interface Rival {
+export interface DuplicateProxy {
   /** The first process of each, the older one first. */
   readonly pids: readonly number[]
   readonly services: readonly string[]

@@ -4,12 +4,12 @@
  */
 
 import type { Replication } from '#core/replication.ts'
-import type { Forwarded } from '#parsers/ipvs/statistics.ts'
-import type { Contrast, Defect } from './defect.ts'
+import type { IpvsTrafficCounters } from '#parsers/ipvs/statistics.ts'
+import type { Defect, HealthCheckContrast } from './defect.ts'
 import type { Traffic } from './traffic/traffic.ts'
 
 export const observations = ['yes', 'no', 'unknown'] as const
-export type Seen = (typeof observations)[number]
+export type YesNoUnknown = (typeof observations)[number]
 
 export const unusedReasons = [
   'failed', // the balancer has noticed its defect
@@ -36,12 +36,12 @@ export interface Server {
   readonly host?: string | undefined
 
   /** Whether the balancer sends new clients there. */
-  readonly inUse: Seen
+  readonly inUse: YesNoUnknown
   readonly whyUnused?: (typeof unusedReasons)[number] | undefined
   /** Whether the server responds as it should. A healthy follower is alive, although a pool for writers does not use it. */
-  readonly alive: Seen
+  readonly alive: YesNoUnknown
   readonly defect?: Defect | undefined
-  readonly contrast?: Contrast | undefined
+  readonly contrast?: HealthCheckContrast | undefined
   readonly role: (typeof roles)[number]
   /** The replication of a follower, according to Patroni. */
   readonly replication?: Replication | undefined
@@ -99,7 +99,7 @@ export interface Pool {
   /** True if the configuration has the pool, but the balancer does not. */
   readonly isMissing?: true | undefined
   /** The counters of IPVS. */
-  readonly forwarded?: Forwarded | undefined
+  readonly forwarded?: IpvsTrafficCounters | undefined
   readonly traffic?: readonly Traffic[] | undefined
 }
 
@@ -119,7 +119,7 @@ export const webProtocols = ['http', 'https', 'tls'] as const
 export const obstacles = ['client certificate', 'PROXY protocol', 'HTTP/2', 'no answer', 'unknown'] as const
 
 /** How a client reaches a website through one service. */
-export interface Access {
+export interface WebsiteAccess {
   readonly service: string
   readonly protocol: (typeof webProtocols)[number]
   readonly usesProxyHeader?: true | undefined
@@ -144,7 +144,7 @@ export interface Website {
   /** True if the website also gets the requests for unknown names. */
   readonly isDefault?: true | undefined
   /** How clients reach it through each service. Absent for IPVS, for other protocols, and from agents before 0.12.0. */
-  readonly access?: readonly Access[] | undefined
+  readonly access?: readonly WebsiteAccess[] | undefined
   /** Its traffic, only if a source distinguishes it from other websites. Otherwise its pools show it. */
   readonly traffic?: readonly Traffic[] | undefined
 }
@@ -208,7 +208,7 @@ export function listServing(pool: Pool, isGone: (server: Server) => boolean = ()
 }
 
 /** Whether the pool has a server for its clients. What is unknown never counts as serving. */
-export function hasServer(pool: Pool, isGone: (server: Server) => boolean = () => false): Seen {
+export function hasServer(pool: Pool, isGone: (server: Server) => boolean = () => false): YesNoUnknown {
   const serving: Server[] = listServing(pool, isGone)
   if (serving.length === 0) return pool.isPartial ? 'unknown' : 'no'
   // A backup takes the place of unknown servers, unless these may be dead without anybody noticing.

@@ -29,18 +29,18 @@ export const intent: unique symbol = Symbol('intent')
 
 const lasting: unique symbol = Symbol('lasting')
 
-export type Verb = 'start' | 'stop' | 'restart' | 'reload' | 'status' | 'cat'
+export type SystemctlVerb = 'start' | 'stop' | 'restart' | 'reload' | 'status' | 'cat'
 
 /** A command that concerns keepalived. `wants` is its purpose, and `usual` is the command for keepalived.service. */
-export type DaemonStep = Omit<CuttingStep, 'wants'> &
+export type DaemonStep = Omit<DisruptiveStep, 'wants'> &
   (
-    | { readonly wants: Verb | 'lint' | 'files' }
+    | { readonly wants: SystemctlVerb | 'lint' | 'files' }
     | { readonly wants: 'log'; readonly options: string }
     | { readonly wants: 'search'; readonly grep: string }
   )
 
 /** A command that deletes or stops something which clients may use. */
-export interface CuttingStep {
+export interface DisruptiveStep {
   readonly wants?: undefined
   readonly usual: string
   /** Each action with this step warns that it "cuts off the clients of" these: `192.0.2.13:80 with 450 connections`. */
@@ -48,14 +48,14 @@ export interface CuttingStep {
 }
 
 /** Commands that run one after the other. */
-export type Steps = readonly (string | DaemonStep | CuttingStep)[]
+export type Steps = readonly (string | DaemonStep | DisruptiveStep)[]
 export type Command = Steps[number] | Steps
 
-export function cutting(usual: string, cutsOff: string): CuttingStep {
+export function disruptiveStep(usual: string, cutsOff: string): DisruptiveStep {
   return { usual, cutsOff: [cutsOff] }
 }
 
-const control = (wants: Verb): DaemonStep => ({ wants, usual: `systemctl ${wants} keepalived` })
+const control = (wants: SystemctlVerb): DaemonStep => ({ wants, usual: `systemctl ${wants} keepalived` })
 
 /** The commands about keepalived. */
 export const daemon = {

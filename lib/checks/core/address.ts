@@ -95,12 +95,12 @@ export function familyOf(address: string): 4 | 6 {
   return address.includes(':') ? 6 : 4
 }
 
-export function isOfLoopback(address: string): boolean {
+export function isLoopbackAddress(address: string): boolean {
   return address.startsWith('127.') || address === '::1'
 }
 
 /** The prefix length of a single address. */
-export function fullLength(address: string): 32 | 128 {
+export function hostPrefixLength(address: string): 32 | 128 {
   return familyOf(address) === 4 ? 32 : 128
 }
 

@@ -3,7 +3,7 @@
  * them. People read text. A byte that is not UTF-8 becomes a lone surrogate, from U+DC80 on, as in Python: so two
  * texts are equal only if their bytes are.
  */
-const strange = 0xdc00
+const invalidByteBase = 0xdc00
 
 /** A run of ASCII, another character in UTF-8 (RFC 3629), or a byte that belongs to none. */
 const character =
@@ -14,7 +14,7 @@ export function* decodeParts(bytes: string): Generator<{ readonly start: number;
   for (const { 0: part, index: start } of bytes.matchAll(character)) {
     const isStrange = part.length === 1 && part > '\x7f'
     const text = isStrange
-      ? String.fromCharCode(strange + part.charCodeAt(0))
+      ? String.fromCharCode(invalidByteBase + part.charCodeAt(0))
       : Buffer.from(part, 'latin1').toString()
     yield { start, text }
   }
@@ -31,7 +31,7 @@ export function encodeBytes(text: string): string {
   if (/^[\x00-\x7f]*$/.test(text)) return text
   return Array.from(text, each =>
     /^[\udc80-\udcff]$/u.test(each)
-      ? String.fromCharCode(each.charCodeAt(0) - strange)
+      ? String.fromCharCode(each.charCodeAt(0) - invalidByteBase)
       : Buffer.from(each).toString('latin1'),
   ).join('')
 }

@@ -23,6 +23,6 @@ function divideByte(byte: number): number {
  * It changes if one ASCII character is wrong, or if two neighbours are swapped.
  * It has no salt: each salt would reveal another eight bits.
  */
-export function makeChecksum(secret: string): string {
+export function checksumOfSecret(secret: string): string {
   return String(Buffer.from(secret).reduce((sum, byte) => (sum * 6 + byte) % 251, 1))
 }

@@ -7,10 +7,10 @@
 export const doorService = 'LVS DOOR'
 
 /** The user of the helper's worker, which runs the checks. It may read each file, but change none. */
-export const readerUser = 'lvs-checks-reader'
+export const helperWorkerUser = 'lvs-checks-reader'
 
 /** The only directory to which the worker may write. */
-export const readerStore = '/var/cache/lvs-checks-reader'
+export const helperWorkerStateDirectory = '/var/cache/lvs-checks-reader'
 
 /** The directory with a file for each user of the helper. The file lists the further options that this user's calls may have. */
 export const doorSettings = '/etc/lvs-checks-door'

@@ -8,12 +8,12 @@ import {
 import type { StateChoice } from '@lvs/plugin/runner'
 import { type Phrase, say } from '@lvs/plugin/text'
 import { type Action, addLastingSteps, mergeHints } from './action.ts'
-import type { Observed } from './observed.ts'
+import type { ObservedFacts } from './observed.ts'
 import type { Impact, Rule, Rules } from './rule.ts'
 import type { ValuesFor } from './values.ts'
 
 /** The objects that a problem concerns. Each list is complete, even if the sentence says "and 2 more". */
-export interface About {
+export interface ProblemSubjects {
   /** The address that the check has queried, if the problem is not on the host of the check. */
   readonly host?: string
   readonly instances?: readonly string[]
@@ -50,11 +50,11 @@ export interface FindingOf<Id extends string = string, Values extends object = o
   extends PluginFinding<Id> {
   /** Which kind of problem it is, if its rule has several: `passwords-differ` for `log-errors`. */
   readonly variant?: string
-  readonly about?: About
+  readonly about?: ProblemSubjects
   readonly clients?: Impact
   readonly values?: Values
   /** Facts for the cluster model. */
-  readonly observed?: Observed
+  readonly observed?: ObservedFacts
   readonly actions?: readonly Action[]
 }
 
@@ -125,13 +125,13 @@ export function joinAlike<F extends FindingOf>(
 }
 
 /** Merges the subjects of several problems. A problem without a list may concern everything, so that list is omitted. */
-export function aboutAll(all: readonly (About | undefined)[]): About {
+export function aboutAll(all: readonly (ProblemSubjects | undefined)[]): ProblemSubjects {
   const open = aboutLists.filter(key => all.some(each => !each?.[key]?.length))
   return { ...joinAbout(all), ...Object.fromEntries(open.map(key => [key, undefined])) }
 }
 
 /** Merges the parts of the subjects of one problem. */
-export function joinAbout(all: readonly (About | undefined)[]): About {
+export function joinAbout(all: readonly (ProblemSubjects | undefined)[]): ProblemSubjects {
   const lists = aboutLists.map(key => [key, [...new Set(all.flatMap(each => each?.[key] ?? []))]] as const)
   return { host: all[0]?.host, ...Object.fromEntries(lists.filter(([, list]) => list.length > 0)) }
 }

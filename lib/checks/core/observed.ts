@@ -1,7 +1,7 @@
-import type { Downstream, Replication } from './replication.ts'
+import type { ReplicaSeenByPrimary, Replication } from './replication.ts'
 
 /** The facts that the cluster model needs from a check. Unlike a problem, they depend on no rule, state or sentence. */
-export interface Observed {
+export interface ObservedFacts {
   /** False if the host check gets no response at all. */
   readonly isUp?: boolean
   /** True if the name of the host does not resolve on this host. */
@@ -59,7 +59,7 @@ export interface DatabaseResult {
   readonly isReadOnly?: boolean
   readonly replication?: Replication
   /** The replicas, if this is a primary that lists them. */
-  readonly replicas?: readonly Downstream[]
+  readonly replicas?: readonly ReplicaSeenByPrimary[]
   /** Why `replication` and `replicas` are absent. */
   readonly hidden?: Replication['reason']
 }

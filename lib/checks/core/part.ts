@@ -1,5 +1,5 @@
 /** The components of a cluster that can fail. lib/checks/shared/dependencies.ts says how they depend on each other. */
-export type Part =
+export type ClusterComponent =
   // Of each host
   | 'host' // it runs, and is connected to its network
   | 'reach' // the monitoring host reaches it

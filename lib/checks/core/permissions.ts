@@ -1,5 +1,5 @@
 /** A source of facts, and who may read it. `lvs-checks permissions`, the sudoers file and the docs use this table. */
-export interface Source {
+export interface FactSource {
   /** The files, or the call of a program. */
   readonly what: string
   /** Whether every user may usually read it. A test reads it as nobody. */
@@ -20,7 +20,7 @@ export const nftShortcuts: readonly string[] = [
   '-j list table inet f2b-table',
 ]
 
-export const sources = {
+export const factSources = {
   'keepalived.conf': {
     what: 'the keepalived.conf that keepalived uses, its included files, and a tracked file that may have changed a role',
     everybody: true,
@@ -220,6 +220,6 @@ export const sources = {
       '/usr/sbin/ip xfrm state count',
     ],
   },
-} as const satisfies Readonly<Record<string, Source>>
+} as const satisfies Readonly<Record<string, FactSource>>
 
-export type SourceId = keyof typeof sources
+export type SourceId = keyof typeof factSources

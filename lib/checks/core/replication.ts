@@ -32,31 +32,34 @@ export interface Replication {
 }
 
 /** What a primary knows about one of its replicas. */
-export interface Downstream extends Replication {
+export interface ReplicaSeenByPrimary extends Replication {
   readonly address: string
 }
 
 export const follows: Replication = { state: 'follows' }
 
 /** The seconds that each state may last before it is a fault. A switchover or a restart interrupts each replica. */
-export const patience = { interrupted: 30, starting: 3_600, behind: 300 } as const
+export const replicationGraceSeconds = { interrupted: 30, starting: 3_600, behind: 300 } as const
 /** Seconds after its start in which a replica may still catch up. */
 export const catchUpSeconds: number = 900
 /** The minimum size of a lag. After an idle time, the last transaction is old although nothing is missing. */
 export const leastLagBytes: number = 16 * 2 ** 20
 export const maxReplicas: number = 50
 
-export function isBroken({ state, seconds = 0 }: Replication): boolean {
-  return state === 'stopped' || (state !== 'follows' && state !== 'unknown' && seconds >= patience[state])
+export function isReplicationBroken({ state, seconds = 0 }: Replication): boolean {
+  return (
+    state === 'stopped' ||
+    (state !== 'follows' && state !== 'unknown' && seconds >= replicationGraceSeconds[state])
+  )
 }
 
 /** The values of a finding that show that the fault may end by itself. A backup pauses a replica, or holds it back with a lock. */
-export interface Pause {
+export interface ReplicationPause {
   readonly isPaused?: true
   readonly lag?: number | undefined
 }
 
-export function describePause({ state, reason, seconds }: Replication): Pause {
+export function describePause({ state, reason, seconds }: Replication): ReplicationPause {
   if (reason === 'paused') return { isPaused: true }
   return state === 'behind' ? { isPaused: true, lag: seconds } : {}
 }
@@ -65,7 +68,7 @@ export function describePause({ state, reason, seconds }: Replication): Pause {
 export function describeReplication({ state, reason, seconds = 0, code, isDesynced }: Replication): string {
   if (isDesynced) return 'is desynced from its Galera cluster, so its data may be old'
   const age: string = describeAge(seconds)
-  const since: string = seconds < patience.interrupted ? '' : ` for at least ${age}`
+  const since: string = seconds < replicationGraceSeconds.interrupted ? '' : ` for at least ${age}`
   const error: string = code ? ` (error ${code})` : ''
   if (state === 'behind') return `is ${age} behind its primary`
   if (state === 'starting') return since ? `has been synchronizing${since}` : 'is still synchronizing'

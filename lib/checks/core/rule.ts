@@ -1,5 +1,5 @@
 import type { Rule as PluginRule } from '@lvs/plugin'
-import type { Part } from './part.ts'
+import type { ClusterComponent } from './part.ts'
 import type { SourceId } from './permissions.ts'
 import type { SettingKind } from './setting.ts'
 
@@ -7,24 +7,24 @@ import type { SettingKind } from './setting.ts'
 export type Impact = 'all fail' | 'some fail' | 'slow' | 'nothing yet' | 'unknown'
 
 /** How a rule knows about an impact on clients. The cluster model weighs each problem by it. */
-export type Basis =
+export type EvidenceBasis =
   | 'observed' // a request, a log or the balancer itself shows the harm
   | 'inferred' // a setting or a state implies the harm
   | 'risk' // nobody is hurt until something else happens, such as a failover
   | 'lint' // a file or a setting has a flaw
 
 /** The position of a problem in the dependency graph of the components. Without this, it lies on whatever it is about. */
-export interface Links {
+export interface CausalLinks {
   /**
    * Set for a symptom: the problem shows that this component fails, but not why.
    * Problems of the component and its dependencies explain it.
    */
-  readonly shows?: Part
+  readonly shows?: ClusterComponent
   /**
    * The components that fail because of the problem; by default the one that it shows.
    * With an empty list, it cannot explain a symptom.
    */
-  readonly breaks?: readonly Part[]
+  readonly breaks?: readonly ClusterComponent[]
   /** Problems and predictions that this problem explains although no dependency shows that, each as `RULE` or `RULE:VARIANT`. */
   readonly explains?: readonly string[]
 }
@@ -57,8 +57,8 @@ export type Trait =
   | 'of draining' // weight 0 in keepalived.conf can cause it
 
 /** A problem that a check can report, with what is known about its impact, its causes and its sources. */
-export interface Rule extends PluginRule, Links {
-  readonly basis: Basis
+export interface Rule extends PluginRule, CausalLinks {
+  readonly basis: EvidenceBasis
   /** The impact on clients, unless a finding sets its own. Default: `nothing yet`. */
   readonly clients?: Impact
   /** From declareValues(). A rule needs that if other code reads its values. */
@@ -71,7 +71,7 @@ export interface Rule extends PluginRule, Links {
   /** If only ipvsadm can have caused it: what was set by hand, such as `the weight`. */
   readonly setByHand?: string
   /** For each variant, the links that replace those of the rule. */
-  readonly variants?: Readonly<Record<string, Links>>
+  readonly variants?: Readonly<Record<string, CausalLinks>>
   /** Why it matters although keepalived itself does not report it, as a sentence for the docs. */
   readonly silence?: string
   /** What the check must read for it (docs/reference/permissions.md). */
@@ -84,4 +84,4 @@ export type Rules = Readonly<Record<string, Rule>>
 export type RuleIdOf<Tables> = { [Check in keyof Tables]: keyof Tables[Check] & string }[keyof Tables]
 
 /** The common fields of each rule that means that the check could not find out. That says nothing about clients. */
-export const cannotTell = { state: 'UNKNOWN', basis: 'risk' } as const
+export const unknownRuleDefaults = { state: 'UNKNOWN', basis: 'risk' } as const

@@ -1,5 +1,5 @@
 /** The settings of a host, as named values. */
-import { makeChecksum } from './checksum.ts'
+import { checksumOfSecret } from './checksum.ts'
 
 export const settingKinds = [
   'keepalived',
@@ -43,5 +43,5 @@ export const omission: string = '…'
 
 /** Appends a checksum of the whole value to its visible part, so that a difference in the hidden part still shows. */
 export function withChecksum(shown: string, whole: string): string {
-  return `${shown}§${makeChecksum(whole)}`
+  return `${shown}§${checksumOfSecret(whole)}`
 }

@@ -1,6 +1,6 @@
 import { clean } from '@lvs/plugin/text'
 import { decodeBytes } from './bytes.ts'
-import type { Mark } from './mark.ts'
+import type { LineMark } from './mark.ts'
 
 /** Characters shown of a line. */
 const width = 100
@@ -12,7 +12,7 @@ const before = 40
  * nothing for an empty line.
  * @param line without its end, as bytes; so is the mark
  */
-export function renderSnippet(line: string, mark: Pick<Mark, 'column' | 'length'>): readonly string[] {
+export function renderSnippet(line: string, mark: Pick<LineMark, 'column' | 'length'>): readonly string[] {
   const start = Math.min(Math.max(0, mark.column - 1), line.length)
   const end = ending(line, Math.min(line.length, start + Math.max(1, mark.length)))
   const from = beginning(line, line.length <= width ? 0 : Math.min(start - before, line.length - width))

@@ -1,7 +1,7 @@
 /** The families of distributions, by the names that users write. */
 export const families = ['debian', 'redhat'] as const
 
-export type Family = (typeof families)[number]
+export type DistributionFamily = (typeof families)[number]
 
 /** Programs of the checks, and tools that grant access. */
 export type Tool =
@@ -20,7 +20,7 @@ export type Tool =
   | 'tcpdump'
 
 /** Everything that differs between the families. No other file of the program contains these values. */
-export interface System {
+export interface DistributionProfile {
   readonly title: string
   /** Values of ID and ID_LIKE in /etc/os-release, in lower case. */
   readonly ids: readonly string[]
@@ -62,7 +62,7 @@ const sameNames = {
   tcpdump: 'tcpdump',
 } as const
 
-export const systems: Readonly<Record<Family, System>> = {
+export const systems: Readonly<Record<DistributionFamily, DistributionProfile>> = {
   debian: {
     title: 'Debian',
     ids: ['debian', 'ubuntu'],
@@ -118,16 +118,16 @@ export const systems: Readonly<Record<Family, System>> = {
 }
 
 /** A command or a path, as it is on each system. */
-export type BySystem = (system: System) => string
+export type BySystem = (system: DistributionProfile) => string
 
 /** The systems that a host may have: its own, or all if its family is unknown. */
-export function listSystems(family?: Family): System[] {
+export function listSystems(family?: DistributionFamily): DistributionProfile[] {
   return (family === undefined ? families : [family]).map(each => systems[each])
 }
 
 /** Returns the text for a host's distribution. If that is unknown: `ssh (Debian) or sshd (Red Hat)`. */
-export function writeFor(family: Family | undefined, write: BySystem): string {
-  const possible: readonly System[] = listSystems(family)
+export function formatForDistribution(family: DistributionFamily | undefined, write: BySystem): string {
+  const possible: readonly DistributionProfile[] = listSystems(family)
   const texts = new Set<string>(possible.map(write))
   if (texts.size === 1) return [...texts].join()
   return possible.map(system => `${write(system)} (${system.title})`).join(' or ')

@@ -2,18 +2,18 @@
 
 export { adviseGrant, adviseOnReplication, describeLeaderHint } from '../advice/database.ts'
 export {
+  type ExpectedFailover,
   explainObstacle,
   nameTrackers,
   promoteSecondaries,
-  type Subject,
 } from '../advice/explain-obstacle.ts'
 export { fitToDirectors } from '../advice/fit-hints.ts'
 export { describeRisk, nextStart, withoutForecast } from '../advice/forecast.ts'
-export { allowAbsent, showSnat } from '../advice/kernel.ts'
+export { adviseNonlocalBind, showSnat } from '../advice/kernel.ts'
 export {
   type File,
   raiseFileLimit,
-  type Setting,
+  type SysctlSetting,
   setSysctls,
   toFileName,
   writeFiles,

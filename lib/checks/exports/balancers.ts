@@ -1,13 +1,13 @@
 /** `@lvs/checks/balancers` has the tree of websites, pools and servers, its traffic, and the adapters for IPVS, HAProxy and nginx. */
 
-export type { Balancer, Switch, SwitchRequest } from '../balancers/balancer.ts'
+export type { Balancer, ServerAdminState, SwitchRequest } from '../balancers/balancer.ts'
 export { balancers, findBalancer, formatLogCommand } from '../balancers/balancers.ts'
 export {
-  type Contrast,
   contrastKinds,
   type Defect,
   defectKinds,
   describeDefect,
+  type HealthCheckContrast,
   locateDefect,
 } from '../balancers/defect.ts'
 export { ipvs } from '../balancers/ipvs/balancer.ts'
@@ -22,12 +22,12 @@ export {
 export { findEdit, maxNeeds } from '../balancers/proxy/change.ts'
 export { ProxyFiles } from '../balancers/proxy/files.ts'
 export {
-  type Complaint,
-  type Entrance,
-  findEntrances,
+  findProxyListeners,
   type LocatedConfig,
   type PortsTraffic,
-  type ProxyNeeds,
+  type ProxyListener,
+  type ProxyResources,
+  type ResourceError,
   recentMs,
 } from '../balancers/proxy/proxy.ts'
 export { formatReload } from '../balancers/proxy/reload.ts'
@@ -39,46 +39,45 @@ export {
   reportSource,
   type SourceReport,
 } from '../balancers/source.ts'
-export { diverge, evidence, weighLess } from '../balancers/traffic/chance.ts'
-export { followCounters, type Reading } from '../balancers/traffic/counters.ts'
-export { findHarm, findPeak, type Harm, hasReached, weighLimit } from '../balancers/traffic/harm.ts'
+export { evidence, evidenceBelowShare, klDivergence } from '../balancers/traffic/chance.ts'
+export { type CounterReading, followCounters } from '../balancers/traffic/counters.ts'
+export { evidenceForThreshold, findHarm, findPeak, type Harm, hasReached } from '../balancers/traffic/harm.ts'
 export { joinTraffic } from '../balancers/traffic/join.ts'
 export { continueTraffic, keyOfServer, loadTraffic } from '../balancers/traffic/memory.ts'
 export { hasHarm, mayAlarm, shortenPast } from '../balancers/traffic/past.ts'
 export { isRepaired } from '../balancers/traffic/repair.ts'
 export {
+  bucketRangeSeconds,
   countIdle,
-  courseSeconds,
+  defaultFailureThreshold,
   failureKinds,
   freshSeconds,
+  type HistoryBucket,
   maxBuckets,
   maxPastBuckets,
   maxPastSeconds,
   maxRunIntervalSeconds,
   medianShare,
   minFailures,
-  ownRequests,
-  type PastBucket,
   presentSeconds,
   type RequestFailure,
+  type RequestSample as TrafficSample,
   roundSeconds,
-  type Sample as TrafficSample,
   shareOf,
   slowMs,
   sumBuckets,
   sumPresent,
   type TimeBucket,
   type Traffic,
+  type TrafficBaseline,
   type TrafficSource,
+  testRequestsPerRun,
   tooLarge,
   trafficSources,
-  type Usual,
-  usualLimit,
-  type Visitors,
+  type VisitorCounts,
 } from '../balancers/traffic/traffic.ts'
-export { rateHarm, selectPast, type Window } from '../balancers/traffic/windows.ts'
+export { rateHarm, selectPast, type TrafficWindow } from '../balancers/traffic/windows.ts'
 export {
-  type Access,
   hasDetour,
   hasServer,
   isPaused,
@@ -98,7 +97,6 @@ export {
   poolNeeds,
   type Route,
   roles,
-  type Seen,
   type Server,
   serverStates,
   splitAddress,
@@ -106,5 +104,7 @@ export {
   type Tree,
   unusedReasons,
   type Website,
+  type WebsiteAccess,
   webProtocols,
+  type YesNoUnknown,
 } from '../balancers/tree.ts'

@@ -18,19 +18,19 @@ export {
   splitWarning,
   untilReboot,
 } from '../core/action.ts'
-export { addressesOf, familyOf, isOfLoopback, parseAddress, vipsOf } from '../core/address.ts'
+export { addressesOf, familyOf, isLoopbackAddress, parseAddress, vipsOf } from '../core/address.ts'
 export { decodeBytes } from '../core/bytes.ts'
-export { checksum, makeChecksum } from '../core/checksum.ts'
+export { checksum, checksumOfSecret } from '../core/checksum.ts'
 export { describeAge, describeDays } from '../core/days.ts'
 export {
   doorFolder,
   doorRefusal,
   doorService,
   doorSettings,
+  helperWorkerStateDirectory,
+  helperWorkerUser,
   locateDoor,
   progress,
-  readerStore,
-  readerUser,
 } from '../core/door.ts'
 export {
   type Endpoint,
@@ -41,27 +41,27 @@ export {
   parseHost,
 } from '../core/endpoint.ts'
 export {
-  type About,
   aboutAll,
   type FindingOf,
   joinAbout,
   listLimit,
   makeReporter,
+  type ProblemSubjects,
   worstImpact,
 } from '../core/finding.ts'
 export { firewallKind } from '../core/firewall-gap.ts'
 export { groupAlike, type NonEmpty } from '../core/group-alike.ts'
 export { findOutputLimit, limits, outputLimits } from '../core/limits.ts'
 export { orderBy, sumOf, unique, uniqueBy } from '../core/lists.ts'
-export type { Mark } from '../core/mark.ts'
+export type { LineMark } from '../core/mark.ts'
 export { missingProgramsFile } from '../core/missing-programs.ts'
-export { type Source, type SourceId, sources } from '../core/permissions.ts'
+export { type FactSource, factSources, type SourceId } from '../core/permissions.ts'
 export { partsOf, placeholder, thisHost } from '../core/phrase.ts'
 export { explainCommand, programService } from '../core/program.ts'
 export {
   describePause,
   describeReplication,
-  isBroken,
+  isReplicationBroken,
   maxReplicas,
   type Replication,
   replicationReasons,
@@ -82,16 +82,16 @@ export { isAgentCheck, newerOptionsVariable, sshVariable } from '../core/ssh-cal
 export { isInSubnet, networkOf } from '../core/subnet.ts'
 export { sudoersRule, withTimeout } from '../core/sudoers-word.ts'
 export {
-  type Family,
+  type DistributionFamily,
+  type DistributionProfile,
   families,
+  formatForDistribution,
   install,
   keepalivedUnit,
   listSystems,
   networkFolders,
   rulesFiles,
-  type System,
   systems,
   type Tool,
-  writeFor,
 } from '../core/systems.ts'
 export type { Tunnel } from '../core/tunnel.ts'

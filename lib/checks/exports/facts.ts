@@ -6,7 +6,7 @@ export {
   type DirectResult,
   type FailingTracker,
   maxChecked,
-  type Observed,
+  type ObservedFacts,
   type RequestResult,
 } from '../core/observed.ts'
 export { compare, compareFacts } from '../ipvs-drift/compare/compare.ts'
@@ -21,19 +21,23 @@ export { withoutQueued } from '../lvs-director/path/gather/count-answers.ts'
 export { locateVips } from '../lvs-director/roles/vip-locations.ts'
 export { listExpected } from '../lvs-realserver/expected/gather.ts'
 export { portsOf, targetsOfModel } from '../lvs-realserver/expected/targets.ts'
-export type { LocalFacts as LocalRealServerFacts, RealServerFacts, Target } from '../lvs-realserver/facts.ts'
-export { findFacing, isInNetwork } from '../lvs-realserver/interfaces/director-links.ts'
+export type {
+  ForwardedService,
+  LocalFacts as LocalRealServerFacts,
+  RealServerFacts,
+} from '../lvs-realserver/facts.ts'
+export { findDirectorFacingLinks, isInNetwork } from '../lvs-realserver/interfaces/director-links.ts'
 export {
   isUntested,
   listOwnServices,
-  type Readiness,
+  type ServiceReadiness,
   socketStates,
 } from '../lvs-realserver/on-director/readiness.ts'
 export { readOpenFiles } from '../lvs-realserver/path/gather/open-files.ts'
-export { findSigns } from '../lvs-realserver/redirect/gather/signs.ts'
-export { socketPlaceOf } from '../lvs-realserver/service/listening.ts'
-export { listDevices } from '../lvs-realserver/tunnel/devices.ts'
-export type { Device, Tunnelled } from '../lvs-realserver/tunnel/unpacking.ts'
+export { findRedirectSigns } from '../lvs-realserver/redirect/gather/signs.ts'
+export { socketEndpointOf } from '../lvs-realserver/service/listening.ts'
+export { listTunnelDevices } from '../lvs-realserver/tunnel/devices.ts'
+export type { TunnelDevice, TunnelTraffic } from '../lvs-realserver/tunnel/unpacking.ts'
 export { readLocalRoutes } from '../lvs-realserver/vips/gather.ts'
 export { aboutTargets } from '../lvs-realserver/words.ts'
 export {
@@ -44,7 +48,7 @@ export {
   listOtherServers,
   noKeepalived,
 } from '../shared/other-servers/find.ts'
-export { followEntries, type KnownEntry } from '../shared/other-servers/history.ts'
+export { type SavedIpvsEntry, trackIpvsEntries } from '../shared/other-servers/history.ts'
 export { explainUnread, notAsked } from '../shared/packet-filter/facts.ts'
-export type { Journey } from '../shared/packet-filter/packet-to-follow.ts'
-export { type Conversation, isUnheard, type ServiceFacts } from '../vip-service/facts.ts'
+export type { PacketToTrace } from '../shared/packet-filter/packet-to-follow.ts'
+export { failedToConnect, type ServiceAttempt, type ServiceFacts } from '../vip-service/facts.ts'

@@ -1,22 +1,28 @@
 /** `@lvs/checks/parsers` has the parsers for keepalived.conf, logs, IPVS tables and firewalls, and their models. */
 
 export {
+  type HandshakeResult,
   namesAddress,
   type Protocol,
   productNames,
   protocols,
-  type Standing,
 } from '../parsers/exchange/standing.ts'
 export { describeRule } from '../parsers/firewall/describe-rule.ts'
-export { findDoubt, isDropped } from '../parsers/firewall/doubt.ts'
+export { findUndecidedRule, isDropped } from '../parsers/firewall/doubt.ts'
 export { findTranslation, follow, followMark, mayStop } from '../parsers/firewall/follow.ts'
-export { answersThroughNat, betweenDirectors, into, out, type Packet } from '../parsers/firewall/packet.ts'
+export {
+  answersThroughNat,
+  betweenDirectors,
+  inboundHooks,
+  outboundHooks,
+  type Packet,
+} from '../parsers/firewall/packet.ts'
 export { parseIptablesSave } from '../parsers/firewall/parse-iptables.ts'
 export { nameProtocol } from '../parsers/firewall/protocols.ts'
 export {
   type Action as FirewallAction,
-  type Base,
   type Chain,
+  type ChainBase,
   type Condition,
   type Hook,
   listValues,
@@ -26,13 +32,13 @@ export {
   type Ruleset,
   unknown as unknownCondition,
 } from '../parsers/firewall/ruleset.ts'
-export { contains, type Span, spanOf } from '../parsers/firewall/span.ts'
-export { admit, admitMessage, admitStatus } from '../parsers/foreign/admit.ts'
+export { type AddressRange, contains, parseAddressRange } from '../parsers/firewall/span.ts'
+export { redactHttpStatus, redactText, redactToolMessage } from '../parsers/foreign/admit.ts'
 export { nameError } from '../parsers/foreign/errors.ts'
-export { admitOfKeepalived } from '../parsers/foreign/keepalived.ts'
+export { redactKeepalivedMessage } from '../parsers/foreign/keepalived.ts'
 export { parseContainerName, parseStarter } from '../parsers/host/cgroup.ts'
 export { formats } from '../parsers/host/formats.ts'
-export { holdingsOf, type Interface, isLoopback, isRunning } from '../parsers/host/interface.ts'
+export { findAddressAssignments, type Interface, isLoopback, isRunning } from '../parsers/host/interface.ts'
 export {
   type Fields,
   isObject,
@@ -47,14 +53,14 @@ export { localRouteOf, parseLocalRoutes } from '../parsers/host/local-route.ts'
 export { findMount, type Mount, parseMounts, translatePath } from '../parsers/host/mounts.ts'
 export { isPermanent, isUnanswered, type Neighbour } from '../parsers/host/neighbour.ts'
 export { readEndpoint } from '../parsers/host/parse-sockets.ts'
-export { type Flaw, type Runner, readInterpreter } from '../parsers/host/script/script-flaw.ts'
+export { type Runner, readInterpreter, type ScriptDefect } from '../parsers/host/script/script-flaw.ts'
 export { type Command, parseShell, type Statement as ShellStatement } from '../parsers/host/script/shell.ts'
 export { expandCommand, listAssignments, parseEnvironmentFile } from '../parsers/host/service-unit.ts'
 export { isWildcard, type Socket } from '../parsers/host/socket.ts'
 export {
   type Connection,
-  findTimes,
-  formatPlace,
+  estimateStateTimeouts,
+  formatHexEndpoint,
   keyOf,
   parseConnections,
   parseFlows,
@@ -63,18 +69,18 @@ export {
 export { parseTimeouts, type Timeouts } from '../parsers/ipvs/limits.ts'
 export { parseTable } from '../parsers/ipvs/parse-table.ts'
 export { findScheduler } from '../parsers/ipvs/schedulers.ts'
-export type { Forwarded } from '../parsers/ipvs/statistics.ts'
+export type { IpvsTrafficCounters } from '../parsers/ipvs/statistics.ts'
 export type { TableServer, TableService } from '../parsers/ipvs/table.ts'
 export { toModel, toVirtualServer } from '../parsers/ipvs/virtual-servers.ts'
 export {
-  type Candidate,
+  type DetailedTracker,
+  type ElectionSettings,
   findScript,
   listTrackers,
   maxTrackers,
   type NotifyScript,
   plainProgram,
   type Tracker,
-  type Watch,
 } from '../parsers/keepalived/candidate.ts'
 export type { ConfigRule } from '../parsers/keepalived/config-rule.ts'
 export {
@@ -99,10 +105,17 @@ export { conceal } from '../parsers/keepalived/file/conceal.ts'
 export { findSecret, hidden } from '../parsers/keepalived/file/secrets.ts'
 export { adviseOnDrops } from '../parsers/keepalived/lint-model.ts'
 export { matchInstances } from '../parsers/keepalived/match-instances.ts'
-export type { Checker, Model, Page, Question, Script, Sourced } from '../parsers/keepalived/model.ts'
+export type {
+  Checker,
+  HealthCheckRequest,
+  Model,
+  Page,
+  Script,
+  Sourced,
+} from '../parsers/keepalived/model.ts'
 export { runsScriptAsMaster } from '../parsers/keepalived/notify.ts'
 export { findOwnServers, isOwnServer } from '../parsers/keepalived/own-servers.ts'
-export type { Parsed } from '../parsers/keepalived/parse.ts'
+export type { ParsedSyntax } from '../parsers/keepalived/parse.ts'
 export type { KnownFiles, ReadConfig } from '../parsers/keepalived/read.ts'
 export { type Config, filesOf, linesOf, readFiles } from '../parsers/keepalived/read-config.ts'
 export { parserRules } from '../parsers/keepalived/rules.ts'
@@ -113,12 +126,12 @@ export { findTwinMarks } from '../parsers/keepalived/twin-marks.ts'
 export { usualUdpPayload } from '../parsers/keepalived/udp-check.ts'
 export { changesOf, isNewer, newestVersion, unknownVersion } from '../parsers/keepalived/version.ts'
 export { suggestCheck } from '../parsers/keepalived/virtual-server/suggest-check.ts'
-export { listOutbreaks } from '../parsers/log/errors.ts'
-export type { Cause, LogLine, Reload } from '../parsers/log/event.ts'
+export { listLogErrorOnsets } from '../parsers/log/errors.ts'
+export type { LoggedCause, LogLine, Reload } from '../parsers/log/event.ts'
 export { findReloads, reloadOf } from '../parsers/log/reloads.ts'
-export { foreignKinds } from '../parsers/log/role-history.ts'
+export { externalCauseKinds } from '../parsers/log/role-history.ts'
 export { findServerChanges } from '../parsers/log/server-changes.ts'
-export { type Refusal, refusals, type TrackingLog } from '../parsers/log/tracking.ts'
+export { refusals, type ScriptRefusal, type TrackingLog } from '../parsers/log/tracking.ts'
 export { findTransitions } from '../parsers/log/transitions.ts'
 export { findAskedRole } from '../parsers/role.ts'
 export { itemsOfLists, list, type TypeOf } from '../parsers/schema.ts'

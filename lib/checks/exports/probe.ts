@@ -1,11 +1,11 @@
 /** `@lvs/checks/probe` has the ways to ask a host or the network, and their outcomes. */
 
-export { explainChangeable, findDistrust, limitSight } from '../probe/distrust.ts'
-export { explainForeignLink, followLinksOfRoot, guardClosedFiles } from '../probe/files/closed-files.ts'
-export type { Owner } from '../probe/files/copied-include.ts'
-export type { Space } from '../probe/files/disk-space.ts'
+export { checkPathTrust, explainChangeable, restrictProbes } from '../probe/distrust.ts'
+export { enableLinkGuard, explainForeignLink, followLinksOfRoot } from '../probe/files/closed-files.ts'
+export type { ConfigFileOrigin } from '../probe/files/copied-include.ts'
+export type { DiskSpace } from '../probe/files/disk-space.ts'
 export { readFile } from '../probe/files/file.ts'
-export { Stamps, statOf } from '../probe/files/file-changes.ts'
+export { FileChangeTracker, statOf } from '../probe/files/file-changes.ts'
 export { describeFile, type FileFacts } from '../probe/files/file-facts.ts'
 export { listParents } from '../probe/files/folder.ts'
 export { matches } from '../probe/files/glob.ts'
@@ -16,34 +16,34 @@ export {
   nameFile,
   openStored,
   type Parser,
+  type StateFileProbes,
   StoredFile,
-  type Storing,
 } from '../probe/files/stored-file.ts'
-export type { Declaration } from '../probe/files/stored-files.ts'
+export type { StateFileDeclaration } from '../probe/files/stored-files.ts'
 export { type Watched, watchConfig } from '../probe/files/watch-config.ts'
 export { collectGarbage, stopCountingGarbage } from '../probe/force-gc.ts'
 export { noteGap } from '../probe/gaps.ts'
-export { mayAdminister } from '../probe/host/capabilities.ts'
-export { readModel, readWhole } from '../probe/host/config-model.ts'
-export { findRises, type Rise } from '../probe/host/counter-memory.ts'
+export { hasNetAdmin } from '../probe/host/capabilities.ts'
+export { parseCompleteConfig, readModel } from '../probe/host/config-model.ts'
+export { type CounterRise, findRises } from '../probe/host/counter-memory.ts'
 export { readDevices } from '../probe/host/devices.ts'
 export { readFirewall } from '../probe/host/firewall.ts'
-export type { FirewallReading } from '../probe/host/firewall-reading.ts'
-export { askWhoAnswers } from '../probe/host/first-hop.ts'
+export type { FirewallSnapshot } from '../probe/host/firewall-reading.ts'
+export { probeNeighbourMacs } from '../probe/host/first-hop.ts'
 export { repeatCheck } from '../probe/host/health/repeat.ts'
-export { isProven } from '../probe/host/health/verdict.ts'
+export { isNetworkCause } from '../probe/host/health/verdict.ts'
 export { nameSettings, namesPort, readSettings } from '../probe/host/idle-units.ts'
 export { installCommand } from '../probe/host/install-command.ts'
 export {
-  askIp,
   matchRoute,
+  queryIp,
   readDefaultRoutes,
   readFouPorts,
   readInterfaces,
   readRoute,
 } from '../probe/host/iproute.ts'
-export { askCounters } from '../probe/host/ipvs.ts'
-export { findKeepalived, type KeepalivedReading } from '../probe/host/keepalived.ts'
+export { readServiceCounters } from '../probe/host/ipvs.ts'
+export { findKeepalived, type KeepalivedSearchResult } from '../probe/host/keepalived.ts'
 export {
   type ConfigLocation,
   findKeepalivedOf,
@@ -52,13 +52,13 @@ export {
   locateConfig,
   readLocated,
 } from '../probe/host/keepalived-config.ts'
-export { isOfNamesake, readLogOf } from '../probe/host/keepalived-log.ts'
-export type { Manager } from '../probe/host/keepalived-manager.ts'
+export { isCrashOfOtherProgram, readLogOf } from '../probe/host/keepalived-log.ts'
+export type { KeepalivedManager } from '../probe/host/keepalived-manager.ts'
 export type { ChildRole } from '../probe/host/keepalived-pid-files.ts'
 export { type Keepalived, processOf } from '../probe/host/keepalived-process.ts'
 export { readService, startsAtBoot } from '../probe/host/keepalived-service.ts'
 export { readKernelCounters } from '../probe/host/kernel-counters.ts'
-export { askSsWithGroups } from '../probe/host/listeners.ts'
+export { runSsWithCgroups } from '../probe/host/listeners.ts'
 export { readLocalAddresses } from '../probe/host/local-addresses.ts'
 export { readLog } from '../probe/host/log.ts'
 export { readNeighbours } from '../probe/host/neighbours.ts'
@@ -69,14 +69,14 @@ export {
   accountOf,
   findStartedPath,
   lacksInterpreter,
-  searched,
+  scriptSearchPath,
   searchProgram,
   textLimit,
 } from '../probe/host/script-start.ts'
 export { readSockets } from '../probe/host/sockets.ts'
-export { askProgram, netFolder, readKernelFile, readKernelFileStart } from '../probe/host/sources.ts'
+export { netFolder, readKernelFile, readKernelFileStart, readProgramOutput } from '../probe/host/sources.ts'
 export { readSetting, readSysctl } from '../probe/host/sysctl.ts'
-export { findUnstarted, readLastReload } from '../probe/host/systemd.ts'
+export { findBootStartBlocker, readLastReload } from '../probe/host/systemd.ts'
 export {
   listNames,
   parseTextFile,
@@ -89,8 +89,8 @@ export { BoundedBytes } from '../probe/http/bounded-bytes.ts'
 export type { HttpReply } from '../probe/http/http.ts'
 export { matchWithin } from '../probe/http/pattern.ts'
 export type { HttpRequest } from '../probe/http/request.ts'
-export { type ConnectionFacts, endOf, type TlsFacts } from '../probe/net/connection-facts.ts'
-export { askNrpeVersion } from '../probe/net/nrpe.ts'
+export { type ConnectionFacts, findEarliestExpiry, type TlsFacts } from '../probe/net/connection-facts.ts'
+export { buildNrpeVersionRequest } from '../probe/net/nrpe.ts'
 export type { PingRequest } from '../probe/net/ping.ts'
 export type { ProxyVersion } from '../probe/net/proxy-header.ts'
 export { resolve } from '../probe/net/resolve.ts'
@@ -117,4 +117,4 @@ export { startGuarded } from '../probe/programs/kill-children.ts'
 export { forFirstReading, readShared, shareSources } from '../probe/share.ts'
 export { explainSystemError } from '../probe/system-error.ts'
 export { findFamily } from '../probe/this-host.ts'
-export { Turns } from '../probe/turns.ts'
+export { Semaphore } from '../probe/turns.ts'

@@ -2,22 +2,22 @@
 
 export { parts } from '../registry.ts'
 export { endpoint } from '../runtime/address-kinds.ts'
-export { type AnyMode, type Call, type Check, defineMode, type Surroundings } from '../runtime/check.ts'
+export { type AnyMode, type Call, type Check, type CheckEnvironment, defineMode } from '../runtime/check.ts'
 export {
-  askDoor,
-  askOnce,
   type DoorRequest,
+  type FailedHelperCall,
   identifyNetwork,
+  requestHelperOnce,
+  requestHelperWithRetries,
   spareSeconds,
-  type Unanswered,
 } from '../runtime/door/ask.ts'
 export { forwardCall } from '../runtime/door/forward.ts'
 export { listRiskyOptions } from '../runtime/door/options.ts'
 export { doorRules } from '../runtime/door/rules.ts'
 export { hasSystemd, nameDoor, readAllowed } from '../runtime/door/settings.ts'
 export { openIniFiles } from '../runtime/ini-files.ts'
-export { main, mainOf, ownProcess, runWithBestSight } from '../runtime/main.ts'
-export { makePing, world } from '../runtime/real-probes.ts'
+export { main, mainOf, ownProcess, runViaHelperIfAvailable } from '../runtime/main.ts'
+export { makePing, realProbes } from '../runtime/real-probes.ts'
 export { defineCheck } from '../runtime/suite.ts'
 export type { Examined } from '../runtime/supervise.ts'
 export { synonyms } from '../runtime/synonyms.ts'

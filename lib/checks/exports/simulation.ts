@@ -1,20 +1,30 @@
 /** `@lvs/checks/simulation` has the simulation of VRRP. */
 
-export type { Kernel, Load, Sample } from '../simulation/kernel.ts'
+export type {
+  ConnectionListStatistics,
+  SimulatedIpvsState,
+  VirtualServerConnections,
+} from '../simulation/kernel.ts'
 export type {
   Director,
   Event,
   InstanceState,
   Link,
-  Seconds,
-  Situation,
+  SecondsRange,
+  SimulatedCluster,
   TableRow,
-  Tracked,
+  TrackerRef,
 } from '../simulation/situation.ts'
-export type { Course, Deafness, Doubt, Obstacle, VipCourse } from '../simulation/vrrp/course.ts'
-export { findDefeat, toObstacle } from '../simulation/vrrp/election.ts'
+export type {
+  AdvertRefusalReason,
+  Doubt,
+  FailoverObstacle,
+  FailoverResult,
+  VipFailoverResult,
+} from '../simulation/vrrp/course.ts'
+export { findPreemptionBlocker, toObstacle } from '../simulation/vrrp/election.ts'
 export { identifyInstance } from '../simulation/vrrp/identity.ts'
-export { play } from '../simulation/vrrp/play.ts'
+export { simulateEvent } from '../simulation/vrrp/play.ts'
 export { findPriority } from '../simulation/vrrp/priority.ts'
-export { settle } from '../simulation/vrrp/settle.ts'
+export { simulateHealthyStart } from '../simulation/vrrp/settle.ts'
 export { findDevice, isSameTracker, keyOf, listTracked, listWatches } from '../simulation/vrrp/trackers.ts'

@@ -1,14 +1,14 @@
 import type { RunningDaemon, Timeouts } from '#parsers/ipvs/limits.ts'
-import type { Forwarded } from '#parsers/ipvs/statistics.ts'
+import type { IpvsTrafficCounters } from '#parsers/ipvs/statistics.ts'
 import type { TableService } from '#parsers/ipvs/table.ts'
 import type { NotifyScript } from '#parsers/keepalived/candidate.ts'
 import type { Diagnostic } from '#parsers/keepalived/diagnostic.ts'
 import type { GlobalModel, Origin, SyncDaemon, VirtualServer } from '#parsers/keepalived/model.ts'
 import { isVaultStandby } from '#parsers/role.ts'
 import type { Verdict } from '#probe/host/health/verdict.ts'
-import type { OtherOwner } from '#probe/host/ipvs-owners.ts'
+import type { OtherIpvsOwner } from '#probe/host/ipvs-owners.ts'
 import type { RulesFile } from '#probe/host/ipvs-rules.ts'
-import type { Manager } from '#probe/host/keepalived-manager.ts'
+import type { KeepalivedManager } from '#probe/host/keepalived-manager.ts'
 import type { Failure, Outcome } from '#probe/outcome.ts'
 
 /** What check_ipvs_drift has read, as plain JSON without passwords and scripts. So the facts of an incident can become a test. */
@@ -16,7 +16,7 @@ export interface DriftFacts {
   /** The path of keepalived.conf, or of the rules file. */
   readonly config: string
   /** undefined for a plain keepalived.service. */
-  readonly manager?: Manager
+  readonly manager?: KeepalivedManager
   readonly expected: Outcome<ExpectedFacts>
   /** If the configuration cannot be read, the table is not read: then this is the same failure. */
   readonly table: Outcome<TableFacts>
@@ -27,7 +27,7 @@ export interface DriftFacts {
   /** The health checks that this check has run itself. */
   readonly health?: readonly HealthFact[]
   /** Another program that manages the table. Only if the table has virtual servers that are not configured. */
-  readonly otherOwner?: OtherOwner
+  readonly otherOwner?: OtherIpvsOwner
   /** How the connections are spread. Only if a real server has nearly all of them, or weight 0 as configured. */
   readonly shares?: ShareFacts
   /** The traffic counters. Only with --counters, or with a lower threshold for connections. */
@@ -36,7 +36,7 @@ export interface DriftFacts {
 
 export interface LoadFacts {
   /** The counters of the whole of IPVS, if the check selects no virtual servers. */
-  readonly total?: Forwarded
+  readonly total?: IpvsTrafficCounters
   readonly counters?: readonly CounterFact[]
   /** The virtual servers whose clients go to another director, as formatService() writes them. */
   readonly standby?: Outcome<readonly string[]>
@@ -45,9 +45,9 @@ export interface LoadFacts {
 export interface CounterFact {
   /** As formatService() writes it. */
   readonly service: string
-  readonly traffic: Forwarded
+  readonly traffic: IpvsTrafficCounters
   /** By `192.0.2.11:80`. */
-  readonly servers: Readonly<Record<string, Forwarded>>
+  readonly servers: Readonly<Record<string, IpvsTrafficCounters>>
 }
 
 export interface ShareFacts {

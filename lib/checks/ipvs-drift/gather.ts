@@ -3,7 +3,7 @@ import { defaultConfigs } from '#parsers/host/keepalived-process.ts'
 import { findScript } from '#parsers/keepalived/candidate.ts'
 import { readFiles } from '#parsers/keepalived/read-config.ts'
 import { readInterfaces } from '#probe/host/iproute.ts'
-import { findOtherOwner, type OtherOwner } from '#probe/host/ipvs-owners.ts'
+import { findOtherOwner, type OtherIpvsOwner } from '#probe/host/ipvs-owners.ts'
 import { findRulesText, type RulesText, readRules } from '#probe/host/ipvs-rules.ts'
 import {
   type ConfigLocation,
@@ -13,7 +13,7 @@ import {
   readLocated,
 } from '#probe/host/keepalived-config.ts'
 import { readLocalAddresses } from '#probe/host/local-addresses.ts'
-import { readNetwork } from '#probe/host/processes.ts'
+import { compareNetworkNamespace } from '#probe/host/processes.ts'
 import { netFolder } from '#probe/host/sources.ts'
 import { type Outcome, success, valueIfOk } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
@@ -33,11 +33,11 @@ import { concealChecks, readExpected } from './inputs/gather/config.ts'
 import { readLiveTable, readTableFile } from './inputs/gather/table.ts'
 import { noteUnchecked } from './inputs/gather/unchecked.ts'
 import {
-  expectOthers,
   expectRules,
   expectScripted,
   expectServers,
   expectTable,
+  expectWithoutKeepalived,
   offerTable,
 } from './inputs/gather/without-keepalived.ts'
 import { gatherLoad } from './load/gather.ts'
@@ -55,7 +55,7 @@ export async function gatherDrift(
   probes: Probes,
   deadline: Deadline,
 ): Promise<DriftFacts> {
-  const read = () => readBoth(options, probes, deadline)
+  const read = () => readConfigAndTable(options, probes, deadline)
   const settled = await readSettled(
     read,
     first => options.table === undefined && mayBeLoading(first, probes, deadline),
@@ -93,7 +93,7 @@ async function examineTable(
   const { pid, services: all } = facts.table.value
   const { services, strays } = compareSelected(facts)
   const mayHaveOwner =
-    strays.length > 0 && (pid === undefined || (await readNetwork(pid, probes)) !== 'other')
+    strays.length > 0 && (pid === undefined || (await compareNetworkNamespace(pid, probes)) !== 'other')
   const readAgain = async () => compareSelected(await read()).services
   const program = mayHaveOwner ? await findOtherOwner(all, probes, deadline) : undefined
   const keepalived = strays.length > 0 ? await findOtherKeepalived(strays, pid, probes, deadline) : undefined
@@ -113,14 +113,18 @@ async function examineSavedTable(
   deadline: Deadline,
 ): Promise<Pick<DriftFacts, 'otherOwner'>> {
   if (!expected.ok || !table.ok || compare(expected.value, table.value).strays.length === 0) return {}
-  const owner: OtherOwner | undefined = await findOtherOwner(table.value.services, probes, deadline)
+  const owner: OtherIpvsOwner | undefined = await findOtherOwner(table.value.services, probes, deadline)
   return owner?.services.length ? { otherOwner: owner } : {}
 }
 
-async function readBoth(options: DriftOptions, probes: Probes, deadline: Deadline): Promise<DriftFacts> {
+async function readConfigAndTable(
+  options: DriftOptions,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<DriftFacts> {
   const isDeclared: boolean = options['no-keepalived'] && options.config === undefined
   if (options['table-only'] || (await lacksKeepalived(isDeclared, probes)))
-    return readOwnTable(undefined, options, probes, deadline)
+    return readWithoutKeepalived(undefined, options, probes, deadline)
   const located = await locate(options, probes)
   if (!located.ok) return { config: defaultConfigs[0], expected: located, table: located }
   const config = located.value.path
@@ -129,7 +133,7 @@ async function readBoth(options: DriftOptions, probes: Probes, deadline: Deadlin
     : probes.configFiles(config, located.value.configId, deadline, [], 'saved'))
   if (!files.ok) return { config, expected: await offerTable(files, located.value, probes), table: files }
   const rules: RulesText | undefined = findRulesText(files.value)
-  if (rules !== undefined) return readOwnTable(rules, { ...options, config }, probes, deadline)
+  if (rules !== undefined) return readWithoutKeepalived(rules, { ...options, config }, probes, deadline)
   const parsed = readFiles(files.value)
   const value = readExpected(files.value, parsed)
   // A saved table may be that of another host, whose addresses are unknown.
@@ -146,7 +150,9 @@ async function readBoth(options: DriftOptions, probes: Probes, deadline: Deadlin
   const { instances } = model
   const isLeft: boolean =
     instances.length > 0 && value.errors.length === 0 && leavesTableToOthers({ model, running })
-  const others = isLeft ? await expectOthers(table.value, { model, running }, probes, deadline) : undefined
+  const others = isLeft
+    ? await expectWithoutKeepalived(table.value, { model, running }, probes, deadline)
+    : undefined
   const hasOthers: boolean = others?.faultyRules !== undefined || Boolean(others?.virtualServers.length)
   const expected = success(others && hasOthers ? others : expectScripted(value, table.value, model))
   const facts: DriftFacts = nameSource({ config, manager, expected, table })
@@ -166,7 +172,7 @@ async function readBoth(options: DriftOptions, probes: Probes, deadline: Deadlin
  * Reads the facts without a keepalived.conf: the table is compared with a rules file, or judged alone.
  * @param rules the file that --config names
  */
-async function readOwnTable(
+async function readWithoutKeepalived(
   rules: RulesText | undefined,
   options: DriftOptions,
   probes: Probes,
@@ -187,7 +193,7 @@ async function readOwnTable(
   const expected =
     options['table-only'] || table.value.saved
       ? await expectTable(table.value, probes, deadline)
-      : await expectOthers(table.value, noKeepalived, probes, deadline)
+      : await expectWithoutKeepalived(table.value, noKeepalived, probes, deadline)
   return nameSource({ config, expected: success(expected), table })
 }
 

@@ -4,7 +4,7 @@ import { count } from '@lvs/plugin/text'
 import { fitHints } from '#advice/fit-hints.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { sumOf } from '#core/lists.ts'
-import type { Observed } from '#core/observed.ts'
+import type { ObservedFacts } from '#core/observed.ts'
 import { formatService } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
 import { reportLeftToScript } from '#shared/standby-script.ts'
@@ -27,7 +27,7 @@ import {
   judgeStrayServers,
   judgeStrays,
   judgeTimeouts,
-  setAside,
+  removeOwnedByOthers,
 } from './differences/judge/virtual-servers.ts'
 import { judgeGlobals } from './differences/judge/whole-kernel.ts'
 import type { DriftFacts, TableFacts } from './facts.ts'
@@ -38,7 +38,7 @@ import { judgeErrors, judgeNothing, judgeRulesFile, reportExcess, reportUnreadab
 import { listDriftLabels } from './labels.ts'
 import { judgeLoad, judgeSize } from './load/judge.ts'
 import { measureLoad } from './load/metrics.ts'
-import { listReadings } from './load/readings.ts'
+import { listLoadMeasurements } from './load/readings.ts'
 import { countServers, metricsOf } from './metrics.ts'
 import { describeUp, hostOf, nameService, placeOf } from './names.ts'
 import { type DriftOptions, isSelected, isWholeTable, matches, type ServiceFilter } from './options.ts'
@@ -67,7 +67,7 @@ function judgeFacts(facts: DriftFacts, options: DriftOptions): Finding {
   // Those that are not selected are compared, too: they help to find out how long a jiffy is.
   const all = compare(expected.value, table.value, addresses, facts.health)
   if (all.excess) errors.push(reportExcess(config, all.services.length))
-  const { strays, details } = setAside(all.strays, facts.otherOwner)
+  const { strays, details } = removeOwnedByOthers(all.strays, facts.otherOwner)
   const drift = select({ ...all, strays, services: attachHealth(all.services, facts.health) }, options)
   const { standbyScript } = facts
   // Without virtual servers, keepalived does not load the module.
@@ -82,7 +82,7 @@ function judgeFacts(facts: DriftFacts, options: DriftOptions): Finding {
   const rules: string | undefined = expected.value.origin === 'rules file' ? config : undefined
   const globals =
     isWholeTable(options) && table.value.services.length > 0 ? judgeGlobals(expected.value, table.value) : []
-  const readings = listReadings(drift.services, table.value, facts.load, options)
+  const readings = listLoadMeasurements(drift.services, table.value, facts.load, options)
   const byName = new Map(drift.services.map(each => [formatService(each.expected.service), each]))
   const findings = [
     ...problems
@@ -102,7 +102,7 @@ function judgeFacts(facts: DriftFacts, options: DriftOptions): Finding {
   if (ofLoad.length > 0) findings.push(...judgeSize(listDriftLabels(options, facts)))
   const compared: string | undefined = expected.value.origin === 'table' ? undefined : config
   const summary = summarize(drift.services, findings, compared, table.value)
-  const observed: Observed = {
+  const observed: ObservedFacts = {
     countsConnections: table.value.source !== 'save',
     withOtherRole: drift.services.flatMap(listWithOtherRole),
   }

@@ -1,8 +1,8 @@
 import { compare, type ServiceDrift } from './compare/compare.ts'
 import type { DriftFacts, TableFacts } from './facts.ts'
 import { measureLoad } from './load/metrics.ts'
-import { listReadings } from './load/readings.ts'
-import { limitsOf } from './load/thresholds.ts'
+import { listLoadMeasurements } from './load/readings.ts'
+import { loadThresholdsOf } from './load/thresholds.ts'
 import { metricsOf } from './metrics.ts'
 import { type DriftOptions, isSelected } from './options.ts'
 
@@ -17,7 +17,7 @@ export function listDriftLabels(options: DriftOptions, facts?: DriftFacts): stri
   const list = (services: readonly ServiceDrift[]): string[] =>
     [
       ...metricsOf({ services, strays: [] }, empty, 0, options),
-      ...measureLoad(services, listReadings(services, empty, {}, options), empty, {}, options),
+      ...measureLoad(services, listLoadMeasurements(services, empty, {}, options), empty, {}, options),
     ].map(({ label }) => label)
   if (!namesServers(options)) return list([])
   if (expected === undefined) return []
@@ -32,7 +32,11 @@ export function listDriftLabels(options: DriftOptions, facts?: DriftFacts): stri
 /** True if the labels name virtual servers or real servers. */
 function namesServers(options: DriftOptions): boolean {
   const kinds = ['up', 'connections', 'server-connections'] as const
-  return options['per-service'] || options['per-real-server'] || kinds.some(kind => limitsOf(kind, options))
+  return (
+    options['per-service'] ||
+    options['per-real-server'] ||
+    kinds.some(kind => loadThresholdsOf(kind, options))
+  )
 }
 
 /** Removes the sorry server, which a healthy table only has with sorry_server_inhibit. */

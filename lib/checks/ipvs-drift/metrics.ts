@@ -33,13 +33,13 @@ export function metricsOf(
     ...connectionsOf(services),
     ...(options['per-service'] ? services : []).flatMap(drift => {
       const name = nameService(drift.expected.service)
-      return [{ ...shareOf(drift, options), label: name }, ...connectionsOf([drift], `${name} `)]
+      return [{ ...measureHealthyShare(drift, options), label: name }, ...connectionsOf([drift], `${name} `)]
     }),
   ]
 }
 
 /** Returns the metric for the share of real servers that are up, have weight 0 as configured, or are standbys. */
-export function shareOf(drift: ServiceDrift, thresholds: Thresholds): Metric {
+export function measureHealthyShare(drift: ServiceDrift, thresholds: Thresholds): Metric {
   const { critical } = thresholds
   // The default of -w would alarm although the expected number of real servers is up.
   const isReplaced: boolean =

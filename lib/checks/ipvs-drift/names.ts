@@ -2,8 +2,8 @@
 
 import { count, type Phrase, plural, say } from '@lvs/plugin/text'
 import { formatEndpoint } from '#core/endpoint.ts'
-import type { About } from '#core/finding.ts'
-import type { Mark } from '#core/mark.ts'
+import type { ProblemSubjects } from '#core/finding.ts'
+import type { LineMark } from '#core/mark.ts'
 import { hostAt, listPhrases } from '#core/phrase.ts'
 import { formatService, type Service } from '#core/service.ts'
 import { countUp, type ServerInService, type ServerPair, type ServiceDrift } from './compare/compare.ts'
@@ -44,7 +44,7 @@ export function serversWithVerb(names: readonly Phrase[], one = 'is', several = 
 }
 
 /** `/etc/keepalived/keepalived.conf:42`. The virtual servers of a rules file have no line. */
-export function placeOf({ file, line }: Mark): string {
+export function placeOf({ file, line }: LineMark): string {
   return line === 0 ? file : `${file}:${line}`
 }
 
@@ -52,12 +52,15 @@ export function placeOf({ file, line }: Mark): string {
  * Returns the subjects of a problem of these virtual servers.
  * @param addresses of the real servers; none if a problem concerns the virtual servers as a whole
  */
-export function aboutServices(drifts: readonly ServiceDrift[], addresses: readonly string[] = []): About {
+export function aboutServices(
+  drifts: readonly ServiceDrift[],
+  addresses: readonly string[] = [],
+): ProblemSubjects {
   const services = [...new Set(drifts)].map(({ expected }) => formatService(expected.service))
   return addresses.length === 0 ? { services } : { services, realServers: [...new Set(addresses)] }
 }
 
-export function aboutServers(servers: readonly ServerInService[]): About {
+export function aboutServers(servers: readonly ServerInService[]): ProblemSubjects {
   return aboutServices(
     servers.map(({ drift }) => drift),
     servers.map(({ pair }) => hostOf(pair)),

@@ -3,9 +3,9 @@ import {
   file,
   flag,
   type Given,
-  type Idle,
-  type Kind,
+  type IneffectiveOptions,
   many,
+  type OptionValueType,
   parseRange,
   percentRange,
   type Range,
@@ -36,7 +36,7 @@ export type ServiceFilter =
   | { readonly network: string; readonly prefix: number }
   | Endpoint
 
-export const serviceFilter: Kind<ServiceFilter> = {
+export const serviceFilter: OptionValueType<ServiceFilter> = {
   placeholder: 'VIP[:PORT]',
   expected:
     'a VIP with an optional port such as 192.0.2.10 or [2001:db8::10]:80, a network such as 198.51.100.0/24, or a firewall mark such as fwmark:5',
@@ -55,7 +55,7 @@ export const serviceFilter: Kind<ServiceFilter> = {
  * The option type for a range of real server counts.
  * It refuses a plain number: as a range, `2` means "at most 2", which would stay OK while the real servers fail.
  */
-function serverCount(example: string): Kind<Range> {
+function serverCount(example: string): OptionValueType<Range> {
   const isNumber = (text: string): boolean => parseDecimal(text) !== undefined
   return {
     ...range('', example),
@@ -73,7 +73,7 @@ function serverCount(example: string): Kind<Range> {
  * It refuses a threshold without a lower limit, such as `75`, which would stay OK while they fail.
  * `0` is valid: it alarms if any of them is down.
  */
-function serverShare(example: string): Kind<Range> {
+function serverShare(example: string): OptionValueType<Range> {
   return {
     ...percentRange(example),
     expected: 'a lower threshold in percent',
@@ -89,7 +89,7 @@ function serverShare(example: string): Kind<Range> {
   }
 }
 
-const tableFile: Kind<string> = { ...file, example: '/var/tmp/ip_vs' }
+const tableFile: OptionValueType<string> = { ...file, example: '/var/tmp/ip_vs' }
 
 export const driftOptions = {
   config: single(configFile, {
@@ -200,7 +200,7 @@ export const driftOptions = {
 
 export type DriftOptions = Given<typeof driftOptions>
 
-export const driftIdle: readonly Idle<DriftOptions>[] = [
+export const driftIdle: readonly IneffectiveOptions<DriftOptions>[] = [
   familyIdle,
   {
     options: ['config-id', 'keepalived-version', 'no-keepalived', 'no-health-checks', 'run-scripts'],

@@ -3,8 +3,8 @@
 import { quoteWord } from '@lvs/plugin/text'
 import {
   type Action,
-  cutting,
   daemon,
+  disruptiveStep,
   fix,
   type Hint,
   listCutOff,
@@ -37,7 +37,7 @@ export function restoreServer({ drift, pair: { expected, found, status } }: Serv
     return [putServer('-a', service, name, settings), removeServer(service, found)]
   const edit: string = putServer('-e', service, name, settings)
   const drainsLast: boolean = settings.weight === 0 && found.weight > 0 && countPairs(drift, staysInUse) === 0
-  return [drainsLast ? cutting(edit, formatService(service)) : edit]
+  return [drainsLast ? disruptiveStep(edit, formatService(service)) : edit]
 }
 
 /** True if the real server has a weight, and is configured with one. */

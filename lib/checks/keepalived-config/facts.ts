@@ -1,13 +1,13 @@
 import type { Outcome } from '#probe/outcome.ts'
 import type { Backups } from './backup/facts.ts'
-import type { ConfigReading, Remark } from './file/facts.ts'
+import type { ConfigAnalysis, ConfigRemark } from './file/facts.ts'
 import type { RunningFacts } from './running/facts.ts'
 
 export interface ConfigFacts {
   readonly path: string
   /** The id that was given, or that of keepalived. undefined for the name of this host. */
   readonly configId?: string
-  readonly reading: Outcome<ConfigReading>
+  readonly reading: Outcome<ConfigAnalysis>
   readonly running?: RunningFacts
   readonly peer?: PeerFacts
   readonly backup?: Backups
@@ -19,9 +19,9 @@ export interface ConfigFacts {
 /** The configuration of the other director. */
 export interface PeerFacts {
   readonly path: string
-  readonly reading: Outcome<ConfigReading>
+  readonly reading: Outcome<ConfigAnalysis>
   /** undefined if one of the two could not be compared. */
-  readonly differences?: readonly Remark[]
+  readonly differences?: readonly ConfigRemark[]
   /** Set if both are one file, read with one id. */
   readonly same?: true
   /** Several ids that could be that of the other director. */
@@ -35,7 +35,7 @@ export interface TestFacts {
   /** The user of a script, if it is not root: keepalived before 2.2.8 then ends itself. */
   readonly scriptUser?: string
   /** What keepalived reports and no rule of this check does. */
-  readonly remarks: readonly Remark[]
+  readonly remarks: readonly ConfigRemark[]
   /** How many different messages there are in all. */
   readonly messages: number
 }

@@ -5,13 +5,13 @@ import { sumOf } from '#core/lists.ts'
 import type { Finding } from '#findings.ts'
 import { judgeBackup } from './backup/judge.ts'
 import type { ConfigFacts } from './facts.ts'
-import type { ConfigReading } from './file/facts.ts'
+import type { ConfigAnalysis } from './file/facts.ts'
 import { judgeId, judgeOmitted, judgeUnnamedCopy, judgeUnreadable, toFinding } from './file/judge.ts'
 import { judgeTest } from './keepalived-test/judge.ts'
 import type { ConfigGiven } from './options.ts'
 import { joinDifferences, judgePeer } from './pair/judge.ts'
 import { type ConfigRuleId, stateOf } from './rules.ts'
-import { believeKeepalived } from './running/judge.ts'
+import { reconcileWithRunningKeepalived } from './running/judge.ts'
 
 /** The verdict on a configuration, that of the other director, and the backup. */
 export function judgeConfig(facts: ConfigFacts, options: ConfigGiven): Finding {
@@ -23,7 +23,7 @@ export function judgeConfig(facts: ConfigFacts, options: ConfigGiven): Finding {
   const hasMistakes = remarks.some(({ rule }) => stateOf(rule) !== 'OK')
   const findings = [
     ...judgeId(reading.value, facts.configId ?? options['config-id'], path),
-    ...remarks.map(each => believeKeepalived(toFinding(each), facts.running)),
+    ...remarks.map(each => reconcileWithRunningKeepalived(toFinding(each), facts.running)),
     ...judgeOmitted(reading.value),
     ...(peer === undefined ? [] : judgePeer(peer)),
     ...judgeBackup(backup, options),
@@ -42,7 +42,7 @@ export function judgeConfig(facts: ConfigFacts, options: ConfigGiven): Finding {
 }
 
 /** `keepalived.conf is correct: 1 VRRP instance, 1 virtual server with 2 real servers`. */
-function describe(path: string, reading: ConfigReading, findings: readonly Finding[]): string {
+function describe(path: string, reading: ConfigAnalysis, findings: readonly Finding[]): string {
   const { instances, virtualServers, realServers, failingVersion } = reading
   const servers = count(virtualServers, 'virtual server')
   const content = `${count(instances, 'VRRP instance')}, ${servers}${virtualServers === 0 ? '' : ` with ${count(realServers, 'real server')}`}`
@@ -52,7 +52,7 @@ function describe(path: string, reading: ConfigReading, findings: readonly Findi
   return `${path} ${isCorrect ? `is correct${limit}` : 'was read'}: ${content}`
 }
 
-function metricsOf(reading: ConfigReading, findings: readonly Finding[]): Metric[] {
+function metricsOf(reading: ConfigAnalysis, findings: readonly Finding[]): Metric[] {
   // One finding stands for all omitted remarks of a rule.
   const countOf = (expected: Level) =>
     findings.filter(each => levelOf(each) === expected).length +

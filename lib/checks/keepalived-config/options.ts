@@ -1,4 +1,14 @@
-import { file, flag, type Given, type Kind, many, parseRange, type Range, single, text } from '@lvs/plugin'
+import {
+  file,
+  flag,
+  type Given,
+  many,
+  type OptionValueType,
+  parseRange,
+  type Range,
+  single,
+  text,
+} from '@lvs/plugin'
 import { whyRangeNeverTriggers } from '@lvs/plugin/runner'
 import { newestVersion } from '#parsers/keepalived/version.ts'
 import {
@@ -9,8 +19,8 @@ import {
   keepalivedVersion,
 } from '#shared/config-options.ts'
 
-const peerFile: Kind<string> = { ...file, example: '/var/backups/lvs2/keepalived.conf' }
-const backupPath: Kind<string> = {
+const peerFile: OptionValueType<string> = { ...file, example: '/var/backups/lvs2/keepalived.conf' }
+const backupPath: OptionValueType<string> = {
   ...file,
   placeholder: 'FILE|DIR',
   expected: 'a file name or a directory',
@@ -26,7 +36,7 @@ export interface AgeRange {
 const secondsOf = { days: 86_400, hours: 3600 } as const
 
 /** `7`, `7d`, `12h`, `1:7d`: a range, followed by its unit. */
-const ageRange: Kind<AgeRange> = {
+const ageRange: OptionValueType<AgeRange> = {
   placeholder: 'RANGE',
   expected: 'a range of days or hours, such as 7, 7d, 12h or 1:26h',
   example: '26h',

@@ -1,8 +1,8 @@
 import { type Phrase, quoteWord, say } from '@lvs/plugin/text'
 import { type Action, inspect } from '#core/action.ts'
-import { addressesOf, familyOf, isOfLoopback, vipsOf } from '#core/address.ts'
+import { addressesOf, familyOf, isLoopbackAddress, vipsOf } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'
-import { type About, joinAbout } from '#core/finding.ts'
+import { joinAbout, type ProblemSubjects } from '#core/finding.ts'
 import type { Impact } from '#core/rule.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import type { Values } from '#core/values.ts'
@@ -10,10 +10,10 @@ import { findScript, type NotifyScript } from '#parsers/keepalived/candidate.ts'
 import type { LogError } from '#parsers/log/event.ts'
 import type { Keepalived } from '#probe/host/keepalived-process.ts'
 import { valueIfOk } from '#probe/outcome.ts'
-import { findLoaded, findStartTime, type Loaded } from './daemon/config-loaded.ts'
+import { type ConfigLoadState, findLoaded, findStartTime } from './daemon/config-loaded.ts'
 import type { ExpectedFacts, ExpectedInstance, LocalFacts, NetworkFacts } from './facts.ts'
 import type { InstanceLog, LogFacts } from './log/facts.ts'
-import { type DirectorOptions, usual } from './options.ts'
+import { type DirectorOptions, directorDefaults } from './options.ts'
 import type { Ipv6Loss } from './path/facts.ts'
 import {
   failedScriptsOf,
@@ -38,7 +38,7 @@ export interface DirectorView {
   readonly age: number | undefined
   /** Start of keepalived, in milliseconds since the epoch. */
   readonly started: number | undefined
-  readonly loaded: Loaded
+  readonly loaded: ConfigLoadState
   readonly network: NetworkFacts | undefined
   readonly instances: readonly InstanceView[]
   readonly log: LogFacts | undefined
@@ -75,7 +75,7 @@ export function viewDirector(facts: LocalFacts, options: DirectorOptions): Direc
     absent: facts.keepalived.ok && keepalived === undefined && !facts.needsNoKeepalived,
     age: started === undefined ? undefined : (facts.now - started) / 1000,
     started,
-    loaded: findLoaded(facts, options['loaded-within'] ?? usual.loadedWithin),
+    loaded: findLoaded(facts, options['loaded-within'] ?? directorDefaults.loadedWithin),
     network,
     instances: (expected?.instances ?? []).map(instance => {
       const locations = network === undefined ? [] : locateVips(instance, network.holdings)
@@ -148,7 +148,7 @@ export function namesOf(instances: readonly InstanceView[]): string[] {
 }
 
 /** Returns the subjects of a problem of whole instances, which include all their VIPs. */
-export function aboutInstances(instances: readonly InstanceView[]): About {
+export function aboutInstances(instances: readonly InstanceView[]): ProblemSubjects {
   return joinAbout(
     instances.map(({ expected }) => ({ instances: [expected.name], vips: addressesOf(expected.vips) })),
   )
@@ -213,7 +213,7 @@ export function findAwaitedScript({ keepalived, instances }: DirectorView): Noti
  * Another director may then send clients to it, so it needs the VIPs as standby too.
  */
 export function isRealServer({ network }: DirectorView): boolean {
-  return network?.localServers?.some(address => !isOfLoopback(address)) === true
+  return network?.localServers?.some(address => !isLoopbackAddress(address)) === true
 }
 
 /** Returns the impact if this director has VIPs, and otherwise none. Clients do not notice the problems of a standby. */

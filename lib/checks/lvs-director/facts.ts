@@ -1,12 +1,12 @@
 import type { BondedLink } from '#parsers/host/interface.ts'
 import type { SyncRole } from '#parsers/host/sync-sockets.ts'
-import type { Candidate } from '#parsers/keepalived/candidate.ts'
+import type { ElectionSettings } from '#parsers/keepalived/candidate.ts'
 import type { GlobalModel, SyncDaemon } from '#parsers/keepalived/model.ts'
-import type { KeepalivedReading } from '#probe/host/keepalived.ts'
-import type { Manager } from '#probe/host/keepalived-manager.ts'
-import type { Launch } from '#probe/host/second-keepalived.ts'
+import type { KeepalivedSearchResult } from '#probe/host/keepalived.ts'
+import type { KeepalivedManager } from '#probe/host/keepalived-manager.ts'
+import type { KeepalivedLaunch } from '#probe/host/second-keepalived.ts'
 import type { Outcome } from '#probe/outcome.ts'
-import type { Losses } from '#shared/kernel/facts.ts'
+import type { KernelLosses } from '#shared/kernel/facts.ts'
 import type { RemoteFacts } from './from-outside/facts.ts'
 import type { IpvsFacts, SettingsFacts } from './ipvs/facts.ts'
 import type { LogFacts } from './log/facts.ts'
@@ -32,11 +32,11 @@ export interface LocalFacts {
   /** The path of keepalived.conf. */
   readonly config: string
   readonly expected: Outcome<ExpectedFacts>
-  readonly keepalived: Outcome<KeepalivedReading>
+  readonly keepalived: Outcome<KeepalivedSearchResult>
   /** Set with --no-keepalived, unless a keepalived runs. */
   readonly needsNoKeepalived?: true
   /** undefined for a plain keepalived.service. */
-  readonly manager?: Manager
+  readonly manager?: KeepalivedManager
   /** The file that keepalived runs with, if it is another one than `config`. */
   readonly otherConfig?: string
   /** The file that its service would load at the next boot, if it differs from that of the running keepalived. */
@@ -68,7 +68,7 @@ export interface LocalFacts {
   readonly stopped?: readonly StoppedProgram[]
   readonly stuck?: readonly StuckInstance[]
   /** What the counters of the kernel show since earlier runs. */
-  readonly losses?: Losses
+  readonly losses?: KernelLosses
   /** Hosts whose adverts an instance has rejected. Only if the log does not show whether it still does. */
   readonly senders?: readonly SenderFacts[]
   /** When systemd last reloaded keepalived, in milliseconds since the epoch; null for never. */
@@ -145,7 +145,7 @@ export interface ExpectedInstance {
   readonly usesVmacForAdverts?: true
   /** virtual_router_id */
   readonly routerId?: number
-  readonly candidate?: Candidate
+  readonly candidate?: ElectionSettings
 }
 
 export interface ExpectedGroup {
@@ -202,11 +202,11 @@ export interface InterfaceFacts {
 
 export interface SecondKeepalivedFacts {
   /** How the keepalived that the check examines was started. */
-  readonly own: Launch
+  readonly own: KeepalivedLaunch
   readonly others: readonly SecondKeepalived[]
 }
 
-export interface SecondKeepalived extends Launch {
+export interface SecondKeepalived extends KeepalivedLaunch {
   /** The VIPs, virtual servers and VRIDs that both manage; undefined if the check cannot know them. */
   readonly shared?: Outcome<readonly string[]>
 }

@@ -1,9 +1,9 @@
 import type { Deadline } from '@lvs/plugin'
 import { addressesOf } from '#core/address.ts'
 import { listDroppableScripts } from '#parsers/keepalived/vrrp/dropped-scripts.ts'
-import { unseenConfig } from '#parsers/log/complaints.ts'
+import { unavailableConfig } from '#parsers/log/complaints.ts'
 import type { LogLine } from '#parsers/log/event.ts'
-import { seenFrom } from '#probe/host/container.ts'
+import { withProcessRoot } from '#probe/host/container.ts'
 import { findKeepalived } from '#probe/host/keepalived.ts'
 import {
   findConfigAtBoot,
@@ -35,16 +35,16 @@ import { gatherSettings, gatherTable } from './ipvs/gather.ts'
 import type { LogFacts } from './log/facts.ts'
 import { describeLastRun, gatherLog, listSelfAddressed } from './log/gather.ts'
 import { addTrackedFiles } from './log/tracked-files.ts'
-import { type DirectorOptions, usual } from './options.ts'
+import { type DirectorOptions, directorDefaults } from './options.ts'
 import { selectPacketFilter, usesIpv6 } from './packet-filter/gather/packet-filter.ts'
-import type { Rejections } from './path/facts.ts'
+import type { MtuRejections } from './path/facts.ts'
 import { gatherPath } from './path/gather/path.ts'
 import { watchRejections } from './path/gather/rejections.ts'
 import { readArpIgnore, readVmacs } from './path/gather/settings.ts'
-import { findElsewhere, findStoppedPrograms, findStuck } from './roles/gather/log-errors.ts'
+import { findStoppedPrograms, findStuckInstances, pingVipsElsewhere } from './roles/gather/log-errors.ts'
 import { gatherOwnVips, gatherRoles } from './roles/gather/roles.ts'
-import { askSenders } from './roles/gather/senders.ts'
-import { addRunning, renameVmacs } from './running/gather.ts'
+import { probeAdvertSenders } from './roles/gather/senders.ts'
+import { addRunningFacts, renameVmacs } from './running/gather.ts'
 import { countServers } from './words.ts'
 
 /** The milliseconds that keepalived needs to end. */
@@ -75,14 +75,14 @@ function mayBeEnding({ expected, keepalived, ipvs }: LocalFacts): boolean {
 
 async function readLocal(
   options: DirectorOptions,
-  rejections: Promise<Rejections[]>,
+  rejections: Promise<MtuRejections[]>,
   probes: Probes,
   deadline: Deadline,
 ): Promise<LocalFacts> {
   const pidFile = options['pid-file']
   const given = { config: options.config, configId: options['config-id'], pidFile }
   const located = await locateConfig(given, probes)
-  const config = located.ok ? located.value.path : usual.config
+  const config = located.ok ? located.value.path : directorDefaults.config
   const isPrivileged: boolean = await mayReadPacketFilter(options.firewall, probes)
   const needsNoKeepalived: boolean = await lacksKeepalived(options['no-keepalived'], probes)
   const {
@@ -127,12 +127,12 @@ async function readLocal(
     interfaces: new Map(instances.map(each => [each.name, each.interface])),
     vips: new Map(instances.map(({ name, vips }) => [name, vips[0]?.address])),
     schedulers: read?.model.virtualServers.map(({ scheduler }) => scheduler),
-    config: judged ?? unseenConfig,
+    config: judged ?? unavailableConfig,
   }
   const lastRun = describeLastRun({ now, uptime, keepalived }, instances)
   const addFiles = async (found: Outcome<LogFacts>): Promise<Outcome<LogFacts>> =>
     found.ok && running !== undefined && (!running.contained || running.root !== undefined)
-      ? success(await addTrackedFiles(found.value, instances, seenFrom(running.root, probes)))
+      ? success(await addTrackedFiles(found.value, instances, withProcessRoot(running.root, probes)))
       : found
   const unit = manager === undefined ? 'keepalived.service' : manager.unit
   const rivals =
@@ -159,10 +159,10 @@ async function readLocal(
   const [elsewhere, senders, stopped, stuck] =
     canAsk && network.ok && log?.ok === true
       ? await Promise.all([
-          findElsewhere(known, network.value, log.value, probes, deadline),
-          askSenders(known, network.value, log.value, probes, deadline),
+          pingVipsElsewhere(known, network.value, log.value, probes, deadline),
+          probeAdvertSenders(known, network.value, log.value, probes, deadline),
           findStoppedPrograms(scripts, log.value.lasting ?? [], probes, deadline),
-          findStuck(instances, log.value, now, probes),
+          findStuckInstances(instances, log.value, now, probes),
         ])
       : []
   const { ipvs, table: found } = hasServers ? await gatherTable(table, known?.ipvsNamespace, probes) : {}
@@ -223,5 +223,5 @@ async function readLocal(
     losses: await findLosses(network.ok ? network.value.bonded : [], settings.conntrackMax, probes, deadline),
     reloaded,
   }
-  return addRunning(facts, table === undefined ? found : undefined, probes, deadline)
+  return addRunningFacts(facts, table === undefined ? found : undefined, probes, deadline)
 }

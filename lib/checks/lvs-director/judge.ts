@@ -2,13 +2,13 @@ import { group } from '@lvs/plugin'
 import { describeUnmatched } from '@lvs/plugin/runner'
 import { count, formatHint } from '@lvs/plugin/text'
 import { fitHints } from '#advice/fit-hints.ts'
-import { type About, withEffects } from '#core/finding.ts'
-import type { Part } from '#core/part.ts'
+import { type ProblemSubjects, withEffects } from '#core/finding.ts'
+import type { ClusterComponent } from '#core/part.ts'
 import type { Rules } from '#core/rule.ts'
 import type { Finding } from '#findings.ts'
-import type { Manager } from '#probe/host/keepalived-manager.ts'
+import type { KeepalivedManager } from '#probe/host/keepalived-manager.ts'
 import { valueIfOk } from '#probe/outcome.ts'
-import { dependencies, isNamed, linksOf } from '#shared/dependencies.ts'
+import { dependencies, isListedInExplains, linksOf } from '#shared/dependencies.ts'
 import { describeConfig, judgeConfig } from './daemon/judge/config.ts'
 import { judgeProcesses } from './daemon/judge/processes.ts'
 import { judgeSecondKeepalived } from './daemon/judge/second-keepalived.ts'
@@ -20,14 +20,14 @@ import { judgeKernelSettings } from './ipvs/judge/kernel-settings.ts'
 import { judgeSyncDaemon } from './ipvs/judge/sync-daemon.ts'
 import { judgeTable, trafficMetrics } from './ipvs/judge/table.ts'
 import { errorsMetric, judgeLog } from './log/judge/log.ts'
-import { type DirectorOptions, usual } from './options.ts'
+import { type DirectorOptions, directorDefaults } from './options.ts'
 import { judgePacketFilter } from './packet-filter/judge/packet-filter.ts'
 import { judgePath } from './path/judge/path.ts'
 import { judgeInstances, summarizeRoles, vipMetrics } from './roles/judge/instances.ts'
 import { judgeOtherMasters } from './roles/judge/other-masters.ts'
 import { describeScripts, judgeScripts } from './roles/judge/scripts.ts'
 import { directorRules } from './rules.ts'
-import { believeKernel } from './running/judge.ts'
+import { reconcileWithKernel } from './running/judge.ts'
 
 export function judgeDirector(facts: DirectorFacts, options: DirectorOptions): Finding {
   if (facts.remote !== undefined) return judgeRemote(facts.remote, options)
@@ -35,7 +35,7 @@ export function judgeDirector(facts: DirectorFacts, options: DirectorOptions): F
   return report('cannot-ask', 'the check has read nothing')
 }
 
-function findManager({ manager, log }: LocalFacts): Manager | undefined {
+function findManager({ manager, log }: LocalFacts): KeepalivedManager | undefined {
   const logNamespace = valueIfOk(log)?.namespace
   return logNamespace === undefined ? manager : { unit: 'keepalived.service', ...manager, logNamespace }
 }
@@ -55,7 +55,7 @@ function judgeLocal(facts: LocalFacts, options: DirectorOptions): Finding {
   const own = isWithoutModule(view)
     ? [...ipvs, ...processes, ...instances]
     : [...processes, ...instances, ...ipvs]
-  const reported = [...judgeSecondKeepalived(view), ...believeKernel(own, view)]
+  const reported = [...judgeSecondKeepalived(view), ...reconcileWithKernel(own, view)]
   const restated = options.state.map(({ rule }) => rule)
   const findings = joinEffects([...reported, ...judgeConfig(view), ...judgeLog(view, reported)], restated)
   const details = [...describeConfig(view), ...describeScripts(view), ...describeSettings(view)]
@@ -92,7 +92,8 @@ function summarize(view: DirectorView): string {
   const { keepalived, facts, options } = view
   const shown = summarizeRoles(view)
   // The file may be a mistake, and nobody has named it.
-  const file = options.config === undefined && facts.config !== usual.config ? ` with ${facts.config}` : ''
+  const file =
+    options.config === undefined && facts.config !== directorDefaults.config ? ` with ${facts.config}` : ''
   const place = keepalived?.contained ? ' in a container' : ''
   if (facts.needsNoKeepalived) shown.push('no keepalived')
   else if (facts.keepalived.ok)
@@ -137,13 +138,13 @@ function joinEffects(findings: readonly Finding[], apart: readonly string[]): re
 function doesExplain(cause: Finding, effect: Finding): boolean {
   const [own, other] = [cause, effect].map(({ rule = '', variant }) => linksOf(rules[rule], variant))
   if (own === undefined || other === undefined || !covers(cause.about, effect.about)) return false
-  if (isNamed(own, effect)) return true
+  if (isListedInExplains(own, effect)) return true
   if (other.shows === undefined || own.shows === other.shows) return false
   return listLocalParts(other.shows).some(part => own.breaks?.includes(part))
 }
 
 /** Returns a component, and those of this director that it certainly depends on. */
-function listLocalParts(part: Part): Part[] {
+function listLocalParts(part: ClusterComponent): ClusterComponent[] {
   const local = (dependencies[part] ?? []).filter(
     ({ at, isUncertain }) => at !== 'each real server' && !isUncertain,
   )
@@ -154,7 +155,7 @@ function listLocalParts(part: Part): Part[] {
  * True if the cause concerns all subjects of the effect.
  * Evidence must not hide a problem of other VIPs, services or real servers.
  */
-function covers(cause: About = {}, effect: About = {}): boolean {
+function covers(cause: ProblemSubjects = {}, effect: ProblemSubjects = {}): boolean {
   return (['instances', 'vips', 'services', 'realServers'] as const).every(
     key => cause[key] === undefined || new Set(effect[key]).isSubsetOf(new Set(cause[key])),
   )

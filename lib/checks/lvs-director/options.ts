@@ -3,10 +3,10 @@ import {
   file,
   flag,
   type Given,
-  type Idle,
-  type Kind,
+  type IneffectiveOptions,
   many,
   type Option,
+  type OptionValueType,
   percentRange,
   port,
   type Range,
@@ -33,7 +33,7 @@ export interface ExpectedRole {
   readonly role: 'MASTER' | 'BACKUP'
 }
 
-const expectedRole: Kind<ExpectedRole> = {
+const expectedRole: OptionValueType<ExpectedRole> = {
   placeholder: '[INSTANCE=]ROLE',
   expected: 'master, backup or INSTANCE=ROLE such as VI_1=master',
   example: 'VI_1=master',
@@ -48,13 +48,13 @@ const expectedRole: Kind<ExpectedRole> = {
   },
 }
 
-const logFile: Kind<string> = { ...file, example: '/var/log/keepalived.log' }
+const logFile: OptionValueType<string> = { ...file, example: '/var/log/keepalived.log' }
 const onDirector = 'On the director'
 const fromMonitor = 'From the monitoring host'
 const thresholds = 'Thresholds'
 
 /** Defaults that are not in the table of options: there, a default would count as given together with -H. */
-export const usual = {
+export const directorDefaults = {
   config: '/etc/keepalived/keepalived.conf',
   /** Seconds. */
   since: 900,
@@ -178,7 +178,7 @@ export function limitsOf(kind: keyof typeof usualLimits, options: DirectorOption
   }
 }
 
-export const directorIdle: readonly Idle<DirectorOptions>[] = [
+export const directorIdle: readonly IneffectiveOptions<DirectorOptions>[] = [
   { options: families, when: 'without -H', applies: ({ hostname }) => hostname === undefined },
   {
     options: ['errors-warning', 'errors-critical', 'transitions-warning', 'transitions-critical'],

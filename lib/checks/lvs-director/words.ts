@@ -1,8 +1,8 @@
 /** Formats names, sentences and `ip addr` commands for the findings of check_lvs_director. */
 
 import { joinWords, type Phrase, plural, quoteWord, say } from '@lvs/plugin/text'
-import { type Command, cutting, daemon, joinCommands, repeatFor } from '#core/action.ts'
-import { addressesOf, familyOf, fullLength } from '#core/address.ts'
+import { type Command, daemon, disruptiveStep, joinCommands, repeatFor } from '#core/action.ts'
+import { addressesOf, familyOf, hostPrefixLength } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { hostAt, listPhrases } from '#core/phrase.ts'
@@ -51,7 +51,7 @@ export function removalCommand(held: readonly HeldVip[]): Command {
   const command: string = repeatForVips(held, ({ interface: device }, vip) =>
     device === undefined ? `ip addr flush to ${vip}` : `ip addr del ${vip} dev ${quoteWord(device)}`,
   )
-  return cutting(command, `${plural(held.length, 'the VIP', 'the VIPs')} on this host`)
+  return disruptiveStep(command, `${plural(held.length, 'the VIP', 'the VIPs')} on this host`)
 }
 
 /**
@@ -71,7 +71,7 @@ export function repeatForVips<Vip extends Pick<ExpectedVip, 'address' | 'prefix'
   vips: readonly Vip[],
   write: (vip: Vip, word: string) => string,
 ): string {
-  const format = ({ address, prefix }: Vip) => `${address}/${prefix ?? fullLength(address)}`
+  const format = ({ address, prefix }: Vip) => `${address}/${prefix ?? hostPrefixLength(address)}`
   const alike = groupAlike(vips, each => write(each, ''))
   return joinCommands(alike.map(same => repeatFor(same.map(format), word => write(same[0], word))))
 }

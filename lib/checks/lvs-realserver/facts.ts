@@ -10,16 +10,16 @@ import type { Interface } from '#parsers/host/interface.ts'
 import type { Load } from '#parsers/host/load.ts'
 import type { LocalRoute } from '#parsers/host/local-route.ts'
 import type { DefaultRoute, TableRoute } from '#parsers/host/route.ts'
-import type { Flaw } from '#parsers/host/script/script-flaw.ts'
+import type { ScriptDefect } from '#parsers/host/script/script-flaw.ts'
 import type { Socket } from '#parsers/host/socket.ts'
 import type { NotifyScript } from '#parsers/keepalived/candidate.ts'
 import type { Method } from '#parsers/keepalived/model.ts'
-import type { Unit } from '#probe/host/idle-units.ts'
+import type { InactiveService } from '#probe/host/idle-units.ts'
 import type { ListeningProgram } from '#probe/host/listeners.ts'
 import type { OwnAddress } from '#probe/host/own-address.ts'
 import type { Failure, Outcome } from '#probe/outcome.ts'
-import type { Connected } from '#shared/connected-clients.ts'
-import type { Losses } from '#shared/kernel/facts.ts'
+import type { ClientConnections } from '#shared/connected-clients.ts'
+import type { KernelLosses } from '#shared/kernel/facts.ts'
 import type { FirewallFacts, UnreadRules } from '#shared/packet-filter/facts.ts'
 import type { TargetFacts } from '#vip-ping/facts.ts'
 import type { HttpAttempt, TcpAttempt } from '#vip-service/facts.ts'
@@ -34,7 +34,7 @@ export type RealServerFacts =
   | { readonly remote: RemoteFacts; readonly local?: undefined }
 
 /** One service that directors forward to this host. */
-export interface Target {
+export interface ForwardedService {
   readonly method: Method
   /** undefined: unknown, which is enough for NAT. */
   readonly vip: string | undefined
@@ -81,13 +81,13 @@ export interface ArpFilter {
 }
 
 /** Where packets for the service arrive: the VIP with DR and TUN, the address of the real server with NAT. */
-export function servedAddress({ method, vip, rip }: Target): string | undefined {
+export function servedAddress({ method, vip, rip }: ForwardedService): string | undefined {
   return method === 'NAT' ? rip : vip
 }
 
 /** What this real server should serve, according to the options or keepalived.conf. */
-export interface Expected {
-  readonly targets: readonly Target[]
+export interface RealServerExpectations {
+  readonly targets: readonly ForwardedService[]
   /** Where the default route of a real server behind NAT may lead: the VIPs of all VRRP instances. */
   readonly gateways: readonly string[]
   /** With NAT: a TCP port of each VIP. It may differ from the port of this host. */
@@ -115,7 +115,7 @@ export interface Expected {
 export interface LocalFacts {
   /** Where the VIPs and ports come from: `the options`, or the path of keepalived.conf. */
   readonly from: string
-  readonly expected: Outcome<Expected>
+  readonly expected: Outcome<RealServerExpectations>
   /** The interfaces that matter: they have a VIP or the real server's address, lead to the directors, or are tunnels. */
   readonly interfaces: Outcome<readonly Interface[]>
   /** Names of the interfaces that lead to the directors, by VIP. */
@@ -142,7 +142,7 @@ export interface LocalFacts {
   readonly waysBack?: { readonly 4?: ReturnPath; readonly 6?: ReturnPath }
   readonly path?: PathFacts
   /** What the counters of the kernel show since earlier runs. */
-  readonly losses?: Losses
+  readonly losses?: KernelLosses
   readonly load: Outcome<Load>
   readonly firewall: FirewallFacts
   /** Addresses of directors, as far as this host knows them: their health checks must pass. */
@@ -150,9 +150,9 @@ export interface LocalFacts {
   /** The hosts that have recently used each address of this host, if they are few. */
   readonly clients?: Readonly<Record<string, readonly string[]>>
   /** The result of a test connection to each endpoint to which the firewall redirects clients, such as `192.0.2.30:8080`. */
-  readonly redirects?: Readonly<Record<string, PortAnswer>>
+  readonly redirects?: Readonly<Record<string, PortProbeResult>>
   /** New client connections that work. Collected only if a setting seems to block clients. */
-  readonly connected?: readonly Connected[]
+  readonly connected?: readonly ClientConnections[]
   /** The IPVS table of this host, if it is a director too. */
   readonly director?: OwnTableFacts
   /** With --vip-script. */
@@ -196,16 +196,16 @@ export interface SocketFacts {
   /** The sockets on expected ports. `waiting` counts connections that waited during `waitingSeconds`. */
   readonly sockets: readonly Socket[]
   /** The results of test connections from this host, for TCP ports without a visible socket. A key looks like `192.0.2.10:80`. */
-  readonly asked: Readonly<Record<string, PortAnswer>>
+  readonly asked: Readonly<Record<string, PortProbeResult>>
   /** The programs that listen on a port that has a problem. */
   readonly programs?: readonly ListeningProgram[]
   /** Services of systemd that may explain a port without a socket. */
-  readonly units?: readonly Unit[]
+  readonly units?: readonly InactiveService[]
   /** On a director: the proxies that cannot open such a port. */
   readonly absentVips?: readonly AbsentVips[]
 }
 
-export type PortAnswer = 'answers' | 'refuses' | 'no answer'
+export type PortProbeResult = 'answers' | 'refuses' | 'no answer'
 
 /** The IPVS table of a real server that is also a director. */
 export interface OwnTableFacts {
@@ -221,13 +221,13 @@ export interface OwnTableFacts {
   readonly lacksBackupDaemon?: true
   /** This host is the active director of some virtual server. */
   readonly isActive?: true
-  readonly loop?: Loop
+  readonly loop?: ForwardingLoop
   /** Missing VIPs whose active director is not a real server in the table of this host. */
   readonly unlisted?: readonly string[]
 }
 
 /** A forwarding loop: requests for a VIP that a standby has forwarded, and that have got no response. */
-export interface Loop {
+export interface ForwardingLoop {
   readonly vips: readonly string[]
   /** The director that receives the requests and sends them back. */
   readonly director: string
@@ -252,7 +252,7 @@ export function interfacesOf({ interfaces }: Pick<LocalFacts, 'interfaces'>): re
 /** The script that adds the VIPs to a real server. The facts contain nothing of its text. */
 export interface ScriptFacts {
   readonly path: string
-  readonly script: Outcome<{ readonly flaw?: Flaw | undefined }>
+  readonly script: Outcome<{ readonly flaw?: ScriptDefect | undefined }>
   /** With --backup. */
   readonly backups?: Backups | undefined
 }

@@ -16,7 +16,7 @@ import { gatherArpFilter, readArpSettings } from './arp/gather.ts'
 import { listExpected } from './expected/gather.ts'
 import type { LocalFacts, RealServerFacts } from './facts.ts'
 import { gatherGateways } from './gateway/gather.ts'
-import { findFacing } from './interfaces/director-links.ts'
+import { findDirectorFacingLinks } from './interfaces/director-links.ts'
 import { trimInterfaces } from './interfaces/gather.ts'
 import { readLoad } from './load/gather.ts'
 import type { RealServerOptions } from './options.ts'
@@ -30,7 +30,7 @@ import { readLocalRoutes } from './vips/gather.ts'
 import { listVips } from './vips/vip-state.ts'
 
 /** True for the commands whose output is shared, because both the firewall part and the path part of the check need it. */
-export function isAskedTwice(line: string): boolean {
+export function isSharedCommand(line: string): boolean {
   return ['tc qdisc show', 'ss -Hton state syn-recv', 'ip tcp_metrics show'].includes(line)
 }
 
@@ -41,14 +41,18 @@ export async function gatherRealServer(
 ): Promise<RealServerFacts> {
   if (options['local-service'].length > 0) {
     const { gatherOnDirector } = await import('./on-director/gather.ts')
-    const facts: LocalFacts = await gatherOnDirector(options, shareCommands(probes, isAskedTwice), deadline)
+    const facts: LocalFacts = await gatherOnDirector(
+      options,
+      shareCommands(probes, isSharedCommand),
+      deadline,
+    )
     return { local: await addConnected(facts, probes, deadline) }
   }
   if (options.hostname !== undefined) {
     const { gatherRemote } = await import('./from-outside/gather.ts')
     return { remote: await gatherRemote(options, probes, deadline) }
   }
-  const facts: LocalFacts = await gatherLocal(options, shareCommands(probes, isAskedTwice), deadline)
+  const facts: LocalFacts = await gatherLocal(options, shareCommands(probes, isSharedCommand), deadline)
   const local: LocalFacts = await addConnected(facts, probes, deadline)
   if (options['vip-script'] === undefined) return { local }
   const { gatherScript } = await import('./vip-script/gather.ts')
@@ -77,7 +81,7 @@ async function gatherLocal(
   const facing = Object.fromEntries(
     vips.map(vip => [
       vip,
-      options.interface.length > 0 ? options.interface : findFacing(vip, ripsOf(vip), all),
+      options.interface.length > 0 ? options.interface : findDirectorFacingLinks(vip, ripsOf(vip), all),
     ]),
   )
   const [routes, arp] = await Promise.all([

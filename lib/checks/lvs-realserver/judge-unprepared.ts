@@ -2,7 +2,7 @@ import { plural, say } from '@lvs/plugin/text'
 import { quietArp } from '#advice/kernel.ts'
 import { commandToSet, keepSysctls, keepVips } from '#advice/lasting.ts'
 import { fix, joinCommands } from '#core/action.ts'
-import { familyOf, fullLength } from '#core/address.ts'
+import { familyOf, hostPrefixLength } from '#core/address.ts'
 import { thisHost } from '#core/phrase.ts'
 import { namePorts, type ServicePort } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
@@ -24,7 +24,7 @@ function reportMissingVips(vips: readonly string[]): Finding {
   const settings = vips.some(vip => familyOf(vip) === 4) ? quietArp : []
   const commands: string[] = [
     ...(settings.length === 0 ? [] : [commandToSet(settings)]),
-    ...vips.map(vip => `ip address add ${vip}/${fullLength(vip)} dev lo`),
+    ...vips.map(vip => `ip address add ${vip}/${hostPrefixLength(vip)} dev lo`),
   ]
   const text = say`${nameVips(vips)} ${plural(vips.length, 'is', 'are')} missing from ${thisHost}`
   const actions = [keepVips(keepSysctls(fix('Add the VIP', joinCommands(commands)), settings))]

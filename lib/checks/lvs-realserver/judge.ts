@@ -8,18 +8,23 @@ import { count, formatPhrase, joinPhrases, joinWords, type Phrase, say, withVerb
 import { addressesOf, familyOf } from '#core/address.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { groupAlike } from '#core/group-alike.ts'
-import { type CheckedVip, maxChecked, type Observed } from '#core/observed.ts'
+import { type CheckedVip, maxChecked, type ObservedFacts } from '#core/observed.ts'
 import { listPorts, namePorts } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
 import { valueIfOk } from '#probe/outcome.ts'
 import { judgeLosses } from '#shared/kernel/judge.ts'
 import { isFullyRead } from '#shared/packet-filter/facts.ts'
 import { describePacketFilter } from '#shared/packet-filter/words.ts'
-import { isAwaited, isBalancedHere, judgeDirectorLoop, spareClients } from './also-director/judge.ts'
-import { listUnfiltered } from './arp/exposure.ts'
+import {
+  clearImpactOnStandby,
+  isBalancedHere,
+  isNeededOnlyAsMaster,
+  judgeDirectorLoop,
+} from './also-director/judge.ts'
+import { listUnfilteredExposures } from './arp/exposure.ts'
 import { judgeArp } from './arp/judge.ts'
 import { reportLimits, reportNoEntry, reportStandby, reportUnreadable } from './expected/judge.ts'
-import type { LocalFacts, RealServerFacts, Target } from './facts.ts'
+import type { ForwardedService, LocalFacts, RealServerFacts } from './facts.ts'
 import { judgeRemote } from './from-outside/judge.ts'
 import { type GatewayVerdict, judgeGateways } from './gateway/judge.ts'
 import { isLoopbackDown, judgeInterfaces, judgeUnreadableAddresses } from './interfaces/judge.ts'
@@ -36,7 +41,7 @@ import {
   judgeQueues,
   judgeUnreadableSockets,
 } from './service/judge.ts'
-import { findListening, type Listening } from './service/listening.ts'
+import { findListening, type ServicePortState } from './service/listening.ts'
 import { adviseOnTunnels, judgeTunnels } from './tunnel/judge.ts'
 import { judgeScript } from './vip-script/judge.ts'
 import { judgeMissingVips, judgeNetmasks } from './vips/judge.ts'
@@ -71,7 +76,7 @@ function judgeLocal(facts: LocalFacts, options: RealServerOptions): Finding {
   const possible = vips.filter(
     ({ address }) => !(familyOf(address) === 6 && isWithoutLo) && path?.ipv6?.vips.includes(address) !== true,
   )
-  const awaited = vips.filter(vip => isAwaited(vip, facts))
+  const awaited = vips.filter(vip => isNeededOnlyAsMaster(vip, facts))
   const isNeeded = (vip: Vip): boolean => !awaited.includes(vip)
   const inUse = vips.filter(vip => isInUse(vip) || !isNeeded(vip)).map(({ address }) => address)
   // Where the VIP is missing, that is the problem.
@@ -89,7 +94,7 @@ function judgeLocal(facts: LocalFacts, options: RealServerOptions): Finding {
     ...judgeInterfaces(targets, vips, facts),
     ...judgeMissingVips(possible.filter(isNeeded), ports, facts),
     ...way.arriving,
-    ...closed.map(each => spareClients(each, awaited)),
+    ...closed.map(each => clearImpactOnStandby(each, awaited)),
     ...serving,
     // Without file descriptors the service cannot accept connections: that is one problem.
     ...(sockets === undefined || serving.length > 0 ? [] : judgeQueues(targets, sockets, path?.rises)),
@@ -123,12 +128,12 @@ function judgeLocal(facts: LocalFacts, options: RealServerOptions): Finding {
 }
 
 /** The input of `summarize`: the facts, and what the judges have concluded from them. */
-interface Judged {
+interface SummaryInput {
   readonly facts: LocalFacts
-  readonly targets: readonly Target[]
+  readonly targets: readonly ForwardedService[]
   /** The VIPs that belong on this host. */
   readonly vips: readonly Vip[]
-  readonly ports: readonly Listening[]
+  readonly ports: readonly ServicePortState[]
   readonly load: readonly Metric[]
   /** True if a route leads to a VIP of the directors; undefined without NAT. */
   readonly usesGatewayVip?: boolean | undefined
@@ -139,7 +144,7 @@ interface Judged {
   readonly passed: readonly Finding[]
 }
 
-function summarize(judged: Judged): Finding {
+function summarize(judged: SummaryInput): Finding {
   const { facts, targets, vips, ports, load, usesGatewayVip, notes, problems, passed } = judged
   const hasRoutes = vips.every(({ route }) => route !== 'unknown')
   const sockets = valueIfOk(facts.sockets)
@@ -157,7 +162,7 @@ function summarize(judged: Judged): Finding {
     ...(usesGatewayVip === undefined ? [] : [countMetric('gateway_is_vip', Number(usesGatewayVip))]),
     ...passed.flatMap(metricsOf),
   ]
-  const observed: Observed = {
+  const observed: ObservedFacts = {
     listens: services > 0 && sockets !== undefined ? open > 0 : undefined,
     vips: { needed: vips.length, bound: hasRoutes ? active : undefined, elsewhere: notOnLo },
     usesGatewayVip,
@@ -198,7 +203,7 @@ function listDefaultGateways({ defaultRoutes }: LocalFacts): string[] | undefine
   )
 }
 
-function listChecked(targets: readonly Target[]): CheckedVip[] {
+function listChecked(targets: readonly ForwardedService[]): CheckedVip[] {
   const groups = groupAlike(targets, ({ method, vip }) => (method === 'NAT' ? method : `${method} ${vip}`))
   return groups.slice(0, maxChecked).map(same => {
     const [{ method, vip }] = same
@@ -207,7 +212,7 @@ function listChecked(targets: readonly Target[]): CheckedVip[] {
   })
 }
 
-function describeVip(vip: Vip, ports: readonly Listening[]): string {
+function describeVip(vip: Vip, ports: readonly ServicePortState[]): string {
   const methods = [...new Set(vip.targets.map(({ method }) => method))].join(' and ')
   const own = ports
     .filter(({ target }) => target.method !== 'NAT' && vip.targets.includes(target))
@@ -231,7 +236,7 @@ function describeQuiet(vips: readonly Vip[], facts: LocalFacts): string[] {
   const names = [...new Set(vips.flatMap(({ address }) => facts.facing[address] ?? []))]
   // An active director does answer.
   if (names.length === 0 || facts.director !== undefined) return []
-  if (vips.some(vip => listUnfiltered(vip, facts).length > 0)) return []
+  if (vips.some(vip => listUnfilteredExposures(vip, facts).length > 0)) return []
   const protocols = new Set(vips.map(({ address }) => (familyOf(address) === 4 ? 'ARP' : 'NDP')))
   return [`no ${[...protocols].toSorted().join(' or ')} answers on ${joinWords(names)}`]
 }

@@ -3,10 +3,10 @@ import {
   file,
   flag,
   type Given,
-  type Idle,
+  type IneffectiveOptions,
   integer,
-  type Kind,
   many,
+  type OptionValueType,
   parseRange,
   type Range,
   single,
@@ -27,7 +27,7 @@ import { path, statusTexts } from '#vip-service/option-types.ts'
 const protocols: Readonly<Record<string, Protocol>> = { tcp: 'TCP', udp: 'UDP', sctp: 'SCTP' }
 
 /** The option value for a port with an optional protocol: `80`, `53/udp`, `9899/sctp`. */
-export const servicePort: Kind<ServicePort> = {
+export const servicePort: OptionValueType<ServicePort> = {
   placeholder: 'PORT[/PROTOCOL]',
   expected: 'a port from 1 to 65535 such as 80 (TCP), 53/udp or 9899/sctp',
   example: '80',
@@ -40,7 +40,7 @@ export const servicePort: Kind<ServicePort> = {
 }
 
 /** The option value for a VIP with a port: `192.0.2.10:80`, `[2001:db8::10]:443`, `192.0.2.10:53/udp`. */
-const vipWithPort: Kind<ServicePort & { readonly vip: string }> = {
+const vipWithPort: OptionValueType<ServicePort & { readonly vip: string }> = {
   placeholder: 'VIP:PORT',
   expected: 'an address with a port such as 192.0.2.10:80, [2001:db8::10]:443 or 192.0.2.10:53/udp',
   example: '192.0.2.10:80',
@@ -57,7 +57,7 @@ const vipWithPort: Kind<ServicePort & { readonly vip: string }> = {
 type LoadRanges = readonly [Range, Range, Range]
 
 /** One range for all three averages, or three ranges as in check_load. */
-export const loadRanges: Kind<LoadRanges> = {
+export const loadRanges: OptionValueType<LoadRanges> = {
   placeholder: 'RANGE[,RANGE,RANGE]',
   expected: 'a range such as 1.5, or three ranges for 1, 5 and 15 minutes such as 2,1.5,1',
   example: '2,1.5,1',
@@ -196,7 +196,7 @@ export const realServerOptions = {
 export type RealServerOptions = Given<typeof realServerOptions>
 
 /** The options that have no effect in some combinations, with the condition for each. */
-export const realServerIdle: readonly Idle<RealServerOptions>[] = [
+export const realServerIdle: readonly IneffectiveOptions<RealServerOptions>[] = [
   { options: ['packets'], when: 'without -H', applies: ({ hostname }) => hostname === undefined },
   { options: ['no-verify'], when: 'without -S', applies: ({ ssl }) => !ssl },
   {

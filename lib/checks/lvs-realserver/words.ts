@@ -1,10 +1,10 @@
 /** Helpers for the findings of check_lvs_realserver: texts, commands, and the affected VIPs and services. */
 
 import { joinWords, plural, quoteWord } from '@lvs/plugin/text'
-import type { About } from '#core/finding.ts'
+import type { ProblemSubjects } from '#core/finding.ts'
 import type { Impact } from '#core/rule.ts'
 import { keyOfService } from '#core/service.ts'
-import type { Target } from './facts.ts'
+import type { ForwardedService } from './facts.ts'
 
 /** `VIP 192.0.2.10`, `VIPs 192.0.2.10 and 192.0.2.11`. */
 export function nameVips(vips: readonly string[]): string {
@@ -15,7 +15,7 @@ export function nameVips(vips: readonly string[]): string {
  * Returns the command that deletes an address and adds it again.
  * Only when an address is added does the kernel look for duplicates and create its local route.
  */
-export function addAgain(address: string, prefix: number, link: string): string {
+export function commandToReaddAddress(address: string, prefix: number, link: string): string {
   const place = `${address}/${prefix} dev ${quoteWord(link)}`
   return `ip address del ${place} && ip address add ${place}`
 }
@@ -24,7 +24,7 @@ export function addAgain(address: string, prefix: number, link: string): string 
  * Returns the VIPs and services of these targets.
  * A list is missing if the check cannot know it: behind NAT the port of the VIP may differ, and --vip names only some VIPs.
  */
-export function aboutTargets(targets: readonly Target[]): About {
+export function aboutTargets(targets: readonly ForwardedService[]): ProblemSubjects {
   const vips = targets.map(({ method, vip, rip }) =>
     method === 'NAT' && rip === undefined ? undefined : vip,
   )

@@ -5,14 +5,14 @@
 
 import { quoteWord } from '@lvs/plugin/text'
 import { fix, type Hint } from '#core/action.ts'
-import { isOpenToAll } from './files/closed-files.ts'
+import { isWorldReadable } from './files/closed-files.ts'
 import { type Failure, failure } from './outcome.ts'
 import type { Probes } from './probes.ts'
 
 /** Why the privileged helper withholds a source. `fault` is set if root can fix that by making a file its own. */
-export type Distrust = Failure & { readonly fault?: Failure }
+export type UntrustedSourceFailure = Failure & { readonly fault?: Failure }
 
-export function refuseSight(reason: string, hint?: Hint): Failure {
+export function denyPrivilegedAccess(reason: string, hint?: Hint): Failure {
   return failure('denied', `the privileged helper is not used, because ${reason}`, hint)
 }
 
@@ -27,30 +27,35 @@ export function explainChangeable(path: string): Failure {
  * In the privileged helper, returns a failure unless only root can change the path.
  * Call it after reading a file or directory that names other sources.
  */
-export async function findDistrust(path: string, probes: Probes): Promise<Distrust | undefined> {
+export async function checkPathTrust(
+  path: string,
+  probes: Probes,
+): Promise<UntrustedSourceFailure | undefined> {
   if (probes.door === undefined) return undefined
   // describeFile() removes `..` before it follows links, and so would describe another file.
   const about = path.split('/').includes('..') ? undefined : await probes.describeFile(path)
-  if (!about?.ok) return refuseSight(`the owner of ${path} is unknown`)
+  if (!about?.ok) return denyPrivilegedAccess(`the owner of ${path} is unknown`)
   const [changeable] = about.value.changeable
   if (changeable === undefined) return undefined
   const fault: Failure = explainChangeable(changeable.path)
-  return { ...refuseSight(fault.text, fault.hint), fault }
+  return { ...denyPrivilegedAccess(fault.text, fault.hint), fault }
 }
 
 /**
  * Restricts the probes of the privileged helper if `distrust` is set.
  * They then read only what every user can read, and run only journalctl and systemctl.
  */
-export function limitSight(probes: Probes, distrust: Failure | undefined): Probes {
+export function restrictProbes(probes: Probes, distrust: Failure | undefined): Probes {
   if (probes.door === undefined || distrust === undefined) return probes
   return {
     ...probes,
-    readFile: async (path, ...rest) => (isOpenToAll(path) ? probes.readFile(path, ...rest) : distrust),
+    readFile: async (path, ...rest) => (isWorldReadable(path) ? probes.readFile(path, ...rest) : distrust),
     readFileStart: async (path, ...rest) =>
-      isOpenToAll(path) ? probes.readFileStart(path, ...rest) : distrust,
-    readFileEnd: async (path, ...rest) => (isOpenToAll(path) ? probes.readFileEnd(path, ...rest) : distrust),
-    listFolder: async (path, ...rest) => (isOpenToAll(path) ? probes.listFolder(path, ...rest) : distrust),
+      isWorldReadable(path) ? probes.readFileStart(path, ...rest) : distrust,
+    readFileEnd: async (path, ...rest) =>
+      isWorldReadable(path) ? probes.readFileEnd(path, ...rest) : distrust,
+    listFolder: async (path, ...rest) =>
+      isWorldReadable(path) ? probes.listFolder(path, ...rest) : distrust,
     statistics: async (place, ...rest) =>
       place.address.startsWith('/') ? distrust : probes.statistics(place, ...rest),
     command: async (program, ...rest) =>

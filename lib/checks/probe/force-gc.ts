@@ -46,6 +46,6 @@ function exposeCollector(): NodeJS.GCFunction {
 }
 
 /** Frees a buffer that a socket has read. Buffers that had to wait would otherwise stay until a full collection. */
-export function release({ buffer, length }: Buffer): void {
+export function releaseBuffer({ buffer, length }: Buffer): void {
   if (length > 4096 && buffer instanceof ArrayBuffer && length === buffer.byteLength) buffer.transfer(0)
 }

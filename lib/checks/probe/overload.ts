@@ -18,24 +18,24 @@ import type { CommandResult } from './programs/command.ts'
 const fairMs = { least: 2_000, most: 5_000 }
 
 /** How the overload of this host has affected one probe. `lost` is in milliseconds. */
-interface Times {
+interface OverloadTiming {
   readonly lost: number
   /** True if the server had too little time. */
   readonly isShort: boolean
 }
 
-interface Doubts<T> {
+interface OverloadRule<T> {
   /** Set if the probe runs a program, which this host may have starved while the check was waiting for it. */
   readonly isProgram?: true
   /** True if a lack of time can explain this result. */
-  isDoubtful(answer: T, times: Times): boolean
+  isDoubtful(answer: T, times: OverloadTiming): boolean
 }
 
-export const doubts: {
-  readonly tcp: Doubts<TcpReply>
-  readonly http: Doubts<HttpReply>
-  readonly ping: Doubts<PingReply>
-  readonly transport: Doubts<CommandResult>
+export const overloadRules: {
+  readonly tcp: OverloadRule<TcpReply>
+  readonly http: OverloadRule<HttpReply>
+  readonly ping: OverloadRule<PingReply>
+  readonly transport: OverloadRule<CommandResult>
 } = {
   tcp: { isDoubtful: ({ ended }, { isShort }) => ended === 'silent' && isShort },
   http: { isDoubtful: ({ status }, { lost }) => status === 408 && lost >= starvedMs },
@@ -56,10 +56,10 @@ export const doubts: {
  * time is subtracted from the response time.
  * A refusal, a wrong response, and a silence that has lasted long enough stay as they are.
  */
-export async function askFairly<T extends object>(
+export async function probeWithOverloadCheck<T extends object>(
   deadline: Deadline,
   ask: () => Promise<Outcome<T>>,
-  { isProgram, isDoubtful }: Partial<Doubts<T>> = {},
+  { isProgram, isDoubtful }: Partial<OverloadRule<T>> = {},
 ): Promise<Outcome<T>> {
   const [began, lostBefore] = [deadline.elapsed(), readLostTime()]
   const outcome: Outcome<T> = await ask()

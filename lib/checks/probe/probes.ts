@@ -1,22 +1,22 @@
 import type { Deadline, Gap } from '@lvs/plugin'
 import type { ConfigFiles } from '#parsers/keepalived/sources.ts'
-import type { KeptConfigs } from './files/config-files.ts'
-import type { Owner } from './files/copied-include.ts'
-import type { Space } from './files/disk-space.ts'
+import type { ConfigFilesCache } from './files/config-files.ts'
+import type { ConfigFileOrigin } from './files/copied-include.ts'
+import type { DiskSpace } from './files/disk-space.ts'
 import type { FileEnd } from './files/file-end.ts'
 import type { FileFacts } from './files/file-facts.ts'
 import type { Store } from './files/store.ts'
-import type { FirewallReading } from './host/firewall-reading.ts'
+import type { FirewallSnapshot } from './host/firewall-reading.ts'
 import type { HttpReply } from './http/http.ts'
 import type { HttpRequest } from './http/request.ts'
 import type { PingReply, PingRequest } from './net/ping.ts'
-import type { Statistics } from './net/statistics.ts'
+import type { HaproxyStatsEndpoint } from './net/statistics.ts'
 import type { TcpReply, TcpRequest } from './net/tcp.ts'
 import type { UdpRequest } from './net/udp.ts'
-import type { ExchangeReply, ExchangeRequest } from './net/udp-exchange.ts'
+import type { UdpExchangeReply, UdpExchangeRequest } from './net/udp-exchange.ts'
 import type { Failure, Outcome } from './outcome.ts'
 import type { CommandOutcome } from './programs/command.ts'
-import type { Reader } from './programs/keepalived-version.ts'
+import type { KeepalivedVersionSource } from './programs/keepalived-version.ts'
 import type { ThisHost } from './this-host.ts'
 
 /** All I/O that a check can do: network requests, commands and files. Tests replace it. */
@@ -28,7 +28,7 @@ export interface Probes {
   /** Sends one UDP datagram as a health check does, and returns the first response. */
   udp(request: UdpRequest, deadline: Deadline): Promise<Outcome<Buffer>>
   /** Repeats a UDP datagram as a client does, and also sees responses from other addresses. */
-  udpExchange(request: ExchangeRequest, deadline: Deadline): Promise<Outcome<ExchangeReply>>
+  udpExchange(request: UdpExchangeRequest, deadline: Deadline): Promise<Outcome<UdpExchangeReply>>
   /** The addresses of a name, from the resolver of this host. */
   resolve(host: string, family: 4 | 6 | undefined, deadline: Deadline): Promise<Outcome<string[]>>
   /** Sends one HTTP request on a new connection. */
@@ -55,20 +55,20 @@ export interface Probes {
     path: string,
     configId: string | undefined,
     deadline: Deadline,
-    reader?: Reader,
-    owner?: Owner,
-    kept?: KeptConfigs,
+    reader?: KeepalivedVersionSource,
+    owner?: ConfigFileOrigin,
+    kept?: ConfigFilesCache,
   ): Promise<Outcome<ConfigFiles>>
   /** All sysctls of the network, with those of these interfaces. Half of them only matter with IPv6. */
   readSysctls?(links: readonly string[], usesIpv6: boolean): Promise<ReadonlyMap<string, string>>
   /** Type, permissions and age of a file. */
   describeFile(path: string): Promise<Outcome<FileFacts>>
   /** The free space of the file system of a file or directory. */
-  describeSpace(path: string): Promise<Outcome<Space>>
+  describeSpace(path: string): Promise<Outcome<DiskSpace>>
   /** Whether a program reads from a local socket such as /dev/log. Sends nothing. */
   hasReader(path: string, deadline: Deadline): Promise<Outcome<boolean>>
   /** The statistics of HAProxy on this host, as CSV. */
-  statistics(place: Statistics, deadline: Deadline): Promise<Outcome<string>>
+  statistics(place: HaproxyStatsEndpoint, deadline: Deadline): Promise<Outcome<string>>
   /** Tests a regular expression, with a time limit of `ms` milliseconds. */
   match(pattern: RegExp, text: string, ms: number): Promise<Outcome<boolean>>
   /** The state directory. Use it through `openStored`. */
@@ -119,5 +119,5 @@ export interface Probes {
    * Records the firewall rules that a check has read.
    * An agent adds this for its settings, because the facts of a check only have some of the rules.
    */
-  noteFirewall?(reading: Outcome<FirewallReading>): void
+  noteFirewall?(reading: Outcome<FirewallSnapshot>): void
 }

@@ -1,11 +1,11 @@
 /** Lets checks that run together share the output of commands and the parsed keepalived.conf, so that each is read only once. */
 
 import type { Deadline } from '@lvs/plugin'
-import type { KeptConfigs } from './files/config-files.ts'
+import type { ConfigFilesCache } from './files/config-files.ts'
 import type { Probes } from './probes.ts'
 
 /** Programs that only read the state of this host. */
-const reading = ['ip', 'ss', 'tc', 'nft', 'netstat', 'iptables-save', 'ip6tables-save']
+const readOnlyPrograms = ['ip', 'ss', 'tc', 'nft', 'netstat', 'iptables-save', 'ip6tables-save']
 
 /**
  * Matches the commands that list the firewall rules.
@@ -61,7 +61,7 @@ export function shareCommands(probes: Probes, isKept: (line: string) => boolean)
   const [once, whileRunning] = [makeShare(Number.POSITIVE_INFINITY), makeShare(0)]
   return throughShare(probes, words => {
     if (isKept(words.join(' '))) return once
-    return reading.includes(words[0] ?? '') ? whileRunning : undefined
+    return readOnlyPrograms.includes(words[0] ?? '') ? whileRunning : undefined
   })
 }
 
@@ -70,7 +70,7 @@ export function shareCommands(probes: Probes, isKept: (line: string) => boolean)
  * keepalived.conf is only read and parsed again if it has changed.
  */
 export function shareSources(probes: Probes, deadline: Deadline): Probes {
-  const configs: KeptConfigs = new Map()
+  const configs: ConfigFilesCache = new Map()
   return {
     ...shareCommands(probes, line => filterCommand.test(line)),
     share: makeShare(momentMs, () => deadline.elapsed()),

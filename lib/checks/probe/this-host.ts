@@ -1,20 +1,20 @@
 import { existsSync } from 'node:fs'
 import { sshVariable } from '#core/ssh-call.ts'
-import { type Family, families, systems } from '#core/systems.ts'
+import { type DistributionFamily, families, systems } from '#core/systems.ts'
 import { parseFamily } from '#parsers/host/os-release.ts'
 import { readSystemFile } from './attempt.ts'
 
 /** What a hint must know about the host that runs the check. */
 export interface ThisHost {
   /** undefined for a distribution of another family. */
-  readonly family: Family | undefined
+  readonly family: DistributionFamily | undefined
   /** The user that runs the checks for the monitoring system. */
   readonly user: string
 }
 
 /** Returns the distribution and the agent's user of this host. It reads files, so call it only when a hint needs it. */
 export function describeThisHost(): ThisHost {
-  const family: Family | undefined = findFamily()
+  const family: DistributionFamily | undefined = findFamily()
   return { family, user: findAgentUser() ?? systems[family ?? 'debian'].nrpe.user }
 }
 
@@ -23,7 +23,7 @@ export function describeThisHost(): ThisHost {
  * Some relatives of Red Hat do not name it in os-release, but they have its installer.
  * `root` is the root directory of the host, without the last slash.
  */
-export function findFamily(root = ''): Family | undefined {
+export function findFamily(root = ''): DistributionFamily | undefined {
   return (
     parseFamily(
       readSystemFile(`${root}/etc/os-release`) ?? readSystemFile(`${root}/usr/lib/os-release`) ?? '',

@@ -2,7 +2,7 @@
  * A semaphore that limits how many tasks run at once.
  * The others wait in the order in which they came, but the urgent ones first.
  */
-export class Turns {
+export class Semaphore {
   running = 0
   readonly most: number
   readonly #urgent = new Set<() => void>()

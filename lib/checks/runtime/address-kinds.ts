@@ -1,6 +1,6 @@
 /** The kinds of options that name hosts, addresses and interfaces. */
 
-import type { Kind } from '@lvs/plugin'
+import type { OptionValueType } from '@lvs/plugin'
 import { parseAddress } from '#core/address.ts'
 import {
   type Endpoint,
@@ -12,7 +12,7 @@ import {
 } from '#core/endpoint.ts'
 
 /** Suggests what to write if an option got a URL, a login, a list, or an address with its prefix length instead of a host. */
-export function adviseHost(text: string, parse: Kind<unknown>['parse']): string | undefined {
+export function adviseHost(text: string, parse: OptionValueType<unknown>['parse']): string | undefined {
   if (/^[./]|\.conf$/.test(text)) return 'use --config for a file'
   const { host = '', port } = guessHost(text) ?? {}
   const found: string | undefined = [formatEndpoint(host, port), host].find(each => parse(each) !== undefined)
@@ -20,7 +20,7 @@ export function adviseHost(text: string, parse: Kind<unknown>['parse']): string 
   return /[,;\s]\S/.test(text.trim()) ? 'use one check for each host' : `use ${found}`
 }
 
-export const host: Kind<string> = {
+export const host: OptionValueType<string> = {
   placeholder: 'HOST',
   expected: 'a host name or an address such as www.example.com, 192.0.2.10 or 2001:db8::10',
   example: '192.0.2.10',
@@ -33,7 +33,7 @@ function parsePlainAddress(text: string): string | undefined {
 }
 
 /** An address without a zone, in its canonical form. A host name is not accepted, because its address may change. */
-export const address: Kind<string> = {
+export const address: OptionValueType<string> = {
   placeholder: 'ADDRESS',
   expected: 'an address such as 192.0.2.10 or 2001:db8::10',
   example: '192.0.2.10',
@@ -42,7 +42,7 @@ export const address: Kind<string> = {
 }
 
 /** The name of an interface. It must not look like an option to the programs that get it. */
-export const interfaceName: Kind<string> = {
+export const interfaceName: OptionValueType<string> = {
   placeholder: 'INTERFACE',
   expected: 'the name of an interface such as eth0',
   example: 'eth0',
@@ -50,7 +50,7 @@ export const interfaceName: Kind<string> = {
 }
 
 /** An address or a name with an optional port, `192.0.2.11`, `192.0.2.11:8080`, `[2001:db8::11]:8080`. */
-export const endpoint: Kind<Endpoint> = {
+export const endpoint: OptionValueType<Endpoint> = {
   placeholder: 'RIP[:PORT]',
   expected: 'an address with an optional port such as 192.0.2.11, 192.0.2.11:8080 or [2001:db8::11]:8080',
   example: '192.0.2.11:8080',

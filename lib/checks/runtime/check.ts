@@ -1,14 +1,14 @@
 /** The types of a check and its modes: those of the generic plugin framework, bound to the probes and rules of this project. */
 
-import type { Given, Check as PluginCheck, Mode as PluginMode, Table } from '@lvs/plugin'
-import type { Call as PluginCall, Surroundings as PluginSurroundings } from '@lvs/plugin/runner'
+import type { Given, OptionTable, Check as PluginCheck, Mode as PluginMode } from '@lvs/plugin'
+import type { Call as PluginCall, RunEnvironment as PluginSurroundings } from '@lvs/plugin/runner'
 import type { FindingOf } from '#core/finding.ts'
 import type { SourceId } from '#core/permissions.ts'
 import type { Rules } from '#core/rule.ts'
 import type { Probes } from '#probe/probes.ts'
 
 /** A mode of a check that uses the probes of this project. */
-export interface Mode<T extends Table, Facts> extends PluginMode<T, Facts, Probes> {
+export interface Mode<T extends OptionTable, Facts> extends PluginMode<T, Facts, Probes> {
   judge(facts: Facts, options: Given<T>): FindingOf
   /** A clause that says what the mode leaves out with -H, when it only probes that host from outside, and how to check that. */
   readonly hostCheckLimit?: string
@@ -21,7 +21,7 @@ export interface Mode<T extends Table, Facts> extends PluginMode<T, Facts, Probe
 }
 
 /** A mode whose option and fact types are erased. */
-export type AnyMode = Mode<Table, unknown>
+export type AnyMode = Mode<OptionTable, unknown>
 
 export interface Check extends PluginCheck {
   readonly rules: Rules
@@ -31,9 +31,9 @@ export interface Check extends PluginCheck {
 }
 
 export type Call = PluginCall<Check>
-export type Surroundings = PluginSurroundings<Probes>
+export type CheckEnvironment = PluginSurroundings<Probes>
 
 /** Lets the compiler check a mode against its own option table and our probes. */
-export function defineMode<const T extends Table, Facts>(mode: Mode<T, Facts>): AnyMode {
+export function defineMode<const T extends OptionTable, Facts>(mode: Mode<T, Facts>): AnyMode {
   return mode as unknown as AnyMode
 }

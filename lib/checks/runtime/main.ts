@@ -1,14 +1,14 @@
 import type { Signal } from '@lvs/plugin'
-import { describeProcess, type Result, run, runProcess, Switch } from '@lvs/plugin/runner'
+import { AbortableSignal, describeProcess, type Result, run, runProcess } from '@lvs/plugin/runner'
 import { splitWords } from '@lvs/plugin/text'
 import { programService } from '#core/program.ts'
 import { isAgentCheck, newerOptionsVariable, sshVariable } from '#core/ssh-call.ts'
 import { waitForClosing } from '#probe/net/closing.ts'
 import { withGuard } from '#probe/programs/kill-children.ts'
-import type { Check, Surroundings } from './check.ts'
-import type { Unanswered } from './door/ask.ts'
+import type { Check, CheckEnvironment } from './check.ts'
+import type { FailedHelperCall } from './door/ask.ts'
 import { hasDoor } from './door/settings.ts'
-import { world } from './real-probes.ts'
+import { realProbes } from './real-probes.ts'
 
 /** Runs a command as a process: prints its result and exits with its code. */
 export function main(start: (signal: AbortSignal) => Promise<Result> | Result): Promise<never> {
@@ -22,8 +22,8 @@ export function mainOf(check: Check): Promise<never> {
   const newer = process.env[sshVariable] && process.env[newerOptionsVariable]
   const words = [...process.argv.slice(2), ...(newer ? splitWords(newer) : [])]
   // Node would have to load AbortController first.
-  const signal = new Switch()
-  const runHere = () => runWithBestSight(check, words, signal, ownProcess())
+  const signal = new AbortableSignal()
+  const runHere = () => runViaHelperIfAvailable(check, words, signal, ownProcess())
   if (process.env[sshVariable] !== 'sudo') return runGuarded(signal, runHere)
   return runGuarded(
     signal,
@@ -35,12 +35,12 @@ export function mainOf(check: Check): Promise<never> {
  * Runs a check in the privileged helper if this user has one, and otherwise in this process.
  * `unanswered` is a failed call of `forwardCall`; the helper is then not called again.
  */
-export async function runWithBestSight(
+export async function runViaHelperIfAvailable(
   check: Check,
   words: readonly string[],
   signal: Signal,
-  surroundings: Surroundings,
-  unanswered?: Unanswered,
+  surroundings: CheckEnvironment,
+  unanswered?: FailedHelperCall,
 ): Promise<Result> {
   if (unanswered)
     return (await import('./door/call.ts')).runWithoutDoor(check, words, signal, surroundings, unanswered)
@@ -49,8 +49,8 @@ export async function runWithBestSight(
 }
 
 /** Returns the environment for a check that has this process to itself. */
-export function ownProcess(): Surroundings {
-  return describeProcess(programService, world)
+export function ownProcess(): CheckEnvironment {
+  return describeProcess(programService, realProbes)
 }
 
 /** Runs the work of a process, and makes sure that its child programs and connections end with it. */

@@ -1,35 +1,41 @@
 import { diskStore } from '#probe/files/disk-store.ts'
 import { failure, success } from '#probe/outcome.ts'
-import { askFairly, doubts } from '#probe/overload.ts'
+import { overloadRules, probeWithOverloadCheck } from '#probe/overload.ts'
 import type { Probes } from '#probe/probes.ts'
 
 /**
  * The probes that do real I/O. Each is loaded at its first use, because start-up time is the main cost for users, and a
  * check uses only one or two of them.
  */
-export const world: Probes = {
+export const realProbes: Probes = {
   ping: makePing(),
   tcp: (request, deadline) =>
-    askFairly(
+    probeWithOverloadCheck(
       deadline,
-      async () => (await import('#probe/net/tcp.ts')).converse(request, deadline),
-      doubts.tcp,
+      async () => (await import('#probe/net/tcp.ts')).probeTcp(request, deadline),
+      overloadRules.tcp,
     ),
   udp: (request, deadline) =>
-    askFairly(deadline, async () => (await import('#probe/net/udp.ts')).askByUdp(request, deadline)),
+    probeWithOverloadCheck(deadline, async () =>
+      (await import('#probe/net/udp.ts')).probeUdp(request, deadline),
+    ),
   resolve: async (...given) => (await import('#probe/net/resolve.ts')).resolve(...given),
   udpExchange: (request, deadline) =>
-    askFairly(deadline, async () => (await import('#probe/net/udp-exchange.ts')).exchange(request, deadline)),
+    probeWithOverloadCheck(deadline, async () =>
+      (await import('#probe/net/udp-exchange.ts')).exchangeUdp(request, deadline),
+    ),
   http: (request, deadline) =>
-    askFairly(
+    probeWithOverloadCheck(
       deadline,
       async () => (await import('#probe/http/http.ts')).request(request, deadline),
-      doubts.http,
+      overloadRules.http,
     ),
   command: async (program, argv, deadline) => {
     if (program === 'sudo') return (await import('#probe/programs/sudo.ts')).runSudo(argv, deadline)
     const run = async () => (await import('#probe/programs/command.ts')).runCommand(program, argv, deadline)
-    return /(?:^|\/)(?:ssh|check_nrpe)$/.test(program) ? askFairly(deadline, run, doubts.transport) : run()
+    return /(?:^|\/)(?:ssh|check_nrpe)$/.test(program)
+      ? probeWithOverloadCheck(deadline, run, overloadRules.transport)
+      : run()
   },
   hasUsedSudo: async argv => (await import('#probe/programs/sudo.ts')).hasUsedSudo(argv),
   findProgram: async (...asked) => (await import('#probe/programs/command.ts')).locateProgram(...asked),
@@ -43,7 +49,7 @@ export const world: Probes = {
   describeFile: async path => (await import('#probe/files/file-facts.ts')).describeFile(path),
   describeSpace: async (...asked) => (await import('#probe/files/disk-space.ts')).describeSpace(...asked),
   hasReader: async (...asked) => (await import('#probe/files/syslog-socket.ts')).hasReader(...asked),
-  statistics: async (...asked) => (await import('#probe/net/statistics.ts')).askStatistics(...asked),
+  statistics: async (...asked) => (await import('#probe/net/statistics.ts')).queryHaproxyStats(...asked),
   match: async (...asked) => (await import('#probe/http/pattern.ts')).matchWithin(...asked),
   store: diskStore,
   storesOfMonitoring: async () => (await import('#probe/files/store-users.ts')).listStoresOfMonitoring(),
@@ -59,9 +65,9 @@ export const world: Probes = {
 /** Makes the ping probe. `command` replaces the function that starts the program. */
 export function makePing(command?: Probes['command']): Probes['ping'] {
   return (request, deadline) =>
-    askFairly(
+    probeWithOverloadCheck(
       deadline,
       async () => (await import('#probe/net/ping.ts')).ping(request, deadline, command),
-      doubts.ping,
+      overloadRules.ping,
     )
 }

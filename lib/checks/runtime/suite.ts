@@ -1,6 +1,6 @@
 /** The settings and hooks that the checks of this project pass to the plugin library. */
 
-import type { Finding, Table } from '@lvs/plugin'
+import type { Finding, OptionTable } from '@lvs/plugin'
 import { listGiven, type Suite, tableOf, takesValue } from '@lvs/plugin/runner'
 import { blameLookalike, hasTypographicQuotes, quote, say } from '@lvs/plugin/text'
 import { explainCommand } from '#core/program.ts'
@@ -45,7 +45,7 @@ function addHostCheckLimit({ mode, values }: Call, finding: Finding): Finding {
 function describePasted(call: Call, { state }: Finding): string[] {
   const allCount: boolean = state !== 'OK' || call.values['invert-regex'] === true
   if (!allCount && !('not-string' in call.values)) return []
-  const table: Table = tableOf(call.check, call.mode)
+  const table: OptionTable = tableOf(call.check, call.mode)
   return listGiven(call).flatMap(({ name, typed, value = '' }) => {
     const option = allCount || name === 'not-string' ? table[name] : undefined
     // The message about a missing file has named it.

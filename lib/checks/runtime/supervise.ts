@@ -1,5 +1,10 @@
 import { type Gap, remaining, statementsOf } from '@lvs/plugin'
-import { gapLimit, type Examined as PluginExamined, type Run, type Supervisor } from '@lvs/plugin/runner'
+import {
+  gapLimit,
+  type UnrenderedResult as PluginExamined,
+  type Run,
+  type Supervisor,
+} from '@lvs/plugin/runner'
 import { formatPhrase } from '@lvs/plugin/text'
 import type { FindingOf } from '#core/finding.ts'
 import type { ConfigFiles } from '#parsers/keepalived/sources.ts'

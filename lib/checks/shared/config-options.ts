@@ -1,21 +1,31 @@
-import { chosenFamily, file, flag, type Kind, many, type Range, single, text, warnsFirst } from '@lvs/plugin'
+import {
+  chosenFamily,
+  file,
+  flag,
+  many,
+  type OptionValueType,
+  type Range,
+  single,
+  text,
+  warnsFirst,
+} from '@lvs/plugin'
 import type { CommonValues, Single } from '@lvs/plugin/runner'
 import { parseAddress } from '#core/address.ts'
 
 /** A keepalived.conf, as for keepalived -f. */
-export const configFile: Kind<string> = { ...file, example: '/etc/keepalived/keepalived.conf' }
+export const configFile: OptionValueType<string> = { ...file, example: '/etc/keepalived/keepalived.conf' }
 
-export const pidFile: Kind<string> = { ...file, example: '/run/keepalived.pid' }
+export const pidFile: OptionValueType<string> = { ...file, example: '/run/keepalived.pid' }
 
 /** The id that selects lines with `@ID`, as for keepalived -i. */
-export const configId: Kind<string> = {
+export const configId: OptionValueType<string> = {
   placeholder: 'ID',
   expected: 'an id of at most 255 characters without blanks, such as lvs1',
   example: 'lvs1',
   parse: value => (/^[^\s\0]{1,255}$/.test(value) ? value : undefined),
 }
 
-export const keepalivedVersion: Kind<string> = {
+export const keepalivedVersion: OptionValueType<string> = {
   placeholder: 'VERSION',
   expected: 'a version of keepalived such as 2.3.3',
   example: '2.3.3',

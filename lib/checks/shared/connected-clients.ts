@@ -6,7 +6,7 @@ import type { Impact, Rules } from '#core/rule.ts'
 import type { Finding } from '#findings.ts'
 
 /** Connections from other hosts that began during the check, and got a response. Plain JSON. */
-export interface Connected {
+export interface ClientConnections {
   /** As formatService() writes them. A service with a firewall mark has two names. */
   readonly services: readonly string[]
   /** The address and port that the clients use. */
@@ -25,7 +25,7 @@ export interface Connected {
 export const watchingTime: number = 1_500
 
 /** The minimum number of new connections. The kernel may skip an old connection while it lists them, which then seems to be new. */
-const enough: number = 3
+const minConnections: number = 3
 
 /** The name of the rule case that applies if connections contradict a finding. */
 export const ifClientsConnect = 'if clients connect'
@@ -45,9 +45,9 @@ export interface Contradiction {
  * Other clients may take another path, so most problems remain a WARNING.
  * `findContradiction` returns undefined for a problem that no connection can contradict.
  */
-export function believeClients(
+export function downgradeIfClientsConnect(
   findings: readonly Finding[],
-  connected: readonly Connected[] = [],
+  connected: readonly ClientConnections[] = [],
   rules: Rules,
   findContradiction: (finding: Finding) => Contradiction | undefined,
 ): Finding[] {
@@ -55,9 +55,11 @@ export function believeClients(
     const level = rules[finding.rule ?? '']?.cases?.[ifClientsConnect]
     const contradiction =
       level === undefined || finding.state === 'OK' ? undefined : findContradiction(finding)
-    const witnesses: Connected[] = contradiction ? selectWitnesses(finding, contradiction, connected) : []
+    const witnesses: ClientConnections[] = contradiction
+      ? selectContradictingConnections(finding, contradiction, connected)
+      : []
     const total: number = sumOf(witnesses, each => each.connections)
-    if (level === undefined || total < enough) return finding
+    if (level === undefined || total < minConnections) return finding
     const endpoints: string = joinWords([...new Set(witnesses.map(({ endpoint }) => endpoint))], 2)
     const clients: Impact = level === 'advice' ? 'nothing yet' : 'unknown'
     return {
@@ -74,17 +76,17 @@ export function believeClients(
 }
 
 /** Returns the connections that contradict a problem. Returns none unless each subject of the problem has one. */
-function selectWitnesses(
+function selectContradictingConnections(
   { about = {} }: Finding,
   { of, method }: Contradiction,
-  connected: readonly Connected[],
-): Connected[] {
-  const namesOf = (each: Connected) => ({
+  connected: readonly ClientConnections[],
+): ClientConnections[] {
+  const namesOf = (each: ClientConnections) => ({
     services: each.services,
     vips: [each.vip],
     realServers: [each.realServer ?? ''],
   })
-  const witnesses: Connected[] = connected.filter(
+  const witnesses: ClientConnections[] = connected.filter(
     each =>
       (method ?? each.method) === each.method && namesOf(each)[of].some(name => about[of]?.includes(name)),
   )

@@ -3,12 +3,12 @@
  * It is used to find which problem causes which.
  */
 
-import type { Part } from '#core/part.ts'
-import type { Links, Rule } from '#core/rule.ts'
+import type { ClusterComponent } from '#core/part.ts'
+import type { CausalLinks, Rule } from '#core/rule.ts'
 
 /** A part of the cluster that another part needs. */
 export interface Dependency {
-  readonly on: Part
+  readonly on: ClusterComponent
   /**
    * Where the needed part is; by default on the same host. `holder`: the VIP owner.
    * `anywhere`: the part belongs to no single host.
@@ -23,9 +23,9 @@ export interface Dependency {
   readonly isUncertain?: true
 }
 
-const at = (place: Dependency['at'], ...parts: readonly Part[]): Dependency[] =>
+const at = (place: Dependency['at'], ...parts: readonly ClusterComponent[]): Dependency[] =>
   parts.map(on => ({ on, at: place }))
-const here = (...parts: readonly Part[]): Dependency[] => at(undefined, ...parts)
+const here = (...parts: readonly ClusterComponent[]): Dependency[] => at(undefined, ...parts)
 const perhaps = (all: readonly Dependency[]): Dependency[] =>
   all.map(each => ({ ...each, isUncertain: true }))
 
@@ -45,25 +45,25 @@ const ownProgram: readonly Dependency[] = [
  * If the agent of the VIP owner does not respond, the pool of a standby stands in for it, because all directors use the same
  * servers.
  */
-const poolOfWitness: Dependency = { on: 'pool', at: 'each director', if: 'owner is unseen' }
+const poolOfStandby: Dependency = { on: 'pool', at: 'each director', if: 'owner is unseen' }
 
 /**
  * What each part depends on.
  * A part that a check observes directly is not listed as a dependency: its symptom passes the failure on.
  * So a wrong password explains a failing service only if two directors really respond for its VIP.
  */
-export const dependencies: Readonly<Partial<Record<Part, readonly Dependency[]>>> = {
+export const dependencies: Readonly<Partial<Record<ClusterComponent, readonly Dependency[]>>> = {
   service: [
     ...at('anywhere', 'VIP'),
     ...at('holder', 'answers'),
     ...realServers,
     ...ownProgram,
     ...perhaps(at('holder', 'member')),
-    poolOfWitness,
+    poolOfStandby,
   ],
   content: [
     ...at('holder', 'choice'),
-    poolOfWitness,
+    poolOfStandby,
     ...perhaps([...at('holder', 'instance', 'other'), ...at('each real server', 'program', 'other')]),
   ],
   VIP: [
@@ -109,7 +109,7 @@ export const dependencies: Readonly<Partial<Record<Part, readonly Dependency[]>>
  * Returns the links of a rule or its variant: which part it shows, which parts it breaks, and which rules it explains.
  * An unknown rule has none.
  */
-export function linksOf(rule: Rule | undefined, variant: string | undefined): Links {
+export function linksOf(rule: Rule | undefined, variant: string | undefined): CausalLinks {
   const { variants = {} } = rule ?? {}
   const {
     shows,
@@ -120,8 +120,8 @@ export function linksOf(rule: Rule | undefined, variant: string | undefined): Li
 }
 
 /** True if `explains` of these links lists the rule of the problem, with or without its variant. */
-export function isNamed(
-  { explains = [] }: Links,
+export function isListedInExplains(
+  { explains = [] }: CausalLinks,
   { rule = '', variant }: { rule?: string; variant?: string },
 ): boolean {
   return explains.includes(rule) || explains.includes(`${rule}:${variant}`)

@@ -1,7 +1,7 @@
 /** Builds the ipvsadm commands that hints print. They name every setting, because ipvsadm resets the others to its defaults. */
 
 import { count, quoteWord } from '@lvs/plugin/text'
-import { type CuttingStep, cutting } from '#core/action.ts'
+import { type DisruptiveStep, disruptiveStep } from '#core/action.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { sumOf } from '#core/lists.ts'
 import { formatService, type Service } from '#core/service.ts'
@@ -36,8 +36,8 @@ export function editService(service: Service, block: VirtualServer): string {
   return words.join(' ')
 }
 
-export function removeService({ service, servers }: TableService): CuttingStep {
-  return cutting(`ipvsadm -D ${nameTarget(service)}`, addConnections(formatService(service), servers))
+export function removeService({ service, servers }: TableService): DisruptiveStep {
+  return disruptiveStep(`ipvsadm -D ${nameTarget(service)}`, addConnections(formatService(service), servers))
 }
 
 /**
@@ -67,10 +67,10 @@ export function putServer(
   return words.join(' ')
 }
 
-export function removeServer(service: Service, server: TableServer): CuttingStep {
+export function removeServer(service: Service, server: TableServer): DisruptiveStep {
   const name: string = formatEndpoint(server.address, server.port)
   const shown: string = addConnections(server.port === 0 ? server.address : name, [server])
-  return cutting(`ipvsadm -d ${nameTarget(service)} -r ${name}`, shown)
+  return disruptiveStep(`ipvsadm -d ${nameTarget(service)} -r ${name}`, shown)
 }
 
 /** Builds the command that sets the IPVS timeouts. 0 leaves a timeout as it is. */

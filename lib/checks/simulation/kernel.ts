@@ -1,15 +1,15 @@
 /** The settings and connections of IPVS on a director, as input for a simulation. */
-export interface Kernel {
+export interface SimulatedIpvsState {
   /** The values in net.ipv4.vs that could be read. */
   readonly settings: Readonly<Record<string, number>>
   /** Only services with connections. Absent if the connections are unknown. */
-  readonly services?: readonly Load[]
+  readonly services?: readonly VirtualServerConnections[]
   /** Absent if the list of connections could not be read. */
-  readonly sample?: Sample
+  readonly sample?: ConnectionListStatistics
 }
 
 /** The connections of one virtual server. On a standby they are copies. */
-export interface Load {
+export interface VirtualServerConnections {
   readonly key: string
   /** The established connections of each real server, in the order of its row in the table. */
   readonly open: readonly number[]
@@ -23,7 +23,7 @@ export interface Load {
 }
 
 /** Statistics from the beginning of the connection list. The kernel sorts the list by a hash, so this is a fair sample. */
-export interface Sample {
+export interface ConnectionListStatistics {
   /** True if the sample is the whole list. */
   readonly isWhole: boolean
   /** True if each established connection has a fingerprint in its `Load`. */

@@ -2,10 +2,10 @@
 
 import type { Tracker } from '#parsers/keepalived/candidate.ts'
 import type { DescribedModel } from '#parsers/keepalived/configuration.ts'
-import type { Kernel } from './kernel.ts'
+import type { SimulatedIpvsState } from './kernel.ts'
 
 /** The state of a cluster at one moment: the input of each simulation, and its result. Plain JSON. */
-export interface Situation {
+export interface SimulatedCluster {
   readonly directors: readonly Director[]
 }
 
@@ -20,15 +20,15 @@ export interface Director {
   /** The VRRP instances by name. An instance of a running keepalived is missing if its state is unknown. */
   readonly instances: Readonly<Record<string, InstanceState>>
   /** The trackers that fail on this director. A tracker that is neither here nor in `unseen` succeeds. */
-  readonly failing: readonly Tracked[]
+  readonly failing: readonly TrackerRef[]
   /** Trackers whose state is unknown. */
-  readonly unseen: readonly Tracked[]
+  readonly unseen: readonly TrackerRef[]
   /** Directors whose adverts do not arrive here, for example because of the firewall. */
   readonly deafTo?: readonly string[]
   /** Its IPVS table. Absent: it was not read, so the configuration is used instead. */
   readonly table?: readonly TableRow[]
   /** The settings and connections of IPVS. Absent: they were not read. */
-  readonly kernel?: Kernel
+  readonly kernel?: SimulatedIpvsState
   /** Its interfaces with IPv4 VIPs. One that is absent was not read. */
   readonly links?: readonly Link[]
   /** The kernel has removed these VIPs in an earlier event, although their instances are still MASTER. */
@@ -50,7 +50,7 @@ export interface InstanceState {
 }
 
 /** Identifies a tracker of a director. The interface of an instance is a tracker too. */
-export type Tracked = Pick<Tracker, 'kind' | 'name'>
+export type TrackerRef = Pick<Tracker, 'kind' | 'name'>
 
 /** A virtual server in the kernel. */
 export interface TableRow {
@@ -71,16 +71,16 @@ export interface TableRow {
 export type Event = { readonly director: string } & (
   | { readonly kind: 'dies' }
   /** keepalived shuts down cleanly. With `delay`, a script stops it that long after the service has failed. */
-  | { readonly kind: 'stops'; readonly delay?: Seconds }
+  | { readonly kind: 'stops'; readonly delay?: SecondsRange }
   /** keepalived starts with its model, and its trackers succeed unless they are in `failing`. */
   | { readonly kind: 'starts' }
-  | { readonly kind: 'fails' | 'recovers'; readonly tracker: Tracked }
+  | { readonly kind: 'fails' | 'recovers'; readonly tracker: TrackerRef }
   /** keepalived reloads and accepts this configuration. The code in reload/ decides whether it would. */
   | { readonly kind: 'reloads'; readonly model: DescribedModel }
 )
 
 /** The minimum and maximum of a duration that depends on chance, such as the moment of the last advert. */
-export interface Seconds {
+export interface SecondsRange {
   readonly least: number
   readonly most: number
 }

@@ -2,13 +2,13 @@
 
 import { joinWords } from '@lvs/plugin/text'
 import { groupAlike } from '#core/group-alike.ts'
-import { isAnsweredTwice, macsOf, type Round } from '#parsers/arp/round.ts'
+import { type ArpRound, isAnsweredTwice, macsOf } from '#parsers/arp/round.ts'
 import { type ConflictFacts, instanceOf, type VipFacts, type VipPlace } from './facts.ts'
 import { findOwner, listForeign, type MacOwner, mergeRouters } from './mac-owner.ts'
 import type { ConflictOptions } from './options.ts'
 
 /** A VIP that the check has probed, and the hosts that responded. */
-export interface AskedVip {
+export interface ProbedVip {
   /** The VIPs that its findings name: `192.0.2.10`, `192.0.2.10 and 2001:db8::10` */
   readonly names: string
   /** The same as a list, for commands. */
@@ -16,7 +16,7 @@ export interface AskedVip {
   readonly vip: VipFacts
   readonly place: VipPlace
   /** The last round of requests. */
-  readonly round: Round
+  readonly round: ArpRound
   readonly owners: readonly MacOwner[]
   /** The owners that are virtual routers of other VIPs. */
   readonly foreign: readonly MacOwner[]
@@ -29,12 +29,12 @@ export function nameVips(vips: readonly string[]): string {
 }
 
 /** Identifies the hosts that responded for a VIP. Returns undefined if the check could not probe it. */
-export function describeAnswers(
+export function toProbedVip(
   vip: VipFacts,
   facts: ConflictFacts,
   options: ConflictOptions,
   vips: readonly string[] = [vip.vip],
-): AskedVip | undefined {
+): ProbedVip | undefined {
   const round = vip.rounds?.at(-1)
   if (round === undefined || !vip.place.ok) return undefined
   const all = macsOf(round).map(mac => findOwner(mac, facts))
@@ -59,7 +59,7 @@ export function describeAnswers(
 }
 
 /** The number of hosts that hold the VIP. Two MASTERs with the same virtual MAC are two. */
-export function countHolders({ round, owners, place, facts }: AskedVip): number {
+export function countHolders({ round, owners, place, facts }: ProbedVip): number {
   const holders = mergeRouters(owners, facts)
   const doubled = holders.filter(({ kind, mac }) => kind === 'virtual' && isAnsweredTwice(round, mac))
   return holders.length + doubled.length + (place.held ? 1 : 0)

@@ -1,5 +1,5 @@
-import type { Sender } from '#parsers/arp/advert.ts'
-import type { Round } from '#parsers/arp/round.ts'
+import type { AdvertSender } from '#parsers/arp/advert.ts'
+import type { ArpRound } from '#parsers/arp/round.ts'
 import type { Neighbour } from '#parsers/host/neighbour.ts'
 import type { Failure, Outcome } from '#probe/outcome.ts'
 
@@ -52,7 +52,7 @@ export interface VipFacts {
   /** This host's neighbour entry of the VIP before the check sent its first request. */
   readonly oldEntry?: Neighbour
   /** One round of requests, or two if the first was unclear: the last one counts. */
-  readonly rounds?: readonly Round[]
+  readonly rounds?: readonly ArpRound[]
   /** Why the check could not send requests. */
   readonly problem?: Failure
   /** The fallback result: a ping made the kernel resolve the VIP. */
@@ -121,5 +121,5 @@ export function instancesOf(
 export interface AdvertFacts {
   readonly interface: string
   readonly seconds: number
-  readonly senders: Outcome<readonly Sender[]>
+  readonly senders: Outcome<readonly AdvertSender[]>
 }

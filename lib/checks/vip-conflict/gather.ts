@@ -14,10 +14,10 @@ import { findMacs, identifyHosts, listKnownHosts } from './answers/gather.ts'
 import { allVipsOf, type ConflictFacts, type VipFacts } from './facts.ts'
 import type { RequestContext } from './gather-context.ts'
 import { type ConflictOptions, listVips, selectFamily } from './options.ts'
-import { mapSideBySide, planRound } from './plan.ts'
-import { askForVip } from './requests/gather/ask.ts'
+import { mapVipsInParallel, planRound } from './plan.ts'
+import { probeVipOwners } from './requests/gather/ask.ts'
 import { readConfigFiles } from './requests/gather/config-files.ts'
-import { excuseMissingProgram } from './requests/gather/excuse.ts'
+import { acceptKnownMissingProgram } from './requests/gather/excuse.ts'
 import { searchLinks } from './requests/gather/other-subnet.ts'
 import { findPlace, findRouted, sortOwnVips } from './requests/gather/place.ts'
 
@@ -52,7 +52,7 @@ export async function gatherConflict(
     hasIpv4 ? findArping(options.arping, probes, deadline) : undefined,
   ])
   const beforeRequests = { options, probes, deadline, instances, interfaces }
-  const all = await mapSideBySide(vips, async vip => ({
+  const all = await mapVipsInParallel(vips, async vip => ({
     vip,
     place: await findPlace(vip, beforeRequests),
   }))
@@ -83,8 +83,8 @@ export async function gatherConflict(
   const directors = known.filter(({ role }) => role === 'director')
   const places = placed.map(({ place }) => place)
   const [asked, adverts] = await Promise.all([
-    mapSideBySide(placed, async ({ vip, place }) =>
-      excuseMissingProgram(await askForVip(vip, place, context, vips.length), context),
+    mapVipsInParallel(placed, async ({ vip, place }) =>
+      acceptKnownMissingProgram(await probeVipOwners(vip, place, context, vips.length), context),
     ),
     listenForVips(places, context),
     findMacs(directors, context.neighbours, context),

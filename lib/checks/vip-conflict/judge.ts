@@ -8,22 +8,22 @@ import { checkRealServer } from './actions.ts'
 import { judgeAdverts, judgeOtherClusters } from './adverts/judge.ts'
 import { judgeAnswers } from './answers/judge/answers.ts'
 import { judgeOwner, nameOfThisHost, showThisHost } from './answers/judge/directors.ts'
-import { type AskedVip, countHolders, describeAnswers, nameVips } from './asked-vip.ts'
+import { countHolders, nameVips, type ProbedVip, toProbedVip } from './asked-vip.ts'
 import type { ConflictFacts, RoutedVip, VipFacts } from './facts.ts'
 import type { ConflictOptions } from './options.ts'
-import { findReason, judgeNotAsked } from './requests/judge.ts'
+import { findReason, judgeUnprobedVip } from './requests/judge.ts'
 import { reportFailure } from './rules.ts'
 
 /** Decides whether one director, and no other host, holds each VIP. */
 export function judgeConflict(facts: ConflictFacts, options: ConflictOptions): Finding {
-  return { ...judgeHolders(facts, options), unchecked: listUnheard(facts) }
+  return { ...judgeHolders(facts, options), unchecked: listOwnArpGaps(facts) }
 }
 
 /**
  * Returns a gap if this host has a VIP on a loopback, because a real server does not receive its own ARP replies.
  * On a director with the VIP on lo, other checks cover them.
  */
-function listUnheard(facts: ConflictFacts): Gap[] | undefined {
+function listOwnArpGaps(facts: ConflictFacts): Gap[] | undefined {
   const own = facts.vips.find(
     ({ family, place }) => family === 4 && place.ok && place.value.onLoopback && !place.value.held,
   )
@@ -39,7 +39,7 @@ function judgeHolders(facts: ConflictFacts, options: ConflictOptions): Finding {
   if (problem !== undefined) return reportFailure('nothing-to-ask', '', problem)
   if (withoutVips !== undefined)
     return state('OK', `${withVerb(withoutVips, 'has', 'have')} no VIP: there is nothing to ask for`)
-  const asked = vips.flatMap(vip => describeAnswers(vip, facts, options) ?? [])
+  const asked = vips.flatMap(vip => toProbedVip(vip, facts, options) ?? [])
   const findings = [
     ...judgeVips(facts, options),
     ...asked.filter(each => judgeAnswers(each).length === 0).map(describeHolder),
@@ -69,8 +69,8 @@ function judgeHolders(facts: ConflictFacts, options: ConflictOptions): Finding {
  */
 function judgeVips(facts: ConflictFacts, options: ConflictOptions): Finding[] {
   const judge = (vip: VipFacts, vips: readonly string[]) => {
-    const asked = describeAnswers(vip, facts, options, vips)
-    return asked === undefined ? judgeNotAsked(vip, facts, nameVips(vips)) : judgeAnswers(asked)
+    const asked = toProbedVip(vip, facts, options, vips)
+    return asked === undefined ? judgeUnprobedVip(vip, facts, nameVips(vips)) : judgeAnswers(asked)
   }
   const problems = facts.vips.flatMap(vip =>
     judge(vip, [vip.vip]).map((finding, at) => ({ vip, finding, at })),
@@ -120,7 +120,7 @@ function describeWithoutVrrp(vips: readonly string[]): Finding {
 }
 
 /** Builds the OK result for a VIP without problems. */
-function describeHolder({ vip, place, round, owners, facts }: AskedVip): Finding {
+function describeHolder({ vip, place, round, owners, facts }: ProbedVip): Finding {
   const [owner, ...others] = owners
   const requests = round.sent === undefined ? '' : ` to ${count(round.sent, 'request')}`
   const now = macsOf(round)
@@ -140,7 +140,7 @@ function describeHolder({ vip, place, round, owners, facts }: AskedVip): Finding
 }
 
 /** Summarizes all VIPs, if none has a problem. */
-function describeHolders(asked: readonly AskedVip[]): Phrase {
+function describeHolders(asked: readonly ProbedVip[]): Phrase {
   const [only] = asked
   if (only !== undefined && asked.length === 1) return describeHolder(only).text
   const names = new Set(asked.map(({ place, owners }) => (place.held ? 'this host' : `${owners[0]?.name}`)))
@@ -148,7 +148,7 @@ function describeHolders(asked: readonly AskedVip[]): Phrase {
   return `${asked.length} VIPs, each held by only one host${holders}`
 }
 
-function metricsFor(vip: VipFacts, all: readonly AskedVip[], prefix: string): Metric[] {
+function metricsFor(vip: VipFacts, all: readonly ProbedVip[], prefix: string): Metric[] {
   const asked = all.find(each => each.vip === vip)
   const round = vip.rounds?.at(-1)
   const time = round?.answers[0]?.time

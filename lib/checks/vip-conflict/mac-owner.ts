@@ -1,7 +1,7 @@
 /** Identifies the director, real server or virtual router behind a MAC that responded for a VIP. */
 
 import { clean, listSome, type Phrase, say } from '@lvs/plugin/text'
-import type { About } from '#core/finding.ts'
+import type { ProblemSubjects } from '#core/finding.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { hostAt, listPhrases, thisHost } from '#core/phrase.ts'
 import { describeOrigin, linkLocalOf, readVirtualMac } from '#parsers/arp/mac.ts'
@@ -71,7 +71,7 @@ export function listMacs(owners: readonly MacOwner[]): string {
  * Returns the real servers among these hosts, as the subject of a finding.
  * One from `--realserver NAME=MAC` has no address, and is left out.
  */
-export function aboutRealServers(owners: readonly MacOwner[]): About {
+export function aboutRealServers(owners: readonly MacOwner[]): ProblemSubjects {
   const realServers = owners.filter(isRealServer).flatMap(({ address }) => address ?? [])
   return realServers.length === 0 ? {} : { realServers }
 }

@@ -1,10 +1,10 @@
 import {
   chosenFamily,
   type Given,
-  type Idle,
+  type IneffectiveOptions,
   integer,
-  type Kind,
   many,
+  type OptionValueType,
   single,
   withDefault,
 } from '@lvs/plugin'
@@ -34,7 +34,7 @@ const adviseLength = (text: string): string | undefined =>
   /^[^=]{64}/.test(text) ? 'the limit for a name is 63 characters' : undefined
 
 /** `lvs1=00:00:5e:00:53:01`, `lvs1=192.0.2.2`. */
-const namedHost: Kind<NamedHost> = {
+const namedHost: OptionValueType<NamedHost> = {
   placeholder: 'NAME=MAC|ADDRESS',
   expected: 'NAME=MAC or NAME=ADDRESS such as lvs1=00:00:5e:00:53:01 or lvs1=192.0.2.2',
   example: 'lvs1=192.0.2.2',
@@ -48,7 +48,7 @@ const namedHost: Kind<NamedHost> = {
   },
 }
 
-const hostName: Kind<string> = {
+const hostName: OptionValueType<string> = {
   placeholder: 'NAME',
   expected: 'the name of a director, as in --director NAME=ADDRESS',
   example: 'lvs1',
@@ -56,9 +56,9 @@ const hostName: Kind<string> = {
   parse: text => (/^[A-Za-z0-9_][\w.:-]{0,62}$/.test(text) ? text : undefined),
 }
 
-const vip: Kind<string> = { ...address, placeholder: 'VIP' }
+const vip: OptionValueType<string> = { ...address, placeholder: 'VIP' }
 
-const program: Kind<string> = {
+const program: OptionValueType<string> = {
   placeholder: 'PROGRAM',
   expected: 'the name or the full path of a program',
   example: '/usr/sbin/arping',
@@ -140,7 +140,7 @@ function lacksFamily(options: ConflictOptions, family: 4 | 6): boolean {
   return (chosenFamily(options) ?? family) !== family
 }
 
-export const conflictIdle: readonly Idle<ConflictOptions>[] = [
+export const conflictIdle: readonly IneffectiveOptions<ConflictOptions>[] = [
   { options: families, when: 'without --config', applies: options => !hasOwnVips(options) },
   { options: ['arping'], when: 'without an IPv4 VIP', applies: options => lacksFamily(options, 4) },
   { options: ['ndisc6'], when: 'without an IPv6 VIP', applies: options => lacksFamily(options, 6) },

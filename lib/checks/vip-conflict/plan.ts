@@ -1,9 +1,9 @@
 /** Computes how long the requests for all VIPs take, and limits how many run at once. */
 
-import { Turns } from '#probe/turns.ts'
+import { Semaphore } from '#probe/turns.ts'
 
 /** The maximum number of VIPs that are probed at the same time. */
-const sideBySide = 100
+const maxParallelVips = 100
 
 /** Requests for each VIP, unless --count is given. */
 export const usualCount = 3
@@ -18,13 +18,13 @@ export function secondsOf(count: number): number {
 
 /** Returns whether a timeout is long enough to probe all VIPs once, and the shortest one that is. All times are in seconds. */
 export function planRound(vips: number, count: number, timeout: number): { enough: boolean; needed: number } {
-  const waves = Math.max(1, Math.ceil(vips / sideBySide))
+  const waves = Math.max(1, Math.ceil(vips / maxParallelVips))
   const least = waves * secondsOf(count)
   return { enough: least <= timeout, needed: Math.ceil(least) }
 }
 
 /** Works on up to `sideBySide` items at the same time. The results are in the order of the items. */
-export function mapSideBySide<T, R>(items: readonly T[], work: (item: T) => Promise<R>): Promise<R[]> {
-  const turns = new Turns(sideBySide)
+export function mapVipsInParallel<T, R>(items: readonly T[], work: (item: T) => Promise<R>): Promise<R[]> {
+  const turns = new Semaphore(maxParallelVips)
   return Promise.all(items.map(item => turns.run(() => work(item))))
 }

@@ -3,7 +3,7 @@ import { defineCheck } from '#runtime/suite.ts'
 import { judgePing } from './judge.ts'
 import { listPingLabels } from './labels.ts'
 import { pingIdle, pingOptions, validatePing } from './options.ts'
-import { planFor } from './plan.ts'
+import { planPing } from './plan.ts'
 import { pingRules } from './rules.ts'
 
 export const check: Check = defineCheck({
@@ -38,7 +38,7 @@ export const check: Check = defineCheck({
         },
       ],
       validate: validatePing,
-      neededSeconds: options => planFor(options, options.hostname.length).needed,
+      neededSeconds: options => planPing(options, options.hostname.length).needed,
       idle: pingIdle,
       isLight: ({ config }) => config === undefined,
       gather: async (...given) => (await import('./gather.ts')).gatherPing(...given),

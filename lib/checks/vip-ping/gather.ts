@@ -1,17 +1,17 @@
 import { chosenFamily, type Deadline } from '@lvs/plugin'
 import { quote, quoteWord } from '@lvs/plugin/text'
 import { fix, inspect } from '#core/action.ts'
-import { isOfLoopback, parseAddress, vipsOf } from '#core/address.ts'
+import { isLoopbackAddress, parseAddress, vipsOf } from '#core/address.ts'
 import { listVipsWithoutVrrp } from '#parsers/keepalived/services.ts'
 import { readModel } from '#probe/host/config-model.ts'
 import { findOwnAddresses } from '#probe/host/own-address.ts'
 import { type FindFirstHop, prepareFirstHop } from '#probe/host/prepare-first-hop.ts'
 import { failure, type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
-import { Turns } from '#probe/turns.ts'
+import { Semaphore } from '#probe/turns.ts'
 import { addressOf, type PingFacts, type TargetFacts } from './facts.ts'
 import { describePackets, type PingOptions, withoutRepeats } from './options.ts'
-import { packetsOf, planFor, sideBySide } from './plan.ts'
+import { maxParallelTargets, packetsOf, planPing } from './plan.ts'
 
 /** Pings all targets, up to 50 at the same time. */
 export async function gatherPing(
@@ -22,7 +22,7 @@ export async function gatherPing(
   const listed = await listTargets(options, probes, deadline)
   if (!listed.ok) return { problem: listed, targets: [] }
   const names = listed.value
-  const { enough, needed, seconds } = planFor(options, names.length)
+  const { enough, needed, seconds } = planPing(options, names.length)
   if (!enough) {
     const text = `${options.timeout} s is too short for ${names.length} targets`
     return { problem: failure('timeout', text, [fix(`Use -t ${needed}`)]), targets: [] }
@@ -30,7 +30,7 @@ export async function gatherPing(
   const { interval, ttl } = options
   const family = chosenFamily(options)
   const request = { family, packets: packetsOf(options), interval, seconds, ttl, ...describePackets(options) }
-  const turns = new Turns(sideBySide)
+  const turns = new Semaphore(maxParallelTargets)
   const ping = async (target: string) => ({
     target,
     answer: await probes.ping({ target, ...request }, deadline),
@@ -53,7 +53,7 @@ async function examineSilent(
   look: FindFirstHop,
 ): Promise<readonly TargetFacts[]> {
   const silent = targets
-    .filter(each => isSilent(each) && !isOfLoopback(addressOf(each)))
+    .filter(each => isSilent(each) && !isLoopbackAddress(addressOf(each)))
     .slice(0, maxInspected)
   if (silent.length === 0) return targets
   const looks = silent.map(async each => [each, await look(addressOf(each))] as const)

@@ -9,7 +9,7 @@ import { ipFor, neighbourRemoval } from '#advice/kernel.ts'
 import { keepNetwork } from '#advice/lasting.ts'
 import { type Action, elsewhere, fix, inspect } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
-import type { About } from '#core/finding.ts'
+import type { ProblemSubjects } from '#core/finding.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { askingHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
@@ -23,10 +23,10 @@ import { report } from './rules.ts'
  * Reports that this host has the VIPs that it has probed, so that the responses do not show what clients get.
  * `effect` completes the sentence: `the ping did not leave it`.
  */
-export function reportAskedItself(
+export function reportProbedItself(
   own: readonly OwnAddress[],
   effect: string,
-  extras: Extras & { readonly about: About },
+  extras: Extras & { readonly about: ProblemSubjects },
 ): Finding {
   const devices = [...new Set(own.flatMap(each => each.interface ?? []))]
   const place = devices.length === 0 ? '' : ` (on ${joinWords(devices)})`
@@ -42,9 +42,9 @@ export function reportAskedItself(
  * Only a VIP on a loopback is certain enough for UNKNOWN, which would mark the host as down.
  * `command` is the command that checks this host itself.
  */
-export function judgeAskedVip(verdict: Finding, own: OwnAddress | undefined, command: string): Finding {
+export function judgeProbeOfOwnVip(verdict: Finding, own: OwnAddress | undefined, command: string): Finding {
   if (own === undefined || verdict.state !== 'OK') return verdict
-  const itself: Finding = reportAskedItself([own], 'the check has only tested this host', {
+  const itself: Finding = reportProbedItself([own], 'the check has only tested this host', {
     about: { vips: [own.address] },
     actions: [inspect('If it is a VIP, check this host with', command)],
     metrics: metricsOf(verdict).map(each => (own.quiet ? { ...each, value: undefined } : each)),
@@ -59,7 +59,7 @@ export interface OwnFault {
 }
 
 /** Returns why the packets of this host never reach the VIP, whatever the cluster does. Returns undefined without a proof. */
-export function blameOwnHost(hop: FirstHop | undefined): OwnFault | undefined {
+export function findOwnHostFault(hop: FirstHop | undefined): OwnFault | undefined {
   if (hop === undefined) return undefined
   const { address, lack, route, neighbour, ownLink } = hop
   const ip = ipFor(address)
@@ -115,7 +115,7 @@ export function reportOwnNetwork(targets: readonly TargetFacts[]): Finding[] {
     `${firstHop?.lack} ${firstHop?.route?.gateway} ${firstHop?.route?.device} ${firstHop?.isHeld} ${firstHop?.macs}`
   return groupAlike(targets, nameCause).flatMap(alike => {
     const [first, ...others] = alike
-    const blame = blameOwnHost(first.firstHop)
+    const blame = findOwnHostFault(first.firstHop)
     if (blame === undefined) return []
     const more = others.length === 0 ? '' : ` (also for ${joinWords(others.map(({ target }) => target))})`
     const about = { vips: alike.map(addressOf) }

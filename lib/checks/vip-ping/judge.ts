@@ -3,26 +3,26 @@ import { override } from '@lvs/plugin/runner'
 import { count, formatNumber, type Phrase, quoteWord, say } from '@lvs/plugin/text'
 import { elsewhere, fix, inspect } from '#core/action.ts'
 import { parseAddress } from '#core/address.ts'
-import { type About, combineProblems } from '#core/finding.ts'
+import { combineProblems, type ProblemSubjects } from '#core/finding.ts'
 import { askingHost, hostAt } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import type { FirstHop } from '#probe/host/first-hop.ts'
 import type { PingReply } from '#probe/net/ping.ts'
 import { type Failure, type FailureKind, valueIfOk } from '#probe/outcome.ts'
 import { addressOf, type PingFacts, type TargetFacts } from './facts.ts'
-import { adviseNext, blameOwnHost, reportAskedItself, reportOwnNetwork } from './judge-own-host.ts'
+import { adviseNext, findOwnHostFault, reportOwnNetwork, reportProbedItself } from './judge-own-host.ts'
 import type { PingOptions } from './options.ts'
 import { type pingRules, report } from './rules.ts'
 
-type Facts = Extras & { readonly about: About }
+type Facts = Extras & { readonly about: ProblemSubjects }
 
 export function judgePing({ problem, targets }: PingFacts, thresholds: PingOptions): Finding {
   if (problem !== undefined) return report('no-targets', problem.text, { actions: problem.hint })
   const own = targets.filter(each => each.own !== undefined)
-  const unreached = targets.filter(({ firstHop }) => blameOwnHost(firstHop) !== undefined)
+  const unreached = targets.filter(({ firstHop }) => findOwnHostFault(firstHop) !== undefined)
   const others = targets.filter(each => !own.includes(each) && !unreached.includes(each))
   const prefixOf = ({ target }: TargetFacts) => (targets.length === 1 ? '' : `${target}_`)
-  const itself = reportAskedItself(
+  const itself = reportProbedItself(
     own.flatMap(each => each.own ?? []),
     'the ping did not leave it',
     { about: { vips: own.map(addressOf) } },
@@ -31,13 +31,13 @@ export function judgePing({ problem, targets }: PingFacts, thresholds: PingOptio
   const asked = others.map(each =>
     adviseNext(judgeTarget(each, thresholds, { vips: [addressOf(each)] }, prefixOf(each)), targets),
   )
-  const findings = excuseSpare(asked, unasked, thresholds) ?? [...unasked, ...asked]
+  const findings = applyMinAlive(asked, unasked, thresholds) ?? [...unasked, ...asked]
   const [only] = findings
   return only !== undefined && findings.length === 1 ? only : group(describeTargets(others), findings)
 }
 
 /** Applies -m: only the best targets decide the state. Returns undefined if all targets count. */
-function excuseSpare(
+function applyMinAlive(
   asked: readonly Finding[],
   unasked: readonly Finding[],
   { 'min-alive': needed, state: restated }: PingOptions,
@@ -70,7 +70,7 @@ function describeTargets(targets: readonly TargetFacts[]): string {
 export function judgeTarget(
   { target, answer, firstHop }: TargetFacts,
   thresholds: PingOptions,
-  about: About,
+  about: ProblemSubjects,
   prefix = '',
 ): Finding {
   const metrics = measureAnswer(valueIfOk(answer), thresholds, prefix)
@@ -162,12 +162,17 @@ function judgeSilence(subject: Phrase, reply: PingReply, hop: FirstHop | undefin
   return report('no-reply', text, { ...facts, values: { sent, answersArp }, actions: [elsewhere(search)] })
 }
 
-function judgeUnfinished(subject: Phrase, { received }: PingReply, about: About): Finding {
+function judgeUnfinished(subject: Phrase, { received }: PingReply, about: ProblemSubjects): Finding {
   const text = say`${subject} answered ${count(received, 'packet')}, but ping did not end before the deadline: the packet loss is unknown`
   return report('ping-hung', text, { about, values: { received } })
 }
 
-function judgeDuplicates(subject: Phrase, target: string, duplicates: number, about: About): Finding[] {
+function judgeDuplicates(
+  subject: Phrase,
+  target: string,
+  duplicates: number,
+  about: ProblemSubjects,
+): Finding[] {
   if (duplicates === 0) return []
   const text = say`${subject} sent ${count(duplicates, 'duplicate answer')}: probably two hosts have this address`
   const actions = [inspect('Run', `check_vip_conflict -H ${quoteWord(target)}`)]

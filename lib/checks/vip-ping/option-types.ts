@@ -1,4 +1,4 @@
-import { integer, type Kind } from '@lvs/plugin'
+import { integer, type OptionValueType } from '@lvs/plugin'
 import { parseDecimal } from '@lvs/plugin/text'
 import { parseAddress } from '#core/address.ts'
 
@@ -21,7 +21,7 @@ export const usualLimits = { warning: { rta: 200, loss: 40 }, critical: { rta: 5
  * As in check_icmp, `100` and `20%` keep the other default, or the part of an earlier value.
  * A loss above 100 % is never reached.
  */
-export function limits(usual: PingLimits): Kind<PingLimits> {
+export function limits(usual: PingLimits): OptionValueType<PingLimits> {
   return {
     placeholder: 'RTA,PL%',
     expected: 'a round trip time and a packet loss, both above 0, such as 200,40% or 100ms,20% or 0.1s,20%',
@@ -60,7 +60,7 @@ const minInterval = 0.002
 const maxInterval = 60
 
 /** The time between two packets: `0.2` in seconds, as in ping, or `80ms` and `80`, as in check_icmp. */
-export const interval: Kind<number> = {
+export const interval: OptionValueType<number> = {
   placeholder: 'SECONDS',
   expected: `a time between two packets from ${minInterval} to ${maxInterval} s such as 0.2 or 80ms`,
   example: '0.2',
@@ -73,24 +73,24 @@ export const interval: Kind<number> = {
 }
 
 /** The source of packets: an address or an interface. */
-export const source: Kind<string> = {
+export const source: OptionValueType<string> = {
   placeholder: 'ADDRESS',
   expected: 'an address or an interface of this host such as 192.0.2.5 or eth0',
   example: '192.0.2.5',
   parse: text => parseAddress(text)?.text ?? (/^[A-Za-z][\w.@-]{0,14}$/.test(text) ? text : undefined),
 }
 
-export const dataBytes: Kind<number> = integer(16, 65_507, 'BYTES', 'a number of data bytes')
+export const dataBytes: OptionValueType<number> = integer(16, 65_507, 'BYTES', 'a number of data bytes')
 
 /** The value of -s, which is the size in ping, but the source in check_icmp. */
-export const sizeOrSource: Kind<number | string> = {
+export const sizeOrSource: OptionValueType<number | string> = {
   ...dataBytes,
   expected: `${dataBytes.expected}, or ${source.expected}`,
   parse: text => dataBytes.parse(text) ?? source.parse(text),
 }
 
 /** The value of -I of check_icmp. */
-export const longestPause: Kind<string> = {
+export const longestPause: OptionValueType<string> = {
   placeholder: 'TIME',
   expected: 'a time such as 10ms',
   example: '10ms',

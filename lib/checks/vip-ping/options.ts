@@ -1,4 +1,4 @@
-import { flag, type Given, type Idle, integer, many, single, withDefault } from '@lvs/plugin'
+import { flag, type Given, type IneffectiveOptions, integer, many, single, withDefault } from '@lvs/plugin'
 import { count } from '@lvs/plugin/text'
 import { groupAlike } from '#core/group-alike.ts'
 import { host } from '#runtime/address-kinds.ts'
@@ -13,7 +13,7 @@ import {
   source,
   usualLimits,
 } from './option-types.ts'
-import { packetsOf, planFor, usualPackets } from './plan.ts'
+import { packetsOf, planPing, usualPackets } from './plan.ts'
 
 const usualBytes = 56
 const packetCount = integer(1, 1000, 'N', 'a number of packets')
@@ -127,7 +127,7 @@ export function withoutRepeats(targets: readonly string[]): string[] {
   return byName.map(([first]) => first)
 }
 
-export const pingIdle: readonly Idle<PingOptions>[] = [
+export const pingIdle: readonly IneffectiveOptions<PingOptions>[] = [
   { options: ['link'], when: 'here: the output contains no HTML', applies: () => true },
   {
     options: ['min-alive'],
@@ -180,7 +180,7 @@ function validateThresholds({ warning, critical }: PingOptions): string | undefi
 function validateTime(options: PingOptions): string | undefined {
   const targets = withoutRepeats(options.hostname).length
   const { interval, critical, timeout } = options
-  const { enough, needed } = planFor(options, targets)
+  const { enough, needed } = planPing(options, targets)
   if (enough) return undefined
   const number = count(packetsOf(options), 'packet')
   const each = targets > 1 ? `${number} for each of ${targets} targets` : number

@@ -5,7 +5,7 @@ import type { PingLimits } from './option-types.ts'
 /** Packets to each target, unless -p or -n is given. */
 export const usualPackets = 5
 /** How many targets are pinged at the same time: more would flood the network, fewer would take too long. */
-export const sideBySide = 50
+export const maxParallelTargets = 50
 
 /**
  * The seconds to wait for a router's error.
@@ -33,11 +33,11 @@ export function packetsOf({ packets, number }: Pick<PingTimes, 'packets' | 'numb
  * If the deadline allows it, the time is long enough for the report of a router.
  * `enough` is false if the deadline is too short, and `needed` is the shortest deadline.
  */
-export function planFor(
+export function planPing(
   options: PingTimes,
   targets: number,
 ): { enough: boolean; seconds: number; needed: number } {
-  const waves = Math.max(1, Math.ceil(targets / sideBySide))
+  const waves = Math.max(1, Math.ceil(targets / maxParallelTargets))
   const sending = (packetsOf(options) - 1) * options.interval
   // Ping must wait as long as the critical round trip time, or a slow reply would count as lost.
   const patience = options.critical.rta / 1000

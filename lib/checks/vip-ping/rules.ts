@@ -1,5 +1,5 @@
 import { makeReporter } from '#core/finding.ts'
-import { cannotTell, type Rules } from '#core/rule.ts'
+import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 
 /** What the rules about a VIP have in common. Ping is not the service, so they explain no failing service. */
@@ -37,32 +37,32 @@ export const hostRules = {
     state: 'WARNING',
     when: 'a packet was answered more than once: two hosts have the address',
   },
-  'name-not-resolved': { ...cannotTell, when: 'the name has no address' },
-  'no-ping': { ...cannotTell, when: 'ping is not installed on this host' },
+  'name-not-resolved': { ...unknownRuleDefaults, when: 'the name has no address' },
+  'no-ping': { ...unknownRuleDefaults, when: 'ping is not installed on this host' },
   'not-permitted': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'this user or this host is not allowed to send the packets',
   },
-  'ping-hung': { ...cannotTell, when: 'ping did not end before the deadline' },
-  'ping-failed': { ...cannotTell, when: 'ping failed, or its output is not understood' },
+  'ping-hung': { ...unknownRuleDefaults, when: 'ping did not end before the deadline' },
+  'ping-failed': { ...unknownRuleDefaults, when: 'ping failed, or its output is not understood' },
 } as const satisfies Rules
 
 export const pingRules = {
   ...hostRules,
   'asked-itself': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'this host has the VIP itself, so the ping did not leave it',
     reads: ['ping', 'ip address'],
   },
   'own-network': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'the VIP does not answer, because of this host: its route, its router, its neighbour entry or its firewall',
     reads: ['connections', 'ping', 'ip route get', 'ip address', 'ip neighbour', 'arping', 'ndisc6'],
     shows: 'holder',
     breaks: [],
   },
   'no-targets': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'keepalived.conf cannot be read or contains no VIP, or the deadline is too short for all VIPs',
     reads: ['keepalived.conf'],
   },

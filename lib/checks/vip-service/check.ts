@@ -3,7 +3,7 @@ import { type Check, defineMode } from '#runtime/check.ts'
 import { defineCheck } from '#runtime/suite.ts'
 import type { DnsFacts } from './dns/facts.ts'
 import { type DnsGiven, dnsDeclined, dnsOptions, nameServerOf, validateDns } from './dns/options.ts'
-import type { Conversation, ServiceFacts } from './facts.ts'
+import type { ServiceAttempt, ServiceFacts } from './facts.ts'
 import { type HttpGiven, httpDeclined, httpOptions, validateHttp } from './http/options.ts'
 import { asksForPage, followsRedirects, portOf, type TlsChoice, usesTls } from './http/request.ts'
 import { httpIdle, serviceIdle, tcpIdle, udpIdle } from './idle.ts'
@@ -57,7 +57,7 @@ function findImplyingTls(options: TlsChoice): string | undefined {
   return `--${name}`
 }
 
-type Facts = ServiceFacts<Conversation>
+type Facts = ServiceFacts<ServiceAttempt>
 
 function listHttpLabels(options: HttpGiven, facts?: Facts): string[] {
   const port: number = portOf(options)

@@ -1,12 +1,12 @@
-import type { Standing } from '#parsers/exchange/standing.ts'
-import type { Flaw } from '#parsers/http/flaws.ts'
+import type { HandshakeResult } from '#parsers/exchange/standing.ts'
+import type { HttpViolation } from '#parsers/http/flaws.ts'
 import type { Model } from '#parsers/keepalived/model.ts'
 import type { FirstHop } from '#probe/host/first-hop.ts'
 import type { OwnAddress } from '#probe/host/own-address.ts'
 import type { ConnectionFacts, Timed } from '#probe/net/connection-facts.ts'
 import type { Failure } from '#probe/outcome.ts'
 
-export interface AskedService {
+export interface ServiceTarget {
   /** The VIP, or its name. */
   readonly host: string
   readonly port: number
@@ -42,7 +42,7 @@ export interface OwnVip extends OwnAddress {
 }
 
 /** The fields that every test request has, whatever its protocol. */
-export interface Conversation {
+export interface ServiceAttempt {
   /** `192.0.2.10:25` */
   readonly endpoint: string
   readonly trouble?: Failure
@@ -53,13 +53,13 @@ export interface Conversation {
 }
 
 /** One test request over TCP. Times are in ms. */
-export interface TcpAttempt extends Conversation, Partial<Timed> {
+export interface TcpAttempt extends ServiceAttempt, Partial<Timed> {
   readonly received?: string
   readonly bytes?: number
   readonly found?: readonly boolean[]
   readonly ended?: string
   /** With --protocol. */
-  readonly standing?: Standing
+  readonly standing?: HandshakeResult
 }
 
 /** One redirect that was followed. */
@@ -68,25 +68,25 @@ export interface Redirect {
   readonly to: string
 }
 
-interface Sought {
+interface SearchedText {
   readonly text: string
   readonly found: boolean
 }
 
 /** What was searched for in a response, and whether it was found. */
-export interface Searched {
-  readonly headers: readonly Sought[]
-  readonly strings: readonly Sought[]
-  readonly notStrings: readonly Sought[]
+export interface ResponseSearchResults {
+  readonly headers: readonly SearchedText[]
+  readonly strings: readonly SearchedText[]
+  readonly notStrings: readonly SearchedText[]
   readonly pattern?: SoughtPattern
   /** The pattern of -R, if -r is given too. */
   readonly secondPattern?: SoughtPattern
 }
 
-export type SoughtPattern = Sought & { readonly problem?: string }
+export type SoughtPattern = SearchedText & { readonly problem?: string }
 
 /** One request, with the redirects it led to. Times in ms, from the first to the last of them. */
-export interface HttpAttempt extends Conversation, Partial<Timed> {
+export interface HttpAttempt extends ServiceAttempt, Partial<Timed> {
   readonly status?: number
   readonly statusLine?: string
   readonly headers?: readonly (readonly [string, string])[]
@@ -103,8 +103,8 @@ export interface HttpAttempt extends Conversation, Partial<Timed> {
   /** The page may be valid, but the check has no decoder for its Content-Encoding. */
   readonly lacksDecoder?: boolean
   /** The rules of HTTP that the responses break, although clients accept them. */
-  readonly flaws?: readonly Flaw[]
-  readonly searched?: Searched
+  readonly flaws?: readonly HttpViolation[]
+  readonly searched?: ResponseSearchResults
   /** The beginning of the body. */
   readonly excerpt?: string
   /** The parts that a health page of Kubernetes marks as failed, such as `[-]etcd failed`. */
@@ -113,7 +113,7 @@ export interface HttpAttempt extends Conversation, Partial<Timed> {
 }
 
 /** True if no connection was made: the packets stop somewhere on their path to the service and back. */
-export function isUnheard({ trouble, connection, firstConnection }: Conversation): boolean {
+export function failedToConnect({ trouble, connection, firstConnection }: ServiceAttempt): boolean {
   if (trouble === undefined || (connection ?? firstConnection) !== undefined) return false
   return ['timeout', 'refused', 'unreachable'].includes(trouble.kind)
 }

@@ -1,5 +1,5 @@
 import { chosenFamily, type Deadline, remaining, withinSeconds } from '@lvs/plugin'
-import { isOfLoopback } from '#core/address.ts'
+import { isLoopbackAddress } from '#core/address.ts'
 import { type Endpoint, formatEndpoint } from '#core/endpoint.ts'
 import type { FirstHop } from '#probe/host/first-hop.ts'
 import { resolve } from '#probe/net/resolve.ts'
@@ -7,13 +7,13 @@ import type { Target } from '#probe/net/target.ts'
 import type { Failure } from '#probe/outcome.ts'
 import { waitAtMost } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
-import { type AskedService, type Conversation, isUnheard, type ServiceFacts } from './facts.ts'
+import { failedToConnect, type ServiceAttempt, type ServiceFacts, type ServiceTarget } from './facts.ts'
 import type { ServiceOptions } from './options.ts'
 import { listRealServers } from './real-servers/gather.ts'
 import { findOwnVip } from './vip/gather.ts'
 
 /** Sends one test request. `total` is the number of all connections, which share the memory. */
-export type Ask<Attempt> = (target: Target, deadline: Deadline, total: number) => Promise<Attempt>
+export type SendTestRequest<Attempt> = (target: Target, deadline: Deadline, total: number) => Promise<Attempt>
 
 /** Requests to real servers wait while this many connections are open. */
 export const maxAtOnce = 100
@@ -30,17 +30,17 @@ const sampledCertificates = 3
  * Sends as many test requests through the VIP as --connections says, and one to each real server directly, at the same time.
  * `readCertificate` makes a TLS connection without a request.
  */
-export async function askService<Attempt extends Conversation>(
+export async function probeService<Attempt extends ServiceAttempt>(
   options: ServiceOptions,
-  service: AskedService,
+  service: ServiceTarget,
   probes: Probes,
   deadline: Deadline,
-  ask: Ask<Attempt>,
-  readCertificate: Ask<Attempt> = ask,
+  ask: SendTestRequest<Attempt>,
+  readCertificate: SendTestRequest<Attempt> = ask,
 ): Promise<ServiceFacts<Attempt>> {
   const vip = { host: service.host, port: service.port, family: chosenFamily(options) }
   const listed = await listRealServers(options, service, probes, deadline)
-  if (!listed.ok) return notAsked(listed)
+  if (!listed.ok) return factsWithoutRequests(listed)
   // First, because a silent VIP takes all the time.
   const own = await findOwnVip(vip, service.protocol ?? 'TCP', probes, deadline)
   const total = options.connections + listed.value.length
@@ -55,7 +55,12 @@ export async function askService<Attempt extends Conversation>(
   )
   const [throughVip, realServers, certificates, firstHop] = await Promise.all([
     asked,
-    askInTurn(listed.value, Math.max(minDirect, maxAtOnce - options.connections), deadline, askServer),
+    probeServersInTurn(
+      listed.value,
+      Math.max(minDirect, maxAtOnce - options.connections),
+      deadline,
+      askServer,
+    ),
     Promise.all(samples),
     own === undefined ? examineIfSilent(asked, vip, probes, deadline) : undefined,
   ])
@@ -67,7 +72,7 @@ export async function askService<Attempt extends Conversation>(
       .map(({ host, port = vip.port }) => formatEndpoint(host, port)),
     certificates: isSampled ? certificates : undefined,
     own,
-    firstHop: throughVip.every(isUnheard) ? firstHop : undefined,
+    firstHop: throughVip.every(failedToConnect) ? firstHop : undefined,
   }
 }
 
@@ -75,7 +80,7 @@ export async function askService<Attempt extends Conversation>(
  * Probes the servers, `atOnce` at a time.
  * It skips those whose turn comes in the second half of the time, because even a healthy one might respond too late.
  */
-async function askInTurn<Attempt>(
+async function probeServersInTurn<Attempt>(
   servers: readonly Endpoint[],
   atOnce: number,
   deadline: Deadline,
@@ -104,21 +109,21 @@ const patience = 2_000
 
 /** Inspects the first hop of this host if the VIP does not respond, even before the connections have used up all the time. */
 async function examineIfSilent(
-  asked: Promise<readonly Conversation[]>,
+  asked: Promise<readonly ServiceAttempt[]>,
   { host, family }: Target,
   probes: Probes,
   deadline: Deadline,
 ): Promise<FirstHop | undefined> {
   const answers = await waitAtMost(patience, asked)
-  if (answers?.every(isUnheard) === false) return undefined
+  if (answers?.every(failedToConnect) === false) return undefined
   const addresses = await resolve(host, family, deadline)
   const [address] = addresses.ok ? addresses.value : []
-  if (address === undefined || isOfLoopback(address)) return undefined
+  if (address === undefined || isLoopbackAddress(address)) return undefined
   const { findFirstHop } = await import('#probe/host/first-hop.ts')
   return findFirstHop(address, probes, deadline, 'this host')
 }
 
 /** The facts of a run that has failed before its first request. */
-export function notAsked(problem: Failure): ServiceFacts<never> {
+export function factsWithoutRequests(problem: Failure): ServiceFacts<never> {
   return { problem, vip: [], realServers: [] }
 }

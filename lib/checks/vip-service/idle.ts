@@ -1,6 +1,6 @@
 /** Declares for each mode of check_vip_service when an option has no effect. */
 
-import type { Given, Idle } from '@lvs/plugin'
+import type { Given, IneffectiveOptions } from '@lvs/plugin'
 import { idleOnMetrics } from '@lvs/plugin/runner'
 import type { HttpGiven } from './http/options.ts'
 import { asksForPage, followsRedirects, usesTls } from './http/request.ts'
@@ -9,7 +9,9 @@ import { type TcpGiven, usesLogin } from './tcp/options.ts'
 import { expectsAnswer, type UdpGiven } from './udp/options.ts'
 
 /** The options without effect that all modes share. */
-export const serviceIdle: readonly Idle<Given<typeof serviceOptions> & Partial<ServiceOptions>>[] = [
+export const serviceIdle: readonly IneffectiveOptions<
+  Given<typeof serviceOptions> & Partial<ServiceOptions>
+>[] = [
   idleOnMetrics('on-directors'),
   {
     options: ['failed-warning', 'failed-critical'],
@@ -19,7 +21,7 @@ export const serviceIdle: readonly Idle<Given<typeof serviceOptions> & Partial<S
   },
 ]
 
-const withoutVerification: Idle<ServiceOptions> = {
+const withoutVerification: IneffectiveOptions<ServiceOptions> = {
   options: ['ca-cert'],
   when: 'with --no-verify',
   applies: options => options['no-verify'],
@@ -28,7 +30,7 @@ const tlsNames = ['no-verify', 'ca-cert', 'client-cert', 'private-key'] as const
 const withoutTls = 'without TLS: use -S'
 const onCertificate = 'on the certificate: use --continue-after-certificate to check the page too'
 
-export const httpIdle: readonly Idle<HttpGiven>[] = [
+export const httpIdle: readonly IneffectiveOptions<HttpGiven>[] = [
   ...serviceIdle,
   idleOnMetrics('link', 'show-body'),
   {
@@ -87,7 +89,7 @@ export const httpIdle: readonly Idle<HttpGiven>[] = [
   },
 ]
 
-export const tcpIdle: readonly Idle<TcpGiven>[] = [
+export const tcpIdle: readonly IneffectiveOptions<TcpGiven>[] = [
   ...serviceIdle,
   idleOnMetrics('jail'),
   { options: tlsNames, when: withoutTls, applies: options => !usesTls(options) },
@@ -115,7 +117,7 @@ export const tcpIdle: readonly Idle<TcpGiven>[] = [
   { options: ['user'], when: 'with --auth-file, which names the user', applies: usesLogin },
 ]
 
-export const udpIdle: readonly Idle<UdpGiven>[] = [
+export const udpIdle: readonly IneffectiveOptions<UdpGiven>[] = [
   ...serviceIdle,
   idleOnMetrics('jail'),
   {

@@ -3,11 +3,11 @@ import { override } from '@lvs/plugin/runner'
 import { say } from '@lvs/plugin/text'
 import { familyOf, parseAddress } from '#core/address.ts'
 import { formatEndpoint, parseEndpoint } from '#core/endpoint.ts'
-import { type About, prefixLabels } from '#core/finding.ts'
+import { type ProblemSubjects, prefixLabels } from '#core/finding.ts'
 import type { RequestResult } from '#core/observed.ts'
 import { formatService } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
-import { blameOwnHost, isUnclaimed } from '#vip-ping/judge-own-host.ts'
+import { findOwnHostFault, isUnclaimed } from '#vip-ping/judge-own-host.ts'
 import {
   type AttemptVerdict,
   hasFailed,
@@ -20,11 +20,11 @@ import type { DnsFacts } from './dns/facts.ts'
 import { judgeDns } from './dns/judge.ts'
 import { type DnsGiven, nameServerOf } from './dns/options.ts'
 import {
-  type AskedService,
-  type Conversation,
+  failedToConnect,
   type HttpAttempt,
-  isUnheard,
+  type ServiceAttempt,
   type ServiceFacts,
+  type ServiceTarget,
   type TcpAttempt,
 } from './facts.ts'
 import { judgeHttp } from './http/judge.ts'
@@ -86,14 +86,14 @@ function mentionTcp(finding: Finding): Finding {
   }
 }
 
-type Judge<Attempt, Options> = (attempt: Attempt, options: Options, about: About) => AttemptVerdict
+type Judge<Attempt, Options> = (attempt: Attempt, options: Options, about: ProblemSubjects) => AttemptVerdict
 
 /**
  * Evaluates the test requests through the VIP and to the real servers, for any protocol.
  * `judgeCertificate` evaluates the connections that only read the certificate.
  */
-function judgeService<Attempt extends Conversation, Options extends ServiceOptions>(
-  service: AskedService,
+function judgeService<Attempt extends ServiceAttempt, Options extends ServiceOptions>(
+  service: ServiceTarget,
   facts: ServiceFacts<Attempt>,
   options: Options,
   judge: Judge<Attempt, Options>,
@@ -122,12 +122,12 @@ function judgeService<Attempt extends Conversation, Options extends ServiceOptio
   })
   const isUdp = service.protocol === 'UDP'
   const isRefused = throughVip.every(({ trouble }) => trouble?.kind === 'refused') || isRefusedOverUdp(asked)
-  const way = { isUnheard: throughVip.every(isUnheard), isRefused, firstHop, isUdp }
+  const way = { isUnheard: throughVip.every(failedToConnect), isRefused, firstHop, isUdp }
   const counted = judgeConnections(vip, asked, options, adviseNext(endpoint, asked, way, options))
   const connected = isUdp ? nameCommonCause(vip, counted, asked) : counted
   const samples = certificates.map(each => judgeAttempt(each, judgeCertificate(each, options, about)))
   const answered = judgeSamples(vip, connected, asked, samples, options)
-  const blame = blameOwnHost(firstHop)
+  const blame = findOwnHostFault(firstHop)
   if (blame !== undefined) return reportOwnNetwork(blame, answered, direct, about)
   const finding = judgeOwnVip(own, answered, direct, about)
   const whole: Finding =
@@ -163,9 +163,9 @@ function observeRequest(
 }
 
 function describeService(
-  { host, port, protocol = 'TCP' }: AskedService,
-  { vip, own, firstHop }: ServiceFacts<Conversation>,
-): About {
+  { host, port, protocol = 'TCP' }: ServiceTarget,
+  { vip, own, firstHop }: ServiceFacts<ServiceAttempt>,
+): ProblemSubjects {
   const address = findAddress(host, vip, own?.address ?? firstHop?.address)
   const service = formatService({
     kind: 'address',
@@ -178,7 +178,7 @@ function describeService(
 }
 
 /** The address that the attempts have used for a name. The name stays if none of them shows it. */
-function findAddress(host: string, attempts: readonly Conversation[], resolved?: string): string {
+function findAddress(host: string, attempts: readonly ServiceAttempt[], resolved?: string): string {
   const used = attempts.flatMap(each => (each.firstConnection ?? each.connection)?.address ?? [])
   return (parseAddress(host) ?? parseAddress(used[0] ?? resolved ?? ''))?.text ?? host
 }

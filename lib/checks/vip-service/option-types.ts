@@ -1,4 +1,4 @@
-import { choice, type Kind, parseRange, type Range, range, text } from '@lvs/plugin'
+import { choice, type OptionValueType, parseRange, type Range, range, text } from '@lvs/plugin'
 import { canAlert, whyRangeNeverTriggers } from '@lvs/plugin/runner'
 import { quote } from '@lvs/plugin/text'
 import { type Endpoint, parseEndpoint, parseHost } from '#core/endpoint.ts'
@@ -7,7 +7,7 @@ import { adviseHost } from '#runtime/address-kinds.ts'
 import { compilePattern, matchesEverything, matchesNothing } from './http/posix-pattern.ts'
 
 /** A threshold for the response time. */
-export function responseTime(example: string): Kind<Range> {
+export function responseTime(example: string): OptionValueType<Range> {
   return {
     ...range('seconds', example),
     whyNeverTriggers: (value, { timeout, 'no-reply-needed': isOneWay }) => {
@@ -18,12 +18,12 @@ export function responseTime(example: string): Kind<Range> {
 }
 
 /** A text that a response must contain. Only an empty one can never trigger, and the runtime notes that for each pattern. */
-export function expectedText(example: string): Kind<string> {
+export function expectedText(example: string): OptionValueType<string> {
   return { ...text('TEXT', example), whyNeverTriggers: () => undefined }
 }
 
 /** `30` or `30,14`: the days a certificate must still be valid, for WARNING and CRITICAL. */
-export const certificateDays: Kind<{ readonly warning: Range; readonly critical: Range }> = {
+export const certificateDays: OptionValueType<{ readonly warning: Range; readonly critical: Range }> = {
   placeholder: 'WARN[,CRIT]',
   expected: 'days such as 30 or 30,14',
   example: '30,14',
@@ -44,7 +44,7 @@ const versions: ReadonlyMap<string, TlsVersion> = new Map([
 ])
 
 /** `1.2` for only this version, `1.2+` for this version and later ones. */
-export const tlsVersion: Kind<{ readonly min: TlsVersion; readonly max: TlsVersion }> = {
+export const tlsVersion: OptionValueType<{ readonly min: TlsVersion; readonly max: TlsVersion }> = {
   placeholder: 'VERSION[+]',
   expected: 'a TLS version: 1, 1.1, 1.2 or 1.3, with + for later versions too',
   example: '1.2+',
@@ -66,7 +66,7 @@ const reserved = new Set([
 ])
 
 /** `Name: value` (RFC 9110, field-line). */
-export const header: Kind<readonly [name: string, value: string]> = {
+export const header: OptionValueType<readonly [name: string, value: string]> = {
   placeholder: 'NAME: VALUE',
   expected:
     'a header such as "Accept: text/html" (Connection, Content-Length, Expect, Keep-Alive, Transfer-Encoding and Upgrade are set by the check)',
@@ -88,7 +88,7 @@ interface HostOrUrl extends Endpoint {
 }
 
 /** The host of a URL with an optional port, like -H of check_http, or the URL itself. */
-export const site: Kind<HostOrUrl> = {
+export const site: OptionValueType<HostOrUrl> = {
   placeholder: 'HOST|URL',
   expected:
     'a host, an endpoint or a URL such as www.example.com, 192.0.2.10:8080 or https://www.example.com/health',
@@ -114,7 +114,7 @@ function parseUrl(text: string): HostOrUrl | undefined {
 }
 
 /** The body of a POST, which can be empty. */
-export const postData: Kind<string> = {
+export const postData: OptionValueType<string> = {
   placeholder: 'DATA',
   expected: 'a text without NUL',
   example: 'a=1',
@@ -131,7 +131,7 @@ export const redirectMeaning: typeof meanings = {
 }
 
 /** A state for -r and -M. check_tcp reads only the beginning of the word, so `warning` works too. */
-export function stateWord<T extends string>(...words: readonly T[]): Kind<T> {
+export function stateWord<T extends string>(...words: readonly T[]): OptionValueType<T> {
   return { ...choice(...words), parse: text => words.find(word => text.startsWith(word)) }
 }
 
@@ -144,7 +144,7 @@ export const httpVersion: typeof httpVersions = {
 }
 
 /** The path and query of a URL, percent-encoded. */
-export const path: Kind<string> = {
+export const path: OptionValueType<string> = {
   placeholder: 'PATH',
   expected: 'a path that begins with / and is percent-encoded, such as /health?full=1',
   example: '/health',
@@ -152,13 +152,13 @@ export const path: Kind<string> = {
 }
 
 /** The target of a request. A proxy gets the whole URL (RFC 9112, absolute-form). */
-export const pathOrUrl: Kind<string> = {
+export const pathOrUrl: OptionValueType<string> = {
   ...path,
   parse: text => (/^[\x21-\x7e]+$/.test(text) && parseUrl(text) !== undefined ? text : path.parse(text)),
 }
 
 /** An HTTP method (RFC 9110, token). */
-export const method: Kind<string> = {
+export const method: OptionValueType<string> = {
   placeholder: 'METHOD',
   expected: 'an HTTP method such as GET, HEAD or POST',
   example: 'HEAD',
@@ -169,7 +169,7 @@ export const method: Kind<string> = {
 }
 
 /** Comma-separated texts: the status line must contain one of them. */
-export const statusTexts: Kind<readonly string[]> = {
+export const statusTexts: OptionValueType<readonly string[]> = {
   placeholder: 'TEXT[,TEXT]',
   expected: 'one or more parts of a status line such as 200 or 200,301',
   example: '200,301',
@@ -186,7 +186,7 @@ export const statusTexts: Kind<readonly string[]> = {
 }
 
 /** `MIN` or `MIN:MAX` bytes, as in check_http. A MAX of 0 is none, but `0:0` demands an empty page. */
-export const pageSize: Kind<Range> = {
+export const pageSize: OptionValueType<Range> = {
   placeholder: 'MIN[:MAX]',
   expected: 'bytes such as 1000 (at least) or 1000:50000',
   example: '1000:50000',
@@ -200,7 +200,7 @@ export const pageSize: Kind<Range> = {
 const ageUnits: Readonly<Record<string, number>> = { m: 60, h: 3600, d: 86_400 }
 
 /** An age in seconds, or in minutes, hours or days with `m`, `h`, `d`. */
-export const age: Kind<number> = {
+export const age: OptionValueType<number> = {
   placeholder: 'SECONDS',
   expected: 'an age such as 600, 10m, 10h or 10d',
   example: '10d',
@@ -210,7 +210,7 @@ export const age: Kind<number> = {
   },
 }
 
-export const credentials: Kind<string> = {
+export const credentials: OptionValueType<string> = {
   placeholder: 'USER:PASSWORD',
   expected: 'USER:PASSWORD',
   example: 'user:secret',
@@ -218,7 +218,7 @@ export const credentials: Kind<string> = {
 }
 
 /** A regular expression. It stays a text because its meaning depends on -l. */
-export const pattern: Kind<string> = {
+export const pattern: OptionValueType<string> = {
   placeholder: 'REGEX',
   expected: 'a regular expression of at most 1000 characters',
   example: 'sign(ed)? in',

@@ -1,7 +1,7 @@
 import { parseEndpoint } from '@lvs/checks/core'
-import type { Conversation, ServiceFacts } from '@lvs/checks/facts'
+import type { ServiceAttempt, ServiceFacts } from '@lvs/checks/facts'
 import type { ServiceOptions } from '@lvs/checks/options'
-import { endOf } from '@lvs/checks/probe'
+import { findEarliestExpiry } from '@lvs/checks/probe'
 import type { Call } from '@lvs/checks/runtime'
 import type { Range } from '@lvs/plugin'
 import { applyStates } from '@lvs/plugin/runner'
@@ -18,8 +18,8 @@ export function summarizeCertificates(
   facts: unknown,
 ): Pick<Report, 'certificateEnd' | 'certificates'> {
   if (call.check.name !== 'check_vip_service' || facts === undefined) return {}
-  const { vip, realServers, certificates = [] } = facts as ServiceFacts<Conversation>
-  const all: Conversation[] = [...vip, ...realServers, ...certificates]
+  const { vip, realServers, certificates = [] } = facts as ServiceFacts<ServiceAttempt>
+  const all: ServiceAttempt[] = [...vip, ...realServers, ...certificates]
   const first: Chain | undefined = findFirstToExpire(all)
   const { certificate: days, state } = call.values as unknown as Partial<ServiceOptions>
   if (days === undefined) return first ? { certificateEnd: first.end } : {}
@@ -46,12 +46,12 @@ export function summarizeCertificates(
   }
 }
 
-function findTls({ connection, firstConnection = connection }: Conversation) {
+function findTls({ connection, firstConnection = connection }: ServiceAttempt) {
   const tls = firstConnection?.tls
-  return tls && { ...endOf(tls), subject: tls.subject, issuer: tls.expiringIssuer?.kind }
+  return tls && { ...findEarliestExpiry(tls), subject: tls.subject, issuer: tls.expiringIssuer?.kind }
 }
 
-function findFirstToExpire(attempts: readonly Conversation[]): Chain | undefined {
+function findFirstToExpire(attempts: readonly ServiceAttempt[]): Chain | undefined {
   return attempts
     .flatMap(each => findTls(each) ?? [])
     .map(({ subject, validTo, issuer }) => ({

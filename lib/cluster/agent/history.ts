@@ -5,15 +5,15 @@
 
 import type { InstanceLog, LocalDirectorFacts as LocalFacts } from '@lvs/checks/facts'
 import {
+  externalCauseKinds,
   findReloads,
   findServerChanges,
   findTransitions,
-  foreignKinds,
   type LogLine,
-  listOutbreaks,
+  listLogErrorOnsets,
   type Reload,
 } from '@lvs/checks/parsers'
-import { isOfNamesake, readLogOf, valueIfOk } from '@lvs/checks/probe'
+import { isCrashOfOtherProgram, readLogOf, valueIfOk } from '@lvs/checks/probe'
 import { formatPhrase, shorten } from '@lvs/plugin/text'
 import type { History, LogEvent, Past } from '#wire/answer.ts'
 import { logNotes } from '#wire/write-answer.ts'
@@ -37,7 +37,7 @@ export async function readHistory(
   const { keepalived, manager } = director
   const owner = { running: valueIfOk(keepalived)?.running, manager }
   const log = await readLogOf(owner, { since, needed: since, kernel: true, file }, probes, deadline)
-  const lines = log.ok ? log.value.lines.filter(line => !isOfNamesake(line, log.value)) : []
+  const lines = log.ok ? log.value.lines.filter(line => !isCrashOfOtherProgram(line, log.value)) : []
   const all = [...listKnown(director), ...listLogged(lines)]
     .filter(({ time }) => time >= since)
     .toSorted((one, other) => one.time - other.time)
@@ -71,7 +71,7 @@ export function listLogged(lines: readonly LogLine[]): LogEvent[] {
   )
   return [
     ...withoutRepeats(findReloads(lines).flatMap(({ time, kind }) => note(time, reloads[kind]))),
-    ...listOutbreaks(lines).flatMap(({ time, text }) => note(time, formatPhrase(text))),
+    ...listLogErrorOnsets(lines).flatMap(({ time, text }) => note(time, formatPhrase(text))),
     ...roles,
     ...withoutRepeats(lines.flatMap(listChanges)),
   ]
@@ -112,7 +112,7 @@ export function describePast(name: string, { log, now, keepalived }: LocalFacts)
   const { steps = [], idle } = own ?? {}
   const ago = (time: number): number => Math.max(0, Math.round((now - time) / 1000))
   const upsets = steps.flatMap(({ time, cause, isUpset }, at) => {
-    const end = foreignKinds.includes(cause.kind) ? steps.slice(at + 1).find(({ to }) => to) : steps[at]
+    const end = externalCauseKinds.includes(cause.kind) ? steps.slice(at + 1).find(({ to }) => to) : steps[at]
     return isUpset ? { ...cause, seconds: ago(time), ended: ago(end?.time ?? now) } : []
   })
   const isStopped = keepalived.ok && keepalived.value.running === undefined

@@ -6,24 +6,24 @@ import type { DriftFacts, ExpectedFacts, LocalDirectorFacts as LocalFacts } from
 import { withoutQueued } from '@lvs/checks/facts'
 import { type Connection, formats, parseConnections, type TableService } from '@lvs/checks/parsers'
 import {
-  askCounters,
   type Failure,
-  mayAdminister,
+  hasNetAdmin,
   netFolder,
   type Outcome,
   type Probes,
   readKernelFileStart,
+  readServiceCounters,
   readSysctl,
   valueIfOk,
 } from '@lvs/checks/probe'
-import type { Kernel, Load } from '@lvs/checks/simulation'
+import type { SimulatedIpvsState, VirtualServerConnections } from '@lvs/checks/simulation'
 import { withinSeconds } from '@lvs/plugin'
 import { undefinedIfEmpty } from '#core/lists.ts'
 import { type Print, summarizeConnections } from '#parsers/ipvs/connection-sample.ts'
 import type { View } from '#wire/answer.ts'
 import { type Context, secondsLeft } from './run-check.ts'
 
-export interface Reading extends Pick<Kernel, 'settings' | 'sample'> {
+export interface Reading extends Pick<SimulatedIpvsState, 'settings' | 'sample'> {
   /** Why the list of connections is unknown. */
   readonly problem?: Failure
   /** The fingerprints of the connections. Only present if the whole list was read. */
@@ -75,7 +75,7 @@ export async function describeKernel(
   director: LocalFacts | undefined,
   own: Reading,
   probes: Probes,
-): Promise<Kernel | undefined> {
+): Promise<SimulatedIpvsState | undefined> {
   if (!table.ok || !expected.ok || table.value.saved || table.value.noModule) return undefined
   const { pid, source, services } = table.value
   const isElsewhere = isTableElsewhere(expected.value, director)
@@ -99,7 +99,7 @@ function isTableElsewhere({ global }: ExpectedFacts, director: LocalFacts | unde
 
 const nothing: Reading = { settings: {} }
 
-function listLoads(services: readonly TableService[], prints: readonly Print[]): Load[] {
+function listLoads(services: readonly TableService[], prints: readonly Print[]): VirtualServerConnections[] {
   const keys = new Set(services.map(({ service }) => formatService(service)))
   // An entry has the address that the client has used, but not its firewall mark.
   const marks = services.filter(({ service }) => service.kind === 'fwmark').toReversed()
@@ -177,8 +177,8 @@ export async function gatherCounters(
   // ipvsadm would load the module, and it only sees its own network namespace.
   if (!table.ok || !expected.ok || table.value.saved || table.value.services.length === 0) return undefined
   if (isTableElsewhere(expected.value, director) || secondsLeft(deadline) < maxSeconds) return undefined
-  if (!mayUseSudo && !(await mayAdminister(probes))) return undefined
-  const counters = valueIfOk(await askCounters([], probes, withinSeconds(maxSeconds, deadline)))
+  if (!mayUseSudo && !(await hasNetAdmin(probes))) return undefined
+  const counters = valueIfOk(await readServiceCounters([], probes, withinSeconds(maxSeconds, deadline)))
   if (counters === undefined) return undefined
   return table.value.services.flatMap(({ service, servers }) => {
     const key = formatService(service)

@@ -3,7 +3,7 @@
  * interfaces.
  */
 
-import { isOfLoopback } from '@lvs/checks/core'
+import { isLoopbackAddress } from '@lvs/checks/core'
 import { listOtherServers, noKeepalived } from '@lvs/checks/facts'
 import { defaultConfigs, type Interface, listVipsWithoutVrrp, type Model } from '@lvs/checks/parsers'
 import {
@@ -73,7 +73,7 @@ async function chooseByConfig(
   const addresses = await readLocalAddresses('/proc/net', probes)
   const own = new Set(valueIfOk(addresses) ?? [])
   // Many files name a sorry server on the loopback that nobody runs. The plan of a cluster skips it too.
-  const isOwnSorry = (address = ''): boolean => own.has(address) && !isOfLoopback(address)
+  const isOwnSorry = (address = ''): boolean => own.has(address) && !isLoopbackAddress(address)
   const isRealServer = virtualServers.some(
     ({ realServers, sorryServer }) =>
       realServers.some(({ address }) => own.has(address)) || isOwnSorry(sorryServer?.address),

@@ -37,7 +37,7 @@ import {
 } from '@lvs/checks/facts'
 import type { DirectorOptions } from '@lvs/checks/options'
 import {
-  findUnstarted,
+  findBootStartBlocker,
   type Outcome,
   type Probes,
   readHostName,
@@ -400,7 +400,7 @@ function listUnits(director: LocalFacts | undefined, programs: readonly ProgramF
 /** Reports the running units that are not enabled at boot. */
 async function judgeUnits(units: readonly string[], { probes, deadline }: Context): Promise<Finding[]> {
   const found = unique(units).map(async (unit): Promise<Finding[]> => {
-    if ((await findUnstarted(unit, true, probes, deadline)) !== 'disabled') return []
+    if ((await findBootStartBlocker(unit, true, probes, deadline)) !== 'disabled') return []
     const text = say`${unit} runs on ${thisHost}, but is not enabled: systemd does not start it after a reboot`
     const actions = [runCommand(`systemctl enable ${quoteWord(unit)}`)]
     return [

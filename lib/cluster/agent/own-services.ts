@@ -1,6 +1,6 @@
 /** Handles the services that a director serves itself on a VIP, without IPVS. */
 
-import type { Readiness } from '@lvs/checks/facts'
+import type { ServiceReadiness } from '@lvs/checks/facts'
 import { readSockets } from '@lvs/checks/probe'
 import { worst } from '@lvs/plugin'
 import { splitWords } from '@lvs/plugin/text'
@@ -46,10 +46,10 @@ export function withoutUntested(report: Checked['report']): Checked['report'] {
 
 /** Adds the connections that break if the VIP leaves this director. A container or a forwarded port hides them. */
 export async function addConnections(
-  services: readonly Readiness[],
+  services: readonly ServiceReadiness[],
   { probes, deadline }: Context,
 ): Promise<LocalService[]> {
-  const isVisible = ({ key, isHeld, socket }: Readiness) =>
+  const isVisible = ({ key, isHeld, socket }: ServiceReadiness) =>
     isHeld && key.startsWith('TCP ') && (socket === 'open' || socket === 'VIP only')
   const ports: number[] = services.filter(isVisible).map(({ key }) => Number(key.split(':').at(-1)))
   const counts = ports.length === 0 ? undefined : await countConnections(ports, probes, deadline)

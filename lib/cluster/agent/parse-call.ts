@@ -1,11 +1,11 @@
 import { failure, type Outcome, type Probes, success } from '@lvs/checks/probe'
 import { openIniFiles, synonyms } from '@lvs/checks/runtime'
-import type { Table, Values } from '@lvs/plugin'
+import type { OptionTable, Values } from '@lvs/plugin'
 import { commonOptions, readFileWords } from '@lvs/plugin/runner'
 import { parseCommand } from '#core/command.ts'
 
 /** Parses the words of a --call of a check with one mode, with its --extra-opts. */
-export async function parseCall<T extends Table>(
+export async function parseCall<T extends OptionTable>(
   check: string,
   options: T,
   argv: readonly string[],

@@ -3,10 +3,10 @@
  * NRPE takes no arguments, so the server cannot learn its future services. It checks all that it could serve instead.
  */
 
-import { isOfLoopback, listPorts } from '@lvs/checks/core'
-import { findSigns, maxChecked } from '@lvs/checks/facts'
+import { isLoopbackAddress, listPorts } from '@lvs/checks/core'
+import { findRedirectSigns, maxChecked } from '@lvs/checks/facts'
 import { parseLocalRoutes } from '@lvs/checks/parsers'
-import { askIp, readInterfaces, readSockets } from '@lvs/checks/probe'
+import { queryIp, readInterfaces, readSockets } from '@lvs/checks/probe'
 import { runInTurns } from '#probe/concurrency.ts'
 import { emptyLayout } from '#site/plan/layout.ts'
 import type { View } from '#wire/answer.ts'
@@ -37,7 +37,7 @@ async function checkAll(context: Context): Promise<Pick<Snapshot, 'problem' | 'r
   if (!interfaces.ok)
     return { problem: describeFailure(interfaces.text, interfaces.hint), reports: [], views: [] }
   if (!sockets.ok) return { problem: describeFailure(sockets.text, sockets.hint), reports: [], views: [] }
-  const open = sockets.value.sockets.filter(({ address }) => !isOfLoopback(address))
+  const open = sockets.value.sockets.filter(({ address }) => !isLoopbackAddress(address))
   // Low ports come first, because client sockets have high ones.
   const ports: string[] = listPorts(open.toSorted((one, other) => one.port - other.port))
   const vips: string[] = interfaces.value.flatMap(listVips)
@@ -63,10 +63,10 @@ async function checkAll(context: Context): Promise<Pick<Snapshot, 'problem' | 'r
  * Returns undefined if a firewall rule may redirect clients.
  */
 async function listAccepted({ probes, deadline }: Context): Promise<View['accepted']> {
-  if ((await findSigns(undefined, probes, deadline)) !== undefined) return undefined
+  if ((await findRedirectSigns(undefined, probes, deadline)) !== undefined) return undefined
   const read = ([4, 6] as const).map(family => {
     const words: string[] = [`-${family}`, '-j', 'route', 'show', 'table', 'all', 'type', 'local']
-    return askIp(words, text => parseLocalRoutes(text, family), probes, deadline)
+    return queryIp(words, text => parseLocalRoutes(text, family), probes, deadline)
   })
   const routes = await Promise.all(read)
   if (!routes.every(each => each.ok)) return undefined

@@ -1,17 +1,17 @@
 /** Measures the TCP retransmissions of this host. If there are many, it finds out whether a single client explains them. */
 
 import {
+  type CounterReading,
   findHarm,
   findProxies,
   followCounters,
   type NoteSource,
-  type Reading,
   splitAddress,
   type Traffic,
 } from '@lvs/checks/balancers'
 import { orderBy, sumOf } from '@lvs/checks/core'
 import { formats, isUnanswered } from '@lvs/checks/parsers'
-import { askProgram, readKernelCounters, readNeighbours, valueIfOk } from '@lvs/checks/probe'
+import { readKernelCounters, readNeighbours, readProgramOutput, valueIfOk } from '@lvs/checks/probe'
 import { remaining } from '@lvs/plugin'
 import { resentLimits } from '#balancers/traffic/thresholds.ts'
 import { type PeerSegments, parsePeerSegments } from '#parsers/host/resources.ts'
@@ -37,11 +37,11 @@ export async function watchSegments(
   noteSource?: NoteSource,
 ): Promise<(realServers: readonly string[]) => Promise<Segments | undefined>> {
   const { probes, deadline } = context
-  const readAgain = (): Promise<Reading | undefined> => readSegments(context)
-  const before: Reading | undefined = await readAgain()
+  const readAgain = (): Promise<CounterReading | undefined> => readSegments(context)
+  const before: CounterReading | undefined = await readAgain()
   const earlier = before && { ...before, time: deadline.today() }
   return async realServers => {
-    const first: Reading | undefined = await readAgain()
+    const first: CounterReading | undefined = await readAgain()
     if (first === undefined) {
       noteSource?.({
         name: 'the counters of TCP',
@@ -72,7 +72,7 @@ export async function watchSegments(
  * Reads how many segments with data were sent and retransmitted.
  * Other segments do not count: a scan or a dead backend repeats handshakes, and a late response causes needless copies.
  */
-async function readSegments({ probes }: Context): Promise<Reading | undefined> {
+async function readSegments({ probes }: Context): Promise<CounterReading | undefined> {
   const all = await readKernelCounters(['snmp', 'netstat'], probes)
   const get = (name: string): number => all.get(name) ?? Number.NaN
   const resent: number = get('RetransSegs') - get('TCPSynRetrans')
@@ -92,7 +92,7 @@ async function askWitnesses(
   { probes, deadline }: Context,
 ): Promise<Omit<Segments, 'traffic'>> {
   const [output, known, proxies] = await Promise.all([
-    askProgram(['ss', '-Htin'], formats.connectionSample, probes, deadline),
+    readProgramOutput(['ss', '-Htin'], formats.connectionSample, probes, deadline),
     readNeighbours(probes, deadline, 'with times'),
     findProxies(probes, deadline),
   ])

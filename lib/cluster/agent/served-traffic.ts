@@ -3,7 +3,7 @@
 import type { NoteSource } from '@lvs/checks/balancers'
 import { formatEndpoint, uniqueBy } from '@lvs/checks/core'
 import type { RealServerFacts } from '@lvs/checks/facts'
-import { socketPlaceOf } from '@lvs/checks/facts'
+import { socketEndpointOf } from '@lvs/checks/facts'
 import type { ServedPort } from '#balancers/proxy/served.ts'
 import { undefinedIfEmpty } from '#core/lists.ts'
 import type { View } from '#wire/answer.ts'
@@ -21,7 +21,7 @@ export async function gatherServedTraffic(
   )
   const ports = targets.flatMap((target): ServedPort | [] => {
     const { method, vip, service, redirect } = target
-    const { address, service: socket = service } = socketPlaceOf(target)
+    const { address, service: socket = service } = socketEndpointOf(target)
     if (service?.protocol !== 'TCP' || socket === undefined || redirect?.isElsewhere) return []
     const key: string = method === 'NAT' || !vip ? `${service.port}` : formatEndpoint(vip, service.port)
     return { key, address, port: socket.port }

@@ -5,7 +5,7 @@
 
 import type { LocalDirectorFacts as LocalFacts, LogFacts } from '@lvs/checks/facts'
 import { findLoaded, findStartTime } from '@lvs/checks/facts'
-import type { Candidate, Refusal, Tracker, TrackingLog } from '@lvs/checks/parsers'
+import type { ElectionSettings, ScriptRefusal, Tracker, TrackingLog } from '@lvs/checks/parsers'
 import { valueIfOk } from '@lvs/checks/probe'
 import { findPriority } from '@lvs/checks/simulation'
 import type { Standing, TrackerState } from '#wire/answer.ts'
@@ -43,7 +43,11 @@ function readLogged(facts: LocalFacts): Logged {
   return { ...tracking, instances, isComplete, now: facts.now }
 }
 
-function findStanding(name: string, { notify, conduct, ...candidate }: Candidate, logged: Logged): Standing {
+function findStanding(
+  name: string,
+  { notify, conduct, ...candidate }: ElectionSettings,
+  logged: Logged,
+): Standing {
   const change = logged.priorities.find(({ instance }) => instance === name)
   const effectivePriority = change?.to ?? (logged.isComplete ? candidate.priority : undefined)
   const trackers = candidate.trackers.map(each => ({ ...each, ...findState(each, logged) }))
@@ -86,7 +90,11 @@ function findState(
  * Returns why keepalived does not run a script, if the log shows a reason.
  * @param since keepalived keeps trying to start a program, so an error before this time is over
  */
-function findRefusal(program: string | undefined, since: number, { refused }: Logged): Refusal | undefined {
+function findRefusal(
+  program: string | undefined,
+  since: number,
+  { refused }: Logged,
+): ScriptRefusal | undefined {
   // keepalived adds the folder to a bare name.
   const found = refused.find(each => each.program === program || each.program.endsWith(`/${program}`))
   const isOver = found?.refusal === 'cannot start' && (found.time ?? 0) < since - 2_000

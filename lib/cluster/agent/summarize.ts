@@ -1,10 +1,10 @@
 /** Converts the finding of a check into the compact report that an agent sends and a snapshot contains. */
 
 import {
-  type About,
   type Action,
   type FindingOf,
   firewallKind,
+  type ProblemSubjects,
   parseEndpoint,
   unique,
 } from '@lvs/checks/core'
@@ -135,7 +135,7 @@ function toProblem(finding: Finding): SentProblem {
   }
 }
 
-function listMentions({ realServers = [], vips = [], services = [] }: About): string[] {
+function listMentions({ realServers = [], vips = [], services = [] }: ProblemSubjects): string[] {
   const endpoints = services.slice(0, maxMentions).map(key => {
     const endpoint = key.startsWith('FWM') ? undefined : parseEndpoint(key.slice(key.indexOf(' ') + 1))
     return endpoint === undefined ? key : `${endpoint.host} ${endpoint.port ?? 0}`

@@ -2,7 +2,7 @@
 
 import { addressesOf, formatService, groupAlike, unique } from '@lvs/checks/core'
 import type { DriftFacts, RealServerFacts } from '@lvs/checks/facts'
-import { listDevices } from '@lvs/checks/facts'
+import { listTunnelDevices } from '@lvs/checks/facts'
 import { servicesOf } from '@lvs/checks/parsers'
 import { readFouPorts, valueIfOk } from '@lvs/checks/probe'
 import type { SentTunnel, TunnelEnds } from '#wire/tunnels.ts'
@@ -50,7 +50,7 @@ export async function describeTunnelEnds(
       local?.expected.ok && local.expected.value.targets.some(({ method, rip }) => method === 'TUN' && !rip),
   )?.local
   if (facts?.interfaces.ok !== true) return undefined
-  const devices = listDevices(facts)
+  const devices = listTunnelDevices(facts)
   if (devices.length > max.devices) return undefined
   const ports = await readFouPorts(probes, deadline)
   return { devices, ports: valueIfOk(ports) }

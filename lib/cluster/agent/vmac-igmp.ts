@@ -5,7 +5,7 @@
 
 import { familyOf } from '@lvs/checks/core'
 import type { LocalDirectorFacts as LocalFacts } from '@lvs/checks/facts'
-import { betweenDirectors, mayStop, out } from '@lvs/checks/parsers'
+import { betweenDirectors, mayStop, outboundHooks } from '@lvs/checks/parsers'
 import { namesOf } from '#core/lists.ts'
 
 const report = {
@@ -26,7 +26,8 @@ export function listIgmpSenders({ expected, packetFilter }: LocalFacts): string[
   if (sending.length === 0) return []
   if (firewall === 'not asked' || !firewall.ok || firewall.value.gap !== undefined) return undefined
   const senders = sending.filter(
-    ({ ownInterface = '' }) => !mayStop(firewall.value.ruleset, out, { ...report, out: [ownInterface] }),
+    ({ ownInterface = '' }) =>
+      !mayStop(firewall.value.ruleset, outboundHooks, { ...report, out: [ownInterface] }),
   )
   return namesOf(senders)
 }

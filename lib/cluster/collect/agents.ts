@@ -1,6 +1,13 @@
 /** Queries the agents of the directors and real servers from the monitoring host, and gives up early on hosts that are down. */
 
-import { askNrpeVersion, type Failure, failure, type Outcome, success, waitAtMost } from '@lvs/checks/probe'
+import {
+  buildNrpeVersionRequest,
+  type Failure,
+  failure,
+  type Outcome,
+  success,
+  waitAtMost,
+} from '@lvs/checks/probe'
 import { chosenFamily, withinSeconds } from '@lvs/plugin'
 import { quoteWords } from '@lvs/plugin/text'
 import { type Context, findSince, secondsLeft } from '#agent/run-check.ts'
@@ -221,7 +228,7 @@ export async function askPort(
 ): Promise<'silent' | 'answers' | undefined> {
   if (site.transport !== 'nrpe') return undefined
   const port: number = findOwnPort(name, site) ?? site.nrpe.port
-  const request = askNrpeVersion({ host: address, port, family: chosenFamily(options) })
+  const request = buildNrpeVersionRequest({ host: address, port, family: chosenFamily(options) })
   const reply = await probes.tcp(request, withinSeconds(connectSeconds, deadline))
   if (reply.ok) return reply.value.ended === 'silent' ? undefined : 'answers'
   if (reply.kind === 'refused') return 'answers'

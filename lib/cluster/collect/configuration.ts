@@ -1,7 +1,6 @@
 import { resolve } from 'node:path'
 import { fitToDirectors } from '@lvs/checks/advice'
 import {
-  type About,
   aboutAll,
   daemon,
   elsewhere,
@@ -11,6 +10,7 @@ import {
   type Hint,
   listLimit,
   orderBy,
+  type ProblemSubjects,
   parseEndpoint,
   unique,
 } from '@lvs/checks/core'
@@ -295,7 +295,7 @@ interface Block {
   readonly host: string
   readonly instance?: DescribedInstance
   /** Returns the instances, VIPs and services that the block defines. */
-  findAbout(): About
+  findAbout(): ProblemSubjects
 }
 
 type FindBlock = (mark: object | undefined) => Block | undefined
@@ -330,12 +330,12 @@ function indexBlocks(directors: readonly ComparedDirector[]): ReadonlyMap<object
   return blocks
 }
 
-function aboutInstances(instances: readonly DescribedInstance[]): About {
+function aboutInstances(instances: readonly DescribedInstance[]): ProblemSubjects {
   const vips = instances.flatMap(vipsOf)
   return { instances: namesOf(instances), vips: vips.length === 0 ? undefined : vips }
 }
 
-function aboutServices(server: DescribedVirtualServer): About {
+function aboutServices(server: DescribedVirtualServer): ProblemSubjects {
   const services = servicesOf(server)
     .take(listLimit + 1)
     .map(formatService)

@@ -2,15 +2,15 @@
 
 import {
   type Action,
+  type DistributionFamily,
   elsewhere,
-  type Family,
   fix,
+  formatForDistribution,
   type Hint,
   inspect,
   orElse,
-  writeFor,
 } from '@lvs/checks/core'
-import { admitMessage } from '@lvs/checks/parsers'
+import { redactToolMessage } from '@lvs/checks/parsers'
 import { type CommandResult, type Failure, failure } from '@lvs/checks/probe'
 import { overload } from '@lvs/plugin/runner'
 import { quote, quoteWord, quoteWords, shorten } from '@lvs/plugin/text'
@@ -25,7 +25,7 @@ import { isDropped, type Login } from './ssh.ts'
 /** The details of an ssh call that the hints need. */
 interface SshCall extends Omit<Login, 'settings' | 'keeps'> {
   readonly address: string
-  readonly family: Family | undefined
+  readonly family: DistributionFamily | undefined
   readonly site: Site
   readonly siteFile: string | undefined
 }
@@ -52,14 +52,14 @@ function describeRefusal(port: number | undefined, usual: number): string {
 /** Translates the messages of check_nrpe into a reason and a hint. */
 export function explainNrpe(
   { stdout, stderr }: CommandResult,
-  family: Family | undefined,
+  family: DistributionFamily | undefined,
   port: number,
 ): Failure {
   const output = `${stderr.slice(0, 2_000)}\n${stdout.slice(0, 2_000)}`.trim()
   if (output.startsWith('{')) return explainOutput(output)
   if (isStarved(stdout)) return starved
   if (/Connection refused/.test(output)) {
-    const restart = writeFor(family, ({ nrpe }) => `systemctl restart ${nrpe.unit}`)
+    const restart = formatForDistribution(family, ({ nrpe }) => `systemctl restart ${nrpe.unit}`)
     return explain(
       describeRefusal(port, nrpePort),
       fix('Start NRPE there', restart),
@@ -75,7 +75,7 @@ export function explainNrpe(
     )
   if (/timed out|Socket timeout/i.test(output)) return explain('no answer in time')
   if (/not defined/.test(output)) {
-    const folder = writeFor(family, ({ nrpe }) => nrpe.folder)
+    const folder = formatForDistribution(family, ({ nrpe }) => nrpe.folder)
     const copy = fix(`Copy its file from lvs-checks objects nrpe to ${folder} there, and restart NRPE`)
     return { ...explain('it does not know the command', copy), cause: 'older-agent' }
   }
@@ -130,7 +130,7 @@ function explainOutput(output: string): Failure {
       fix('Use the same version of this package on all hosts'),
     )
   const isOfAgent: boolean = /^(?:LVS|VIP|IPVS|KEEPALIVED)[A-Z -]* UNKNOWN - [^\n]*$/.test(output)
-  const text = `it answers ${isOfAgent ? quote(output, 160) : admitMessage(output)}`
+  const text = `it answers ${isOfAgent ? quote(output, 160) : redactToolMessage(output)}`
   return /unknown option/.test(output) ? { ...explain(text, install), cause: 'older-agent' } : explain(text)
 }
 
@@ -153,7 +153,8 @@ function explainConnection(message: string, attempt: SshCall): Failure {
     const check: Action = inspect('Check its path and its owner there', `namei -l ${quoteWord(unreadKey)}`)
     return explain(`the monitoring host cannot read the key ${quote(unreadKey)}`, elsewhere(check))
   }
-  const forServer = (command: string): string => writeFor(family, ({ sshUnit }) => `${command} ${sshUnit}`)
+  const forServer = (command: string): string =>
+    formatForDistribution(family, ({ sshUnit }) => `${command} ${sshUnit}`)
   if (/Connection refused/.test(message))
     return explain(
       describeRefusal(findSshPort(attempt.site), 22),
@@ -164,7 +165,7 @@ function explainConnection(message: string, attempt: SshCall): Failure {
   if (/resolve hostname/.test(message)) return unresolved
   if (!/Connection (?:closed|reset)|closed by remote host/.test(message) && message.trim() !== '')
     return explain(
-      `ssh reports ${admitMessage(lastLine(message))}`,
+      `ssh reports ${redactToolMessage(lastLine(message))}`,
       elsewhere(inspect('Read its whole message on the monitoring host', writeLogin('ssh', attempt))),
     )
   const [text, advice] = isDropped(message)

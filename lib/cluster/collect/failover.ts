@@ -1,7 +1,7 @@
 /** Finds the results that a failover during the run has made outdated, so that their checks can run again. */
 
 import { formatEndpoint, parseEndpoint } from '@lvs/checks/core'
-import type { Readiness } from '@lvs/checks/facts'
+import type { ServiceReadiness } from '@lvs/checks/facts'
 import { pause } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { secondsLeft } from '#agent/run-check.ts'
@@ -60,7 +60,7 @@ export function mayBeStarting(heard: readonly Heard[]): boolean {
   return services.some(({ key, isHeld, socket }) => isHeld && socket === 'closed' && scripted.has(key))
 }
 
-function listServices(heard: readonly Heard[]): Readiness[] {
+function listServices(heard: readonly Heard[]): ServiceReadiness[] {
   return heard.flatMap(({ view }) => view?.services ?? [])
 }
 

@@ -3,12 +3,12 @@
 import { resolve } from 'node:path'
 import { checksum } from '@lvs/checks/core'
 import {
-  type Declaration,
   nameFile,
   openStored,
   type Parser,
+  type StateFileDeclaration,
+  type StateFileProbes,
   type StoredFile,
-  type Storing,
 } from '@lvs/checks/probe'
 import type { DirectorsOptions } from '#site/options/directors-options.ts'
 
@@ -38,7 +38,7 @@ export function nameInCache(naming: ClusterKey, subject: string, ...more: readon
  * @param host empty for a file of the whole cluster
  */
 export function makeKey(
-  kind: Declaration,
+  kind: StateFileDeclaration,
   naming: ClusterKey,
   host: string,
   ...more: readonly unknown[]
@@ -49,9 +49,9 @@ export function makeKey(
 
 /** Opens the one file of this kind that a cluster has. */
 export function openOfCluster<Value>(
-  kind: Declaration<'wire'>,
+  kind: StateFileDeclaration<'wire'>,
   [naming, ...more]: readonly [ClusterKey, ...unknown[]],
-  probes: Storing,
+  probes: StateFileProbes,
   parser: Parser<Value>,
 ): StoredFile<Value> {
   return openStored(kind, makeKey(kind, naming, '', ...more), probes, parser)

@@ -1,7 +1,7 @@
 /** Loads the occurrences of earlier runs. After an upgrade, they come from the four files of 0.12.0. */
 
 import { checksum } from '@lvs/checks/core'
-import { findOwnId, type StoredFile, type Storing } from '@lvs/checks/probe'
+import { findOwnId, type StateFileProbes, type StoredFile } from '@lvs/checks/probe'
 import * as z from 'zod'
 import { clusterFiles } from '#probe/stored-files.ts'
 import { type ClusterOptions, isService, type StatusOptions } from '#site/options/options.ts'
@@ -14,7 +14,11 @@ import { type ClusterKey, openOfCluster } from './last-known.ts'
 
 type Layout = Snapshot['layout']
 
-export function openOccurrences(layout: Layout, key: ClusterKey, probes: Storing): StoredFile<Occurrences> {
+export function openOccurrences(
+  layout: Layout,
+  key: ClusterKey,
+  probes: StateFileProbes,
+): StoredFile<Occurrences> {
   return openOfCluster<Occurrences>(
     clusterFiles.sightings,
     [key, listMembers(layout, key)],
@@ -31,7 +35,7 @@ export type Earlier = Pick<Snapshot, 'sightings' | 'hasNoStore' | 'observer'>
 export async function loadOccurrences(
   layout: Layout,
   options: OccurrenceOptions,
-  probes: Storing,
+  probes: StateFileProbes,
 ): Promise<Earlier> {
   const observer: string = identifyObserver(options)
   const file: StoredFile<Occurrences> = openOccurrences(layout, options, probes)
@@ -72,7 +76,7 @@ function listMembers({ directors }: Layout, { site }: ClusterKey): (string | und
   return site === undefined ? directors.map(each => each.addresses[0]).sort() : []
 }
 
-async function loadOlder(layout: Layout, key: ClusterKey, probes: Storing): Promise<Occurrences> {
+async function loadOlder(layout: Layout, key: ClusterKey, probes: StateFileProbes): Promise<Occurrences> {
   const byMembers = [key, listMembers(layout, key)] as const
   const byVip = [key, layout.vips.toSorted()[0]] as const
   const lastRun = goodSnapshotSchema.extend({ began: time, onsets: onsetsSchema })

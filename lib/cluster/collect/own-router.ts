@@ -5,8 +5,8 @@
 import { familyOf, inspect } from '@lvs/checks/core'
 import { isRunning, isUnanswered } from '@lvs/checks/parsers'
 import {
-  askWhoAnswers,
   matchRoute,
+  probeNeighbourMacs,
   readDefaultRoutes,
   readInterfaces,
   readNeighbours,
@@ -84,7 +84,7 @@ async function isGone(router: string, device: string, { probes, deadline }: Cont
       (all.ok && all.value.find(each => each.address === router && each.device === device)) || {}
     // The kernel trusts an entry for up to 45 s.
     if (state === 'REACHABLE')
-      return (await askWhoAnswers({ address: router, device }, probes, deadline))?.length === 0
+      return (await probeNeighbourMacs({ address: router, device }, probes, deadline))?.length === 0
     if (!/DELAY|PROBE/.test(state)) return isUnanswered(state)
   }
   return false

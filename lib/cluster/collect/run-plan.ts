@@ -12,13 +12,13 @@ import {
   type TimeBucket,
 } from '@lvs/checks/balancers'
 import { formatEndpoint, unique } from '@lvs/checks/core'
-import { type Conversation, type DirectResult, isUnheard, type ServiceFacts } from '@lvs/checks/facts'
+import { type DirectResult, failedToConnect, type ServiceAttempt, type ServiceFacts } from '@lvs/checks/facts'
 import {
   handleEvents,
   type Probes,
   pause,
+  Semaphore,
   type Target,
-  Turns,
   waitAtMost,
   waitUntilIdle,
 } from '@lvs/checks/probe'
@@ -75,7 +75,7 @@ export async function runPlan(plan: Plan, layout: Layout, asking: AgentContext):
   const select = (names: readonly string[]) => names.flatMap(name => waiting.get(name) ?? [])
   const looks = new Map<PlanHost, Promise<Heard>>()
   // A silent VIP needs seconds, so it must not queue behind its real servers.
-  const starts = { director: new Turns(1), 'real server': new Turns(1), VIP: new Turns(1) }
+  const starts = { director: new Semaphore(1), 'real server': new Semaphore(1), VIP: new Semaphore(1) }
   // The answers of services are read between two hosts. Otherwise they would seem late on a busy monitoring host.
   const lookInTurn = (host: PlanHost) => starts[host.kind].run(handleEvents).then(() => lookAt(host))
   const lookOnce = (host: PlanHost) =>
@@ -294,8 +294,8 @@ async function askUntilSure(question: DirectCall, asking: AgentContext): Promise
   for (let tried = 0; tried < tries; tried++) {
     const began = asking.deadline.elapsed()
     const checked = await runUnlessFiltered(question, asking)
-    const attempts = (checked?.facts as ServiceFacts<Conversation> | undefined)?.vip ?? []
-    if (checked === undefined || attempts.every(isUnheard)) return undefined
+    const attempts = (checked?.facts as ServiceFacts<ServiceAttempt> | undefined)?.vip ?? []
+    if (checked === undefined || attempts.every(failedToConnect)) return undefined
     answer = toAnswer(question, checked.report, 'monitoring host', asking)
     if (answer?.problem === undefined || asking.deadline.elapsed() - began > connectMs) break
   }

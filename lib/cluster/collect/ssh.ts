@@ -1,5 +1,5 @@
 import { newerOptionsVariable, sshVariable } from '@lvs/checks/core'
-import { type CommandOutcome, type Probes, pause, Turns, waitAtMost } from '@lvs/checks/probe'
+import { type CommandOutcome, type Probes, pause, Semaphore, waitAtMost } from '@lvs/checks/probe'
 import { type Deadline, remaining } from '@lvs/plugin'
 import { quoteWord, quoteWords } from '@lvs/plugin/text'
 import { listSetupKeys } from '#site/file/setup-keys.ts'
@@ -39,7 +39,7 @@ const pauses: readonly number[] = [500, 1_000, 2_000]
  * Limits the concurrent logins through a jump host.
  * By default, sshd begins to drop connections if ten are not logged in yet, and other runs need some of them.
  */
-const jumpLogins = new Turns(6)
+const jumpLogins = new Semaphore(6)
 /**
  * How long a login keeps its slot in `jumpLogins`. ssh does not show when it has logged in, and a host that is down must not
  * hold up the others.

@@ -1,6 +1,14 @@
 /** Calls the agent of a host by NRPE or ssh, and parses its response. */
 
-import { elsewhere, type Family, fix, type Hint, listSystems, outputLimits, unique } from '@lvs/checks/core'
+import {
+  type DistributionFamily,
+  elsewhere,
+  fix,
+  type Hint,
+  listSystems,
+  outputLimits,
+  unique,
+} from '@lvs/checks/core'
 import {
   type CommandResult,
   type Failure,
@@ -28,7 +36,7 @@ export interface Remote {
   readonly name: string
   readonly address: string
   /** The OS family. By default, it is looked up in the site file under `name`. */
-  readonly family?: Family
+  readonly family?: DistributionFamily
 }
 
 export interface AgentRequest {

@@ -2,7 +2,7 @@
 
 import { programService } from '@lvs/checks/core'
 import { synonyms } from '@lvs/checks/runtime'
-import { exitCodes, type Table } from '@lvs/plugin'
+import { exitCodes, type OptionTable } from '@lvs/plugin'
 import { type Parsed, parseOptions, type Result, renderLine } from '@lvs/plugin/runner'
 import { advise, quote } from '@lvs/plugin/text'
 
@@ -18,7 +18,7 @@ export function reportUnknown(text: string): Result {
 }
 
 /** Parses the options of a command. For an unknown one, it suggests the option that has this meaning. */
-export function parseCommand<T extends Table>(
+export function parseCommand<T extends OptionTable>(
   table: T,
   argv: readonly string[],
   positional?: string,

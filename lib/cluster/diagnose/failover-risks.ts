@@ -5,7 +5,7 @@
 
 import { isPaused } from '@lvs/checks/balancers'
 import { fix, groupAlike } from '@lvs/checks/core'
-import { isNamed, type Part } from '@lvs/checks/rules'
+import { type ClusterComponent, isListedInExplains } from '@lvs/checks/rules'
 import { findPriority, isSameTracker, listWatches } from '@lvs/checks/simulation'
 import type { Gap } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
@@ -182,11 +182,11 @@ function describeOlder(names: string): Gap {
 /** The kinds of subject by which a concern is compared with a problem. */
 const subjects = ['vips', 'services', 'websites', 'trackers'] as const
 
-const election: readonly Part[] = ['adverts', 'instance', 'holder']
-const servers: readonly Part[] = ['entry', 'member', 'pool', 'forwarding']
+const election: readonly ClusterComponent[] = ['adverts', 'instance', 'holder']
+const servers: readonly ClusterComponent[] = ['entry', 'member', 'pool', 'forwarding']
 
 /** The parts of a cluster whose faults lead to a concern: by its reason, or else by its rule. */
-const origins: Readonly<Partial<Record<ReasonId | Concern['rule'], readonly Part[]>>> = {
+const origins: Readonly<Partial<Record<ReasonId | Concern['rule'], readonly ClusterComponent[]>>> = {
   FAULT: election,
   deaf: ['adverts'],
   'no such instance': election,
@@ -242,7 +242,7 @@ function isUdpByMistake(
 
 function explains(problem: Problem, { rule, about, values = {} }: Concern): boolean {
   return (
-    isNamed(findLinks(problem.check, problem), { rule, variant: values.reason ?? values.cause }) &&
+    isListedInExplains(findLinks(problem.check, problem), { rule, variant: values.reason ?? values.cause }) &&
     subjects.every(
       kind => !about[kind]?.length || about[kind].some(name => covers(problem.about[kind], name)),
     )
@@ -250,7 +250,7 @@ function explains(problem: Problem, { rule, about, values = {} }: Concern): bool
 }
 
 function mayCause(problem: Problem, { rule, about, values: { reason } = {} }: Concern): boolean {
-  const parts: readonly Part[] = origins[reason ?? rule] ?? []
+  const parts: readonly ClusterComponent[] = origins[reason ?? rule] ?? []
   // The IPVS tables are simulated as configured, so only a mistake in a file changes them.
   const isPlayed: boolean = about.services === undefined || isMistakeInFile(problem.check, problem.rule)
   return isPlayed && parts.some(part => problem.shows === part || problem.breaks?.includes(part))

@@ -3,7 +3,7 @@
  * them requests.
  */
 
-import { isProven } from '@lvs/checks/probe'
+import { isNetworkCause } from '@lvs/checks/probe'
 import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
@@ -103,7 +103,7 @@ const forbidding = ['403', '429']
 function findWrong(cause: Problem, cluster: Cluster): Disagreement | undefined {
   const { shows, values, host, services = [], servers } = cause
   if ((shows !== 'member' && shows !== 'pool') || values.failure === undefined) return undefined
-  if (`${values.failure}`.split(',').some(isProven)) return undefined
+  if (`${values.failure}`.split(',').some(isNetworkCause)) return undefined
   if ((values.checkDiffers ?? values.passing ?? values.reachedByOtherDirector) !== undefined) return undefined
   for (const service of services) {
     const used = listUsed(host, service, cluster)

@@ -5,7 +5,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { unique } from '@lvs/checks/core'
-import { type Situation, settle } from '@lvs/checks/simulation'
+import { type SimulatedCluster, simulateHealthyStart } from '@lvs/checks/simulation'
 import { type Gap, type State, worst } from '@lvs/plugin'
 import type { Measured } from '@lvs/plugin/runner'
 import { toSiteKey } from '#site/file/service-key.ts'
@@ -72,7 +72,7 @@ export interface Cluster
   /** True if the site file lists this service or its VIP under `failover-tested`. */
   readonly isVouched: (target: Service | string | undefined) => boolean
   /** The state from which the failover simulation starts. */
-  readonly situation: Situation
+  readonly situation: SimulatedCluster
   /** True if no host was queried, so the situation is that to which the files lead. */
   readonly isFilesOnly: boolean
   /** True if it comes from a saved snapshot, so the same prediction gives the same result later. */
@@ -219,7 +219,7 @@ export function assumeHealthyHosts(cluster: Cluster): Cluster {
   }))
   return {
     ...cluster,
-    situation: addFollowers(settle(directors).after, cluster.leaderships),
+    situation: addFollowers(simulateHealthyStart(directors).after, cluster.leaderships),
     isFilesOnly: true,
   }
 }

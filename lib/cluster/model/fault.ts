@@ -1,5 +1,5 @@
 import type { locateDefect, Server } from '@lvs/checks/balancers'
-import type { About } from '@lvs/checks/core'
+import type { ProblemSubjects } from '@lvs/checks/core'
 import type { Impact } from '@lvs/checks/rules'
 import type { State } from '@lvs/plugin'
 import type { Change } from '#wire/settings/pack.ts'
@@ -60,7 +60,7 @@ export interface Harm {
   readonly target: Target
   readonly state: 'CRITICAL' | 'WARNING'
   /** Only these websites or pools of the service fail. */
-  readonly part?: Pick<About, 'websites' | 'pools'> | undefined
+  readonly part?: Pick<ProblemSubjects, 'websites' | 'pools'> | undefined
   /** The problem that shows it. */
   readonly problem: Problem
   /** True if a connection through the VIP has shown it. Otherwise another check expects it. */

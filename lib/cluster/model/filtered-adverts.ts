@@ -1,6 +1,6 @@
 /** Decides whether the firewall of a director drops the VRRP adverts of another director. */
 
-import { contains, type Span, spanOf } from '@lvs/checks/parsers'
+import { type AddressRange, contains, parseAddressRange } from '@lvs/checks/parsers'
 import type { Instance, SentProblem, View } from '#wire/answer.ts'
 
 /**
@@ -13,9 +13,10 @@ export function listDrops(
 ): SentProblem[] {
   if (advertFilter === undefined) return []
   const known = advertFilter.senders
-    .map(text => ({ text, span: spanOf(text) }))
+    .map(text => ({ text, span: parseAddressRange(text) }))
     .toSorted((one, other) => sizeOf(one.span) - sizeOf(other.span))
-  const classify = (source: string) => known.find(({ span }) => contains(span, spanOf(source)))?.text ?? ''
+  const classify = (source: string) =>
+    known.find(({ span }) => contains(span, parseAddressRange(source)))?.text ?? ''
   const others = views.flatMap(view => (view.host === host ? [] : (view.instances ?? [])))
   return advertFilter.drops.flatMap(({ instance, senders, problem }) => {
     const own = instances.find(({ name }) => name === instance)
@@ -26,7 +27,7 @@ export function listDrops(
   })
 }
 
-function sizeOf({ first, last }: Span): number {
+function sizeOf({ first, last }: AddressRange): number {
   return typeof first === 'bigint' && typeof last === 'bigint'
     ? Number(last - first)
     : Number(last) - Number(first)

@@ -1,7 +1,7 @@
 /** Builds the directors and real servers of the cluster model from the results in a snapshot. */
 
 import type { OwnProgram } from '@lvs/checks/balancers'
-import type { FailingTracker, Observed } from '@lvs/checks/facts'
+import type { FailingTracker, ObservedFacts } from '@lvs/checks/facts'
 import { namesOf } from '#core/lists.ts'
 import { joinObserved } from '#core/observed.ts'
 import { undescribed } from '#site/file/directors.ts'
@@ -53,7 +53,7 @@ export function listHosts(
   return { directors: layout.directors.map(makeDirector), realServers: layout.realServers.map(makeHost) }
 }
 
-export function joinFacts(reports: readonly Report[]): Observed {
+export function joinFacts(reports: readonly Report[]): ObservedFacts {
   return joinObserved(reports.flatMap(({ observed }) => observed ?? []))
 }
 
@@ -149,7 +149,7 @@ export function findRole({ role, isFollower }: ObservedInstance): Instance['role
 
 /** Merges what the agent of a real server has observed. It checks each VIP in a call of its own. */
 function readRealServer(
-  all: readonly Observed[],
+  all: readonly ObservedFacts[],
 ): Pick<RealServer, 'listens' | 'usesGatewayVip' | 'binding' | 'hasVipsElsewhere'> {
   const holdsOnce = (fact: 'listens' | 'usesGatewayVip'): Observation => {
     const known: boolean[] = all.flatMap(each => each[fact] ?? [])
@@ -165,7 +165,7 @@ function readRealServer(
 }
 
 function findBinding(
-  vips: readonly NonNullable<Observed['vips']>[],
+  vips: readonly NonNullable<ObservedFacts['vips']>[],
 ): 'bound' | 'partly removed' | 'removed' | undefined {
   if (vips.every(({ needed }) => needed === 0) || vips.some(({ bound }) => bound === undefined))
     return undefined

@@ -5,7 +5,7 @@
 
 import { unique } from '@lvs/checks/core'
 import type { DescribedInstance, DescribedModel } from '@lvs/checks/parsers'
-import type { Tracked } from '@lvs/checks/simulation'
+import type { TrackerRef } from '@lvs/checks/simulation'
 import { namesOf } from '#core/lists.ts'
 import type { Instance } from '#wire/answer.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
@@ -34,7 +34,7 @@ export function listFollowers(
 
 function readCandidate(director: Director, script: string): LeaderCandidate | undefined {
   if (!director.isUp.or(true)) return undefined
-  const isScript = ({ kind, name }: Tracked): boolean => kind === 'script' && name === script
+  const isScript = ({ kind, name }: TrackerRef): boolean => kind === 'script' && name === script
   const failures = director.failing.filter(isScript)
   const findTracker = ({ standing }: Instance) => standing?.trackers.find(isScript)
   const named = new Set([

@@ -3,7 +3,7 @@
 import type { Balancer, OwnProgram, Tree } from '@lvs/checks/balancers'
 import type { DirectResult, FailingTracker } from '@lvs/checks/facts'
 import type { DescribedModel } from '@lvs/checks/parsers'
-import type { Kernel, TableRow } from '@lvs/checks/simulation'
+import type { SimulatedIpvsState, TableRow } from '@lvs/checks/simulation'
 import type { KnownValues } from '#rules/findings.ts'
 import type { AddressIndex } from '#site/plan/address-index.ts'
 import type { History, Instance, LocalService, SentProblem, View } from '#wire/answer.ts'
@@ -108,7 +108,7 @@ export interface Director
   readonly isActive: boolean
   /** Its IPVS table, by the keys of the virtual servers. */
   readonly table: Observation<ReadonlyMap<string, TableRow>>
-  readonly kernel: Observation<Kernel>
+  readonly kernel: Observation<SimulatedIpvsState>
   /** Its sync daemon should run, but does not. */
   readonly lacksSyncDaemon: boolean
   /** Advice about the shares of connections. */

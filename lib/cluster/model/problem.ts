@@ -1,5 +1,5 @@
-import { type About, type Action, unique } from '@lvs/checks/core'
-import type { Basis, Impact, Links } from '@lvs/checks/rules'
+import { type Action, type ProblemSubjects, unique } from '@lvs/checks/core'
+import type { CausalLinks, EvidenceBasis, Impact } from '@lvs/checks/rules'
 import type { State } from '@lvs/plugin'
 import type { Phrase } from '@lvs/plugin/text'
 import { minSecondsForMail } from '#balancers/traffic/thresholds.ts'
@@ -21,7 +21,7 @@ export interface Concern<Text extends Phrase = string, Own = ConcernValues> {
   readonly text: Text
   /** Follows "because:". */
   readonly because?: string
-  readonly about: About
+  readonly about: ProblemSubjects
   readonly values?: Own
   readonly actions: readonly Action[]
   /** The line to change: `lvs1:/etc/keepalived/keepalived.conf:14`. */
@@ -34,7 +34,7 @@ export interface Concern<Text extends Phrase = string, Own = ConcernValues> {
 export interface Problem
   extends Concern<Phrase, KnownValues>,
     Subjects<Service>,
-    Links,
+    CausalLinks,
     Pick<Report, 'host' | 'check' | 'peer'> {
   readonly rule: RuleId
   readonly variant?: string
@@ -78,7 +78,7 @@ export function doClientsNotice({ clients }: Problem): boolean {
 }
 
 /** What a problem is about, with the name of its director or real server. */
-export function aboutOf({ about, host }: Problem): About {
+export function aboutOf({ about, host }: Problem): ProblemSubjects {
   return { ...about, host: host || undefined }
 }
 
@@ -122,9 +122,9 @@ export function shareService({ services }: Problem, other: Problem): boolean {
  * A check joins a cause with its effects, so a finding may claim more than its rule.
  * Some rules are known only to a newer agent.
  */
-export function findBasis(problem: Problem): Basis {
+export function findBasis(problem: Problem): EvidenceBasis {
   const { check, rule, place } = problem
-  const basis: Basis = findRule(check, rule)?.basis ?? (place === 'service' ? 'observed' : 'risk')
+  const basis: EvidenceBasis = findRule(check, rule)?.basis ?? (place === 'service' ? 'observed' : 'risk')
   return basis !== 'observed' && doClientsNotice(problem) ? 'inferred' : basis
 }
 

@@ -2,17 +2,17 @@
 
 import {
   type InstanceState,
-  play,
   type Director as Simulated,
-  type Situation,
-  type Tracked,
+  type SimulatedCluster,
+  simulateEvent,
+  type TrackerRef,
 } from '@lvs/checks/simulation'
 import type { Instance, TrackerState } from '#wire/answer.ts'
 import { findRole } from './hosts.ts'
 import { listFollowers } from './leaderships.ts'
 import type { Director, Leadership, ObservedInstance, Parts } from './parts.ts'
 
-export function makeSituation(parts: Parts): Situation {
+export function makeSituation(parts: Parts): SimulatedCluster {
   return addFollowers(
     { directors: parts.directors.map(each => readDirector(each, parts)) },
     parts.leaderships,
@@ -53,7 +53,7 @@ function readInstance({ name, role, standing }: Instance, { stuck }: Director): 
   ]
 }
 
-function listFailing({ instances, failing }: Director): Tracked[] {
+function listFailing({ instances, failing }: Director): TrackerRef[] {
   const logged = instances
     .or([])
     .flatMap(({ standing }) => standing?.trackers.filter(each => each.state === 'fails') ?? [])
@@ -75,7 +75,7 @@ export function listUnlogged(instance: ObservedInstance): TrackerState[] {
   )
 }
 
-function keepDistinct(trackers: readonly Tracked[]): Tracked[] {
+function keepDistinct(trackers: readonly TrackerRef[]): TrackerRef[] {
   return [...new Map(trackers.map(({ kind, name }) => [`${kind} ${name}`, { kind, name }])).values()]
 }
 
@@ -91,8 +91,11 @@ function listUnheard(director: Director, { directors }: Parts): string[] {
  * Lets each leader script fail on each director that is not MASTER, unless it is known to pass there.
  * Files and old logs do not show that.
  */
-export function addFollowers(situation: Situation, leaderships: readonly Leadership[]): Situation {
-  let result: Situation = situation
+export function addFollowers(
+  situation: SimulatedCluster,
+  leaderships: readonly Leadership[],
+): SimulatedCluster {
+  let result: SimulatedCluster = situation
   for (const { script, members } of leaderships) {
     for (const { name: director, model, instances, failing, keepalived } of situation.directors) {
       const own = listFollowers(model, script)
@@ -102,7 +105,11 @@ export function addFollowers(situation: Situation, leaderships: readonly Leaders
         own.every(({ name }) => instances[name]?.role !== 'MASTER') &&
         !members.some(({ host, role }) => host === director && role === 'leader')
       if (isStandby && !failing.some(({ name }) => name === script))
-        result = play(result, { kind: 'fails', director, tracker: { kind: 'script', name: script } }).after
+        result = simulateEvent(result, {
+          kind: 'fails',
+          director,
+          tracker: { kind: 'script', name: script },
+        }).after
     }
   }
   return result

@@ -13,8 +13,8 @@ import {
   splitAddress,
   type Tree,
 } from '@lvs/checks/balancers'
-import { isOfLoopback, parseAddress, unique } from '@lvs/checks/core'
-import type { Observed } from '@lvs/checks/facts'
+import { isLoopbackAddress, parseAddress, unique } from '@lvs/checks/core'
+import type { ObservedFacts } from '@lvs/checks/facts'
 import { readVirtualServer } from '#balancers/ipvs/tree.ts'
 import type { AddressIndex } from '#site/plan/address-index.ts'
 import type { Report, View } from '#wire/answer.ts'
@@ -67,7 +67,7 @@ function indexHosts(
   const owners = Map.groupBy(claims, ({ address }) => address)
   return (address, director) => {
     const { host } = splitAddress(address)
-    if (host === undefined || host === 'localhost' || isOfLoopback(host)) return director
+    if (host === undefined || host === 'localhost' || isLoopbackAddress(host)) return director
     const same =
       owners.get(host) ?? (parseAddress(host) === undefined ? owners.get(host.split('.')[0]) : undefined)
     return (same?.find(({ name }) => name === director) ?? same?.[0])?.name ?? hosts.get(host) ?? host
@@ -91,7 +91,7 @@ function readIpvs(
     [...(view?.forwarded ?? []), ...timings],
     each => `${each.service} ${each.server}`,
   )
-  const facts: Observed = joinFacts(reports)
+  const facts: ObservedFacts = joinFacts(reports)
   const withOtherRole = new Set(facts.withOtherRole)
   const configured = new Map(services.map(each => [each.key, each]))
   const keys = new Set([

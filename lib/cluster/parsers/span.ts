@@ -1,5 +1,5 @@
-import type { Span } from '@lvs/checks/parsers'
+import type { AddressRange } from '@lvs/checks/parsers'
 
-export function overlaps(one: Span, other: Span): boolean {
+export function overlaps(one: AddressRange, other: AddressRange): boolean {
   return one.family === other.family && one.first <= other.last && other.first <= one.last
 }

@@ -2,7 +2,7 @@
 
 import { orderBy, uniqueBy } from '@lvs/checks/core'
 import type { DescribedModel } from '@lvs/checks/parsers'
-import type { Director, Event, Situation, VipCourse } from '@lvs/checks/simulation'
+import type { Director, Event, SimulatedCluster, VipFailoverResult } from '@lvs/checks/simulation'
 import { severity } from '@lvs/plugin'
 import { withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
@@ -102,7 +102,11 @@ export function assessStart(cluster: Cluster, question: Question, model?: Descri
   return assess({ ...cluster, situation }, question, [{ kind: 'starts', director: question.host }])
 }
 
-export function changeDirector({ directors }: Situation, host: string, change: Partial<Director>): Situation {
+export function changeDirector(
+  { directors }: SimulatedCluster,
+  host: string,
+  change: Partial<Director>,
+): SimulatedCluster {
   return { directors: directors.map(each => (each.name === host ? { ...each, ...change } : each)) }
 }
 
@@ -111,7 +115,7 @@ function keepDistinct<Item>(items: readonly Item[]): Item[] {
 }
 
 /** Describes the moves, such as `192.0.2.10 moves to lvs2, and clients get no answer for up to 3.6 s`. */
-function describeMoves(courses: readonly VipCourse[]): string {
+function describeMoves(courses: readonly VipFailoverResult[]): string {
   const moved = courses.filter(each => hasMoved(each) && each.after.length > 0)
   const parts = [...Map.groupBy(moved, each => nameHolders(each) ?? 'an unknown director')].map(
     ([holder, own]) => `${withVerb(own.flatMap(listNames), 'moves', 'move', 3)} to ${holder}`,

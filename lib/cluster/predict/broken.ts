@@ -4,7 +4,7 @@
  */
 
 import type { Action } from '@lvs/checks/core'
-import { isNamed, type Part } from '@lvs/checks/rules'
+import { type ClusterComponent, isListedInExplains } from '@lvs/checks/rules'
 import type { Cluster } from '#model/cluster.ts'
 import { describeProblem } from '#model/names.ts'
 import type { Concern, Problem } from '#model/problem.ts'
@@ -78,7 +78,7 @@ export function findBrokenCheck(
   if (!real?.checkers.length) return undefined
   const blind: Problem | undefined = listProblems(cluster, host).find(
     each =>
-      isNamed(each, { rule: 'failure-would-go-unnoticed' }) &&
+      isListedInExplains(each, { rule: 'failure-would-go-unnoticed' }) &&
       covers(each.about.services, service) &&
       covers(each.about.realServers, server),
   )
@@ -87,7 +87,7 @@ export function findBrokenCheck(
 }
 
 /** The parts of a real server or a sorry server that clients need. */
-const ofServer: ReadonlySet<Part> = new Set(['host', 'program', 'delivery', 'tunnel', 'gateway'])
+const ofServer: ReadonlySet<ClusterComponent> = new Set(['host', 'program', 'delivery', 'tunnel', 'gateway'])
 
 export function findBrokenServer(cluster: Cluster, address: string, service: string): Problem | undefined {
   return listProblems(cluster, cluster.index.nameOf(address)).find(
@@ -105,7 +105,7 @@ export function findBrokenServer(cluster: Cluster, address: string, service: str
 export function findBrokenSync(cluster: Cluster, hosts: readonly string[]): Problem | undefined {
   return hosts
     .flatMap(host => listProblems(cluster, host))
-    .find(each => isNamed(each, { rule: 'sync-would-not-help' }))
+    .find(each => isListedInExplains(each, { rule: 'sync-would-not-help' }))
 }
 
 /** Returns the reason and the advice for a concern that results from a problem. */

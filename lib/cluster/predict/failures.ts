@@ -1,14 +1,14 @@
 /** Predicts the effect of unplanned failures: the death of a director or a server, or a failing tracker. */
 
-import { elsewhere, familyOf, fix, isOfLoopback, unique } from '@lvs/checks/core'
-import type { DescribedInstance, Watch } from '@lvs/checks/parsers'
+import { elsewhere, familyOf, fix, isLoopbackAddress, unique } from '@lvs/checks/core'
+import type { DescribedInstance, DetailedTracker } from '@lvs/checks/parsers'
 import {
   type Director,
   type Event,
   isSameTracker,
   listTracked,
   listWatches,
-  type Tracked,
+  type TrackerRef,
 } from '@lvs/checks/simulation'
 import type { Gap } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
@@ -31,7 +31,7 @@ import { cannotPredict, describeUnknownHolder, joinServices, unpredictable } fro
 /** A failure to simulate: a director dies, or one of its trackers fails. */
 export interface Failure {
   readonly host: string
-  readonly tracker?: Tracked
+  readonly tracker?: TrackerRef
 }
 
 /**
@@ -65,7 +65,7 @@ export function predictServerFailures(cluster: Cluster): Prediction[] {
 function listFailures(director: Director): Failure[] {
   const { name: host, keepalived, failing } = director
   if (keepalived === 'host down') return []
-  const isIntact = (tracker: Tracked) => !failing.some(each => isSameTracker(each, tracker))
+  const isIntact = (tracker: TrackerRef) => !failing.some(each => isSameTracker(each, tracker))
   const trackers = keepalived === 'stopped' ? [] : listTracked(director).filter(isIntact)
   return [{ host }, ...trackers.map(tracker => ({ host, tracker }))]
 }
@@ -110,7 +110,7 @@ export function predictFailure(cluster: Cluster, failures: readonly [Failure, ..
 /** True if a director loses its only interface, and with it the servers that run on it. */
 function isCutOff({ host, tracker }: Failure, { findDirector }: Cluster): boolean {
   const addresses: readonly string[] = findDirector(host)?.description?.addresses ?? []
-  const own: string[] = addresses.filter(each => familyOf(each) === 4 && !isOfLoopback(each))
+  const own: string[] = addresses.filter(each => familyOf(each) === 4 && !isLoopbackAddress(each))
   return tracker?.kind === 'interface' && own.length === 1
 }
 
@@ -222,7 +222,7 @@ function adviseTracking(host: string, cluster: Cluster): Concern | [] {
 const plainTest: RegExp = /^(?:(?:\/usr)?\/s?bin\/)?(?:curl|wget|nc|ping|test|true|false|pgrep|pidof)$/
 
 /** Returns the tracked script that fails in this event. keepalived does not run a script that every instance ignores. */
-function findFailedScript(event: Event, { situation }: Cluster): Watch | undefined {
+function findFailedScript(event: Event, { situation }: Cluster): DetailedTracker | undefined {
   if (event.kind !== 'fails' || event.tracker.kind !== 'script') return undefined
   return findSimulated(situation, event.director)
     ?.model.instances.flatMap(listWatches)
@@ -234,7 +234,7 @@ function findFailedScript(event: Event, { situation }: Cluster): Watch | undefin
  * All VIPs of the director then move, whatever the weight of the script. It acts in its first run, so `fall` has no effect.
  */
 function applyStoppingScript(event: Event, cluster: Cluster): Event {
-  const script: Watch | undefined = findFailedScript(event, cluster)
+  const script: DetailedTracker | undefined = findFailedScript(event, cluster)
   const { director } = event
   return script && cluster.findDirector(director)?.stoppers.get(script.name) === 'yes'
     ? { kind: 'stops', director, delay: { least: 0, most: script.interval ?? 1 } }
@@ -247,7 +247,7 @@ function qualifyScripts(played: Played, events: readonly Event[], cluster: Clust
 }
 
 function qualifyScript(played: Played, event: Event, cluster: Cluster): Played {
-  const script: Watch | undefined = findFailedScript(event, cluster)
+  const script: DetailedTracker | undefined = findFailedScript(event, cluster)
   if (script === undefined) return played
   const { name, looksFor, program = '' } = script
   const assume = (subject: string, reason: string): Gap[] => [

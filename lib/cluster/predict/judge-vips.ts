@@ -11,7 +11,7 @@ import {
   repeatFor,
   rollOut,
 } from '@lvs/checks/core'
-import type { Obstacle } from '@lvs/checks/simulation'
+import type { FailoverObstacle } from '@lvs/checks/simulation'
 import type { State } from '@lvs/plugin'
 import { joinWords, plural, quoteWord, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
@@ -144,11 +144,11 @@ function explain(move: Move, cluster: Cluster): Partial<Explanation> & Pick<Fate
 }
 
 /** The obstacles that are reported last, in this order. An absent director says least about a mistake. */
-const lastResorts: readonly Obstacle['kind'][] = ['FAULT', 'stopped', 'no such instance', 'host down']
+const lastResorts: readonly FailoverObstacle['kind'][] = ['FAULT', 'stopped', 'no such instance', 'host down']
 
-function chooseObstacle({ obstacles }: Move, { situation }: Cluster): Obstacle | undefined {
+function chooseObstacle({ obstacles }: Move, { situation }: Cluster): FailoverObstacle | undefined {
   // The question itself may have removed a director.
-  const isAssumed = ({ kind, director }: Obstacle) =>
+  const isAssumed = ({ kind, director }: FailoverObstacle) =>
     (kind === 'host down' || kind === 'stopped') &&
     situation.directors.some(({ name, keepalived }) => name === director && keepalived === 'running')
   return obstacles
@@ -156,7 +156,7 @@ function chooseObstacle({ obstacles }: Move, { situation }: Cluster): Obstacle |
     .toSorted(orderBy(each => lastResorts.indexOf(each.kind)))[0]
 }
 
-function explainMove(obstacle: Obstacle, move: Move, cluster: Cluster): Explanation {
+function explainMove(obstacle: FailoverObstacle, move: Move, cluster: Cluster): Explanation {
   const trackers = move.failed.slice(-1).map(({ tracker }) => tracker)
   const [because, action] = explainStay(obstacle, { ...move, trackers })
   const place = action.kind === 'fix' ? obstacle.place : undefined

@@ -5,7 +5,7 @@
 
 import { describeLeaderHint } from '@lvs/checks/advice'
 import { type Action, elsewhere, fix, unique } from '@lvs/checks/core'
-import type { Director, Event, Obstacle, Situation } from '@lvs/checks/simulation'
+import type { Director, Event, FailoverObstacle, SimulatedCluster } from '@lvs/checks/simulation'
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import { listFollowers } from '#model/leaderships.ts'
@@ -52,7 +52,7 @@ function adviseSwitch(director: string): Action {
  * how to declare it.
  */
 export function explainStandby(
-  obstacle: Obstacle,
+  obstacle: FailoverObstacle,
   actions: readonly Action[],
   { leaderships, situation }: Cluster,
 ): Partial<Pick<Concern, 'because' | 'actions' | 'isByDesign'>> {
@@ -67,7 +67,11 @@ export function explainStandby(
 }
 
 /** Reports a standby that becomes MASTER although it is not the leader. That can happen if the script has a weight. */
-export function judgeLeaders(moves: readonly Move[], after: Situation, { leaderships }: Cluster): Concern[] {
+export function judgeLeaders(
+  moves: readonly Move[],
+  after: SimulatedCluster,
+  { leaderships }: Cluster,
+): Concern[] {
   return leaderships.flatMap(({ script }) =>
     after.directors.flatMap((director): Concern | [] => {
       const { name: host, model } = director

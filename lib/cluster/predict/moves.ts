@@ -5,11 +5,11 @@ import type { DescribedInstance } from '@lvs/checks/parsers'
 import {
   type Director,
   type Event,
-  play,
-  type Seconds,
-  type Situation,
-  type Tracked,
-  type VipCourse,
+  type SecondsRange,
+  type SimulatedCluster,
+  simulateEvent,
+  type TrackerRef,
+  type VipFailoverResult,
 } from '@lvs/checks/simulation'
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
@@ -20,25 +20,26 @@ import { findMax } from './prediction.ts'
 import { formatSeconds } from './words.ts'
 
 /** What happens to the VIPs of an instance in a series of events. */
-export interface Move extends VipCourse {
+export interface Move extends VipFailoverResult {
   /** The trackers that have failed for these VIPs. */
-  readonly failed: readonly { readonly director: string; readonly tracker: Tracked }[]
+  readonly failed: readonly { readonly director: string; readonly tracker: TrackerRef }[]
 }
 
 /** Simulates the events one after the other. Only the first and the last state count, and the times add up. */
 export function playAll(
   cluster: Cluster,
   events: readonly Event[],
-): { readonly after: Situation; readonly vips: readonly Move[] } {
-  let after: Situation = cluster.situation
+): { readonly after: SimulatedCluster; readonly vips: readonly Move[] } {
+  let after: SimulatedCluster = cluster.situation
   let moves: readonly Move[] = []
   for (const event of events) {
-    const course = play(after, event)
+    const course = simulateEvent(after, event)
     const earlier = indexCourses(moves)
     after = course.after
     moves = course.vips.map(own => {
-      const delay: Seconds | undefined = event.kind === 'stops' && hasMoved(own) ? event.delay : undefined
-      const each: VipCourse = delay ? { ...own, vacant: add(own.vacant, delay) } : own
+      const delay: SecondsRange | undefined =
+        event.kind === 'stops' && hasMoved(own) ? event.delay : undefined
+      const each: VipFailoverResult = delay ? { ...own, vacant: add(own.vacant, delay) } : own
       const failed = event.kind === 'fails' && each.isTracked ? [event] : []
       const [first] = earlier.size === 0 ? [] : listKeys(each).flatMap(key => earlier.get(key) ?? [])
       return first === undefined ? { ...each, failed } : join(first, { ...each, failed })
@@ -48,7 +49,7 @@ export function playAll(
 }
 
 /** Returns a director in a simulated situation. `Cluster.findDirector` returns what was observed, which no event changes. */
-export function findSimulated({ directors }: Situation, host: string): Director | undefined {
+export function findSimulated({ directors }: SimulatedCluster, host: string): Director | undefined {
   return directors.find(({ name }) => name === host)
 }
 
@@ -71,7 +72,7 @@ function explainUnchanged(moves: readonly Move[], { situation }: Cluster): reado
   const present = presentCourses.getOrInsertComputed(situation, ({ directors }) => {
     const running = directors.filter(({ keepalived }) => keepalived === 'running').slice(0, 1)
     const courses = running.flatMap(
-      ({ name, model }) => play(situation, { kind: 'reloads', director: name, model }).vips,
+      ({ name, model }) => simulateEvent(situation, { kind: 'reloads', director: name, model }).vips,
     )
     return indexCourses(courses)
   })
@@ -80,9 +81,9 @@ function explainUnchanged(moves: readonly Move[], { situation }: Cluster): reado
   )
 }
 
-const presentCourses = new WeakMap<Situation, ReadonlyMap<string, VipCourse>>()
+const presentCourses = new WeakMap<SimulatedCluster, ReadonlyMap<string, VipFailoverResult>>()
 
-export function listKeys({ vips, instance }: VipCourse): readonly string[] {
+export function listKeys({ vips, instance }: VipFailoverResult): readonly string[] {
   return vips.length > 0 ? vips : [`instance ${instance}`]
 }
 
@@ -99,7 +100,7 @@ function join(first: Move, second: Move): Move {
   }
 }
 
-function add(one: Seconds | undefined, other: Seconds | undefined): Seconds | undefined {
+function add(one: SecondsRange | undefined, other: SecondsRange | undefined): SecondsRange | undefined {
   return one && other ? { least: one.least + other.least, most: one.most + other.most } : (one ?? other)
 }
 
@@ -120,7 +121,7 @@ function findFollowers({ vips, situation }: Cluster): ReadonlyMap<string | undef
 }
 
 /** Returns the standbys of which exactly one takes over, if only chance or their addresses decide between them. */
-export function listRivals({ doubt, before }: VipCourse): readonly string[] | undefined {
+export function listRivals({ doubt, before }: VipFailoverResult): readonly string[] | undefined {
   const { kind, outcomes = [] } = doubt ?? {}
   const isTie =
     (kind === 'race' || kind === 'address unknown') &&
@@ -145,12 +146,12 @@ export function listVariants(moves: readonly Move[]): (readonly Move[])[] {
 }
 
 /** Names the VIP owners after the events: `lvs2`, `lvs2 or lvs3`, `lvs1 and lvs2`. Returns undefined if they are unknown. */
-export function nameHolders(course: VipCourse): string | undefined {
+export function nameHolders(course: VipFailoverResult): string | undefined {
   if (course.doubt !== undefined) return listRivals(course)?.join(' or ')
   return joinWords(course.after) || 'no director'
 }
 
-export function hasMoved({ before, after }: Pick<VipCourse, 'before' | 'after'>): boolean {
+export function hasMoved({ before, after }: Pick<VipFailoverResult, 'before' | 'after'>): boolean {
   return before.length !== after.length || before.some(each => !after.includes(each))
 }
 
@@ -158,20 +159,20 @@ export function hasMoved({ before, after }: Pick<VipCourse, 'before' | 'after'>)
  * Returns the seconds in which clients get no response, or undefined if the outage is permanent.
  * A service is down from the moment at which its tracker begins to fail.
  */
-export function findGap(move: VipCourse): Seconds | undefined {
+export function findGap(move: VipFailoverResult): SecondsRange | undefined {
   if (move.before.length === 0 || move.after.length === 0) return undefined
   if (!hasMoved(move)) return move.vacant
   return move.isTracked ? (move.settled ?? move.vacant) : move.vacant
 }
 
 /** Formats the longest time without a response. Returns undefined if it is too short to notice. */
-export function formatLongestGap(courses: readonly VipCourse[]): string | undefined {
+export function formatLongestGap(courses: readonly VipFailoverResult[]): string | undefined {
   const seconds = findMax(courses, each => findGap(each)?.most)
   return seconds < 0.05 ? undefined : formatSeconds(seconds)
 }
 
 /** Returns the VIPs to name in a sentence, or the role if the instance has none. */
-export function listNames({ vips, instance }: VipCourse): readonly string[] {
+export function listNames({ vips, instance }: VipFailoverResult): readonly string[] {
   return vips.length > 0 ? vips : [`the role MASTER of ${instance}`]
 }
 
@@ -197,7 +198,9 @@ export function findLeaders(cluster: Cluster): Leaders {
 }
 
 /** Maps each key of `listKeys` to its course. */
-export function indexCourses<Course extends VipCourse>(courses: readonly Course[]): Map<string, Course> {
+export function indexCourses<Course extends VipFailoverResult>(
+  courses: readonly Course[],
+): Map<string, Course> {
   return new Map(courses.flatMap(each => listKeys(each).map(key => [key, each] as const)))
 }
 

@@ -1,5 +1,5 @@
 import { type Action, sumOf, unique, uniqueBy } from '@lvs/checks/core'
-import type { Situation, Tracked, VipCourse } from '@lvs/checks/simulation'
+import type { SimulatedCluster, TrackerRef, VipFailoverResult } from '@lvs/checks/simulation'
 import { type Gap, type State, severity, worst } from '@lvs/plugin'
 import type { Concern } from '#model/problem.ts'
 import type { ServiceCourse } from '#simulation/ipvs/course.ts'
@@ -13,7 +13,7 @@ export interface Prediction {
   readonly outcome: string
   /** The concerns, worst first. */
   readonly concerns: readonly Concern[]
-  readonly vips: readonly VipCourse[]
+  readonly vips: readonly VipFailoverResult[]
   /** The services that the event changes. */
   readonly services: readonly ServiceCourse[]
   /** The number of open connections that break. Absent if that is unknown. */
@@ -32,12 +32,12 @@ export interface Prediction {
 
 /** A prediction, with the simulated situation after its events. */
 export interface Played extends Prediction {
-  readonly after: Situation
+  readonly after: SimulatedCluster
 }
 
 export type Question =
   /** Without a tracker or a program, the director or real server dies. Without a host, clients are already affected. */
-  | { readonly kind: 'fail'; readonly host: string; readonly tracker?: Tracked; readonly program?: string }
+  | { readonly kind: 'fail'; readonly host: string; readonly tracker?: TrackerRef; readonly program?: string }
   | { readonly kind: 'stop' | 'reboot' | 'reload' | 'restart'; readonly host: string }
 
 export interface Change {

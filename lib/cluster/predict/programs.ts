@@ -2,7 +2,7 @@
 
 import { findBalancer, type OwnProgram } from '@lvs/checks/balancers'
 import { elsewhere, fix, groupAlike, unique } from '@lvs/checks/core'
-import type { DescribedInstance, Watch } from '@lvs/checks/parsers'
+import type { DescribedInstance, DetailedTracker } from '@lvs/checks/parsers'
 import { isSameTracker, keyOf, listWatches } from '@lvs/checks/simulation'
 import type { Gap } from '@lvs/plugin'
 import { joinWords, withVerb } from '@lvs/plugin/text'
@@ -26,7 +26,7 @@ interface Dependent {
   /** The services on the VIPs of the instance that the program serves. */
   readonly services: readonly Service[]
   /** The trackers of the instance and of its sync group. */
-  readonly trackers: readonly (Watch & { readonly sight: Sight; readonly isFailing: boolean })[]
+  readonly trackers: readonly (DetailedTracker & { readonly sight: Sight; readonly isFailing: boolean })[]
 }
 
 /** Returns one prediction for each program of a director whose death no tracker can notice. */
@@ -51,7 +51,7 @@ export function predictUntracked(host: string, cluster: Cluster): Prediction[] {
 export function listUnprovenTrackers(host: string, cluster: Cluster): Gap[] {
   return listKnownPrograms(host, cluster).flatMap(program =>
     listDependents(host, program, cluster).flatMap(({ trackers }) => {
-      const isNamedAfter = ({ name, program: path = '' }: Watch): boolean =>
+      const isNamedAfter = ({ name, program: path = '' }: DetailedTracker): boolean =>
         listNames(program).some(each => `${name} ${path}`.includes(each))
       const able = trackers.filter(({ sight }) => sight !== 'blind')
       if (able.length === 0 || able.some(each => each.sight === 'notices' || isNamedAfter(each))) return []
@@ -101,11 +101,12 @@ function listDependents(host: string, program: OwnProgram, cluster: Cluster): De
       candidate.group === undefined
         ? [instance]
         : all.filter(each => each.candidate?.group === candidate.group)
-    const watches: Watch[] = groupAlike(members.flatMap(listWatches), keyOf)
+    const watches: DetailedTracker[] = groupAlike(members.flatMap(listWatches), keyOf)
       .map(([first]) => first)
       .filter(({ kind }) => kind !== 'interface' && kind !== 'bfd')
     // If it is the only tracker, its own failure reports such a script.
-    const findsItself = (each: Watch): boolean => watches.length > 1 && selfFinding.has(each.program)
+    const findsItself = (each: DetailedTracker): boolean =>
+      watches.length > 1 && selfFinding.has(each.program)
     const trackers = watches.map(each => {
       // A tracker that fails while the program runs cannot fail once more.
       const isFailing: boolean = failing.some(one => isSameTracker(one, each))
@@ -116,7 +117,7 @@ function listDependents(host: string, program: OwnProgram, cluster: Cluster): De
   })
 }
 
-function findSight({ looksFor }: Watch, program: OwnProgram, others: readonly OwnProgram[]): Sight {
+function findSight({ looksFor }: DetailedTracker, program: OwnProgram, others: readonly OwnProgram[]): Sight {
   if (looksFor === undefined) return 'may notice'
   const matches = (each: OwnProgram): boolean =>
     listNames(each).some(name =>

@@ -4,7 +4,7 @@
  */
 
 import { adviseOnReplication } from '@lvs/checks/advice'
-import { describeReplication, elsewhere, inspect, isBroken } from '@lvs/checks/core'
+import { describeReplication, elsewhere, inspect, isReplicationBroken } from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
@@ -77,7 +77,7 @@ function judgeSuccessions(all: readonly Succession[], cluster: Cluster): Judged 
 }
 
 function lacksWrites(replica: Replica): boolean {
-  return isBroken(replica) && !replica.isDesynced
+  return isReplicationBroken(replica) && !replica.isDesynced
 }
 
 function judgeSuccession({ service, candidates }: Succession, { problems }: Cluster): Concern | [] {

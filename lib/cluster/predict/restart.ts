@@ -1,7 +1,7 @@
 /** Predicts whether it is safe to restart keepalived on a director. */
 
 import { daemon, elsewhere, fix, inspect } from '@lvs/checks/core'
-import type { VipCourse } from '@lvs/checks/simulation'
+import type { VipFailoverResult } from '@lvs/checks/simulation'
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
@@ -69,8 +69,8 @@ export function predictRestart(
 function join(down: Played, up: Played): Played {
   const { host } = down.question
   const later = indexCourses(up.vips)
-  const findLater = (course: VipCourse) => later.get(listKeys(course)[0] ?? '')
-  const secondsAway = (course: VipCourse): number => {
+  const findLater = (course: VipFailoverResult) => later.get(listKeys(course)[0] ?? '')
+  const secondsAway = (course: VipFailoverResult): number => {
     const { after = [], doubt, settled } = findLater(course) ?? {}
     return after.join() === host && !doubt ? pause + (settled?.most ?? 0) : Number.POSITIVE_INFINITY
   }
@@ -90,7 +90,7 @@ function join(down: Played, up: Played): Played {
     outcome: `after the start, ${up.outcome}`,
     concerns: up.concerns.map(each => doubtCure(each, up)),
   }
-  const vips = down.vips.map((first): VipCourse => {
+  const vips = down.vips.map((first): VipFailoverResult => {
     const second = findLater(first) ?? first
     const gaps = [findGap(first)?.most ?? 0, findGap(second)?.most ?? 0]
     const away = first.after.length === 0 && first.before.length > 0 ? secondsAway(first) : 0

@@ -1,9 +1,9 @@
 /** Explains why a VIP stays, or would stay, on a director where its service fails: a sentence and advice for each reason. */
 
-import { explainObstacle, nameTrackers, type Subject } from '@lvs/checks/advice'
+import { type ExpectedFailover, explainObstacle, nameTrackers } from '@lvs/checks/advice'
 import { type Action, describeAge, fix, inspect } from '@lvs/checks/core'
-import type { Refusal } from '@lvs/checks/parsers'
-import type { Deafness, Obstacle } from '@lvs/checks/simulation'
+import type { ScriptRefusal } from '@lvs/checks/parsers'
+import type { AdvertRefusalReason, FailoverObstacle } from '@lvs/checks/simulation'
 import { formatPhrase, plural } from '@lvs/plugin/text'
 import type { TrackerState } from '#wire/answer.ts'
 import { findCauseOn } from './words.ts'
@@ -22,7 +22,7 @@ export type Unnoticed =
 
 type Explained = readonly [because: string, action: Action]
 
-export function explainStay(reason: Unnoticed | Obstacle, subject: Subject): Explained {
+export function explainStay(reason: Unnoticed | FailoverObstacle, subject: ExpectedFailover): Explained {
   const { instance } = subject
   const untracked = 'keepalived does not track the service'
   const track = `to track_script of ${instance} on all directors`
@@ -109,7 +109,7 @@ function explainBlind(trackers: Trackers, isLogged: boolean): Explained {
     : [text, fix(`Let ${scripts[0].name} send a request to the service, and fail if that fails`)]
 }
 
-export function explainRefusal(program: string, refusal: Refusal = 'cannot start'): Explained {
+export function explainRefusal(program: string, refusal: ScriptRefusal = 'cannot start'): Explained {
   const tell = (why: string, remedy: string): Explained => [
     `${program} ${why}`,
     fix(`${remedy}, and reload keepalived`),
@@ -135,12 +135,18 @@ export function explainRefusal(program: string, refusal: Refusal = 'cannot start
 }
 
 /** The settings whose name in a sentence differs from the reason. */
-const settings: Readonly<Partial<Record<Deafness, string>>> = {
+const settings: Readonly<Partial<Record<AdvertRefusalReason, string>>> = {
   version: 'version of VRRP',
   VIPs: 'list of VIPs',
 }
 
-function describeDeafness({ director, sender, reason, own, theirs }: Obstacle & { kind: 'deaf' }): Explained {
+function describeDeafness({
+  director,
+  sender,
+  reason,
+  own,
+  theirs,
+}: FailoverObstacle & { kind: 'deaf' }): Explained {
   if (reason === 'packet filter')
     return [
       `a firewall keeps the adverts of ${sender} from ${director}`,

@@ -1,15 +1,15 @@
 /** The wording and the advice that several concerns share. */
 
-import { fitToDirectors, type Setting, setSysctls } from '@lvs/checks/advice'
+import { fitToDirectors, type SysctlSetting, setSysctls } from '@lvs/checks/advice'
 import {
-  type About,
   type Action,
   addLastingSteps,
   describeAge,
   elsewhere,
   fix,
   inspect,
-  type Mark,
+  type LineMark,
+  type ProblemSubjects,
   shortenKey,
   unique,
 } from '@lvs/checks/core'
@@ -30,7 +30,7 @@ export function formatSeconds(seconds: number): string {
 export function formatPlace(
   { findDirector, ownFiles }: Cluster,
   director: string,
-  { file, line }: Mark,
+  { file, line }: LineMark,
 ): string {
   const isThere = findDirector(director)?.description !== undefined && !ownFiles?.has(`${director}:${file}`)
   return `${isThere ? `${director}:` : ''}${file}:${line}`
@@ -48,7 +48,7 @@ export function aboutServices(
   services: readonly Pick<ServiceCourse, 'key' | 'vip'>[],
   host?: string,
   realServers: readonly string[] = [],
-): About {
+): ProblemSubjects {
   return {
     host,
     vips: unique(services.flatMap(({ vip }) => vip ?? [])),
@@ -63,7 +63,7 @@ export const findCause: Action = inspect('Find the cause', 'lvs-checks status')
  * Returns the steps that set sysctls on all directors, including the one that makes them permanent.
  * A prediction is not a finding, so no reporter adds that step.
  */
-export function setOnDirectors(settings: readonly Setting[], text = 'Run on all directors'): Action[] {
+export function setOnDirectors(settings: readonly SysctlSetting[], text = 'Run on all directors'): Action[] {
   return addLastingSteps([setSysctls(settings, text)]).map(elsewhere)
 }
 

@@ -1,4 +1,4 @@
-import { Turns, waitAtMost, waitUntilIdle } from '@lvs/checks/probe'
+import { Semaphore, waitAtMost, waitUntilIdle } from '@lvs/checks/probe'
 
 const atOnce = 12
 
@@ -17,7 +17,7 @@ export async function runInTurns<Item, Result>(
   work: (item: Item) => Promise<Result>,
 ): Promise<Result[]> {
   const results: Promise<Result>[] = []
-  const turns = new Turns(atOnce)
+  const turns = new Semaphore(atOnce)
   const begin = (item: Item) => {
     const result = work(item)
     results.push(result)

@@ -1,6 +1,6 @@
 import { unique } from '@lvs/checks/core'
 import { formats } from '@lvs/checks/parsers'
-import { askProgram, type Probes, readKernelCounters } from '@lvs/checks/probe'
+import { type Probes, readKernelCounters, readProgramOutput } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { parseEstablished } from '#parsers/established.ts'
 
@@ -22,6 +22,6 @@ export async function countConnections(
     .map(port => `sport = :${port}`)
     .join(' or ')
   const words: string[] = ['ss', '-Htn', 'state', 'established', filter]
-  const output = await askProgram(words, formats.established, { command: probes.command }, deadline)
+  const output = await readProgramOutput(words, formats.established, { command: probes.command }, deadline)
   return output.ok ? parseEstablished(output.value) : undefined
 }

@@ -2,12 +2,12 @@
 
 import { findMount, formats, type Mount, parseMounts, translatePath } from '@lvs/checks/parsers'
 import {
-  askProgram,
+  type DiskSpace,
   type Probes,
   readKernelFile,
   readMounts,
+  readProgramOutput,
   readSysctl,
-  type Space,
   valueIfOk,
 } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
@@ -47,7 +47,7 @@ export function findLack({
   total,
   available,
   inodes,
-}: Space): Omit<TightDisk, 'place' | 'folders'> | undefined {
+}: DiskSpace): Omit<TightDisk, 'place' | 'folders'> | undefined {
   const tight = [
     { lacks: 'inodes', left: inodes?.free ?? 0, total: inodes?.total ?? 0 } as const,
     { lacks: 'space', left: available, total } as const,
@@ -125,7 +125,7 @@ export async function findCrowdedPorts(
   })
   const filter: string = ports.map(port => `sport = :${port}`).join(' or ')
   const [output, reuse] = await Promise.all([
-    askProgram(['ss', '-Htan', filter], formats.connectionSample, probes, deadline),
+    readProgramOutput(['ss', '-Htan', filter], formats.connectionSample, probes, deadline),
     readSysctl(['net', 'ipv4', 'tcp_tw_reuse'], probes),
   ])
   const uses = parseDestinations(valueIfOk(output) ?? '').map(({ peer, open, closed }): PortUse => {

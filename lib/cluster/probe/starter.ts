@@ -16,9 +16,9 @@ import {
   killGroup,
   limitTime,
   runChild,
+  Semaphore,
   startGuarded,
   success,
-  Turns,
 } from '@lvs/checks/probe'
 import { type Deadline, raceDeadline } from '@lvs/plugin'
 
@@ -44,7 +44,7 @@ const patienceMs: number = 100
 /** Runs programs through a shared shell, which ends with this process. The shell is not used again after a failure. */
 export class Starter {
   readonly #suitable: RegExp
-  readonly #turns = new Turns(1)
+  readonly #turns = new Semaphore(1)
   #shell: ChildProcessWithoutNullStreams | undefined
   #hasFailed: boolean = false
 

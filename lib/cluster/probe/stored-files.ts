@@ -3,7 +3,13 @@
  * The names are released, so they never change.
  */
 
-import { type Declaration, type ListedFile, nameFile, noteGap, type Storing } from '@lvs/checks/probe'
+import {
+  type ListedFile,
+  nameFile,
+  noteGap,
+  type StateFileDeclaration,
+  type StateFileProbes,
+} from '@lvs/checks/probe'
 import { storeGap } from '@lvs/plugin/runner'
 import { clusterLimits } from '#core/limits.ts'
 
@@ -61,10 +67,14 @@ export const clusterFiles = {
   onsets: { name: 'last-look-*', schema: 'wire', readers: 'monitoring' },
   outages: { name: 'outages-*', schema: 'wire', readers: 'monitoring' },
   replicas: { name: 'replicas-*', schema: 'wire', readers: 'monitoring' },
-} as const satisfies Record<string, Declaration>
+} as const satisfies Record<string, StateFileDeclaration>
 
 /** Lists the files whose keys begin with `start`. Each `name` is a key for `openStored`. */
-export async function listKeys(kind: Declaration, start: string, probes: Storing): Promise<ListedFile[]> {
+export async function listKeys(
+  kind: StateFileDeclaration,
+  start: string,
+  probes: StateFileProbes,
+): Promise<ListedFile[]> {
   const prefix: string = nameFile(kind, '')
   const files = await probes.store.list(prefix + start, problem => noteGap(storeGap, problem, probes))
   return files.map(each => ({ ...each, name: each.name.slice(prefix.length) }))

@@ -1,5 +1,5 @@
 import { endpoint } from '@lvs/checks/runtime'
-import { type Given, type Idle, single, text } from '@lvs/plugin'
+import { type Given, type IneffectiveOptions, single, text } from '@lvs/plugin'
 import { directorsOptions } from '#site/options/directors-options.ts'
 import { clusterOptions } from '#site/options/options.ts'
 import { sharedOption } from '#site/options/sharing.ts'
@@ -34,7 +34,7 @@ export const relayOptions = {
 
 export type RelayOptions = Given<typeof relayOptions>
 
-export const relayIdle: readonly Idle<RelayOptions>[] = [
+export const relayIdle: readonly IneffectiveOptions<RelayOptions>[] = [
   { options: ['check-nrpe'], when: 'without --nrpe', applies: ({ nrpe }) => nrpe === undefined },
   { options: ['ssh-option'], when: 'with --nrpe', applies: ({ nrpe }) => nrpe !== undefined },
   {

@@ -1,6 +1,6 @@
 /** The ids and values of the concerns that a prediction can have. */
 
-import type { Doubt, Obstacle } from '@lvs/checks/simulation'
+import type { Doubt, FailoverObstacle } from '@lvs/checks/simulation'
 import type { State } from '@lvs/plugin'
 import type { Obstacle as BootObstacle } from '#probe/boot/effect.ts'
 import type { Loss, Outcome, OutcomeReason } from '#simulation/ipvs/course.ts'
@@ -47,7 +47,7 @@ export type ReasonId =
   | RuleId
   | Doubt['kind']
   | BootObstacle['reason']
-  | Obstacle['kind']
+  | FailoverObstacle['kind']
   | 'alone'
   | 'direct cable'
   | 'filter unseen'

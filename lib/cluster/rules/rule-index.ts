@@ -1,5 +1,5 @@
 import { type ConfigRule, parserRules } from '@lvs/checks/parsers'
-import { checkRules, type Links, linksOf, type Rule, type Rules, type Trait } from '@lvs/checks/rules'
+import { type CausalLinks, checkRules, linksOf, type Rule, type Rules, type Trait } from '@lvs/checks/rules'
 import type { ConcernId } from './concerns.ts'
 import { type RuleId, tables } from './findings.ts'
 
@@ -12,7 +12,7 @@ export function findRule(check: string, id: string): Rule | undefined {
 export function findLinks(
   check: string,
   { rule, variant }: { readonly rule: string; readonly variant?: string },
-): Links {
+): CausalLinks {
   return linksOf(findRule(check, rule), variant)
 }
 

@@ -3,19 +3,25 @@
  * `catch` drops a value that only a later agent knows.
  */
 
-import type { About } from '@lvs/checks/core'
-import { type Readiness, socketStates } from '@lvs/checks/facts'
+import type { ProblemSubjects } from '@lvs/checks/core'
+import { type ServiceReadiness, socketStates } from '@lvs/checks/facts'
 import {
-  type Candidate,
-  type Cause,
-  type Forwarded,
+  type ElectionSettings,
+  type IpvsTrafficCounters,
+  type LoggedCause,
   maxTrackers,
   plainProgram,
   refusals,
   type Tracker,
   type TypeOf,
 } from '@lvs/checks/parsers'
-import type { Kernel, Link, Load, Sample, TableRow } from '@lvs/checks/simulation'
+import type {
+  ConnectionListStatistics,
+  Link,
+  SimulatedIpvsState,
+  TableRow,
+  VirtualServerConnections,
+} from '@lvs/checks/simulation'
 import { formatPhrase, type Phrase, type Placeholder } from '@lvs/plugin/text'
 import * as z from 'zod'
 import type { KnownValues } from '#rules/findings.ts'
@@ -50,7 +56,7 @@ const about = z.object({
   pools: names,
   interfaces: names,
   trackers: names,
-} satisfies KeysOf<About>)
+} satisfies KeysOf<ProblemSubjects>)
 
 const values = z
   .record(id, z.union([text, measured, z.boolean()]).optional())
@@ -176,12 +182,17 @@ const standing = z.object({
   notify: z
     .object({ keyword: id, program, starts: program.optional(), seconds: seconds.optional(), refusal })
     .optional(),
-} satisfies KeysOf<Omit<Candidate, 'conduct'> & { effectivePriority: unknown }>)
+} satisfies KeysOf<Omit<ElectionSettings, 'conduct'> & { effectivePriority: unknown }>)
 /** The priority, preemption and trackers of an instance in the VRRP election, according to its configuration and the log. */
 export type Standing = TypeOf<typeof standing>
 
 const cause = z
-  .object({ kind: name, text: name, name: name.optional(), detail: name.optional() } satisfies KeysOf<Cause>)
+  .object({
+    kind: name,
+    text: name,
+    name: name.optional(),
+    detail: name.optional(),
+  } satisfies KeysOf<LoggedCause>)
   .extend({ seconds })
 /** `ended`: if this director took over, when it gave the role back. */
 const upset = cause.extend({ ended: seconds })
@@ -241,7 +252,7 @@ const localService = z
     key: name,
     isHeld: z.boolean(),
     socket: z.enum(socketStates).catch('unknown'),
-  } satisfies KeysOf<Readiness>)
+  } satisfies KeysOf<ServiceReadiness>)
   /** `connections`: the established ones, on the VIP owner. Absent if they are unknown, and from agents before 0.10.0. */
   .extend({ connections: lenient(z.int().min(0)) })
 export type LocalService = TypeOf<typeof localService>
@@ -254,7 +265,7 @@ const counters = z.object({
     packetsOut: amount,
     bytesIn: amount,
     bytesOut: amount,
-  } satisfies KeysOf<Forwarded>),
+  } satisfies KeysOf<IpvsTrafficCounters>),
   /** The connections of each real server, in the order of its row in the table. null: it has just been removed. */
   connections: z.array(amount.nullable()).optional(),
 })
@@ -276,7 +287,7 @@ const load = z.object({
   idle: prints,
   busy: prints,
   closed: prints,
-} satisfies KeysOf<Load>)
+} satisfies KeysOf<VirtualServerConnections>)
 const sample = z.object({
   isWhole: z.boolean(),
   hasFingerprints: z.boolean(),
@@ -285,12 +296,12 @@ const sample = z.object({
   endedCopies: amount,
   remembered: z.array(z.tuple([name, amount, seconds])).max(20_000),
   flows: z.array(z.tuple([name, amount])).max(20_000),
-} satisfies KeysOf<Sample>)
+} satisfies KeysOf<ConnectionListStatistics>)
 const kernel = z.object({
   settings: z.record(id, z.number()).refine(each => Object.keys(each).length <= 50),
   services: z.array(load).optional(),
   sample: sample.optional(),
-} satisfies KeysOf<Kernel>)
+} satisfies KeysOf<SimulatedIpvsState>)
 
 const link = z.object({
   device: name,

@@ -3,7 +3,7 @@
  * This file loads zod, so the usual run of an agent only imports types from here.
  */
 
-import type { Manager } from '@lvs/checks/probe'
+import type { KeepalivedManager } from '@lvs/checks/probe'
 import * as z from 'zod'
 import type { RuleId } from '#rules/findings.ts'
 import type { SentGap } from './older-gaps.ts'
@@ -98,7 +98,7 @@ export const managerSchema = lenient(
       logNamespace: word,
       instance: word,
       unstarted: z.enum(['disabled', 'masked']),
-    } satisfies KeysOf<Manager>)
+    } satisfies KeysOf<KeepalivedManager>)
     .partial(),
 )
 

@@ -3,7 +3,7 @@
  * content, which needs zod.
  */
 
-import type { Kind } from '@lvs/plugin'
+import type { OptionValueType } from '@lvs/plugin'
 import { clusterLimits } from '#core/limits.ts'
 import type { Finding } from '#rules/findings.ts'
 import type { HandoverContent } from './handover-content.ts'
@@ -22,7 +22,7 @@ export interface Handover {
 const line: RegExp = new RegExp(String.raw`^${handoverLabel}(\d{1,13})\.([\w-]+)$`)
 
 /** Parses the value of `--handover`. On a single node, Icinga 2 passes an empty text, which hands nothing over. */
-export const handoverLine: Kind<Handover | null> = {
+export const handoverLine: OptionValueType<Handover | null> = {
   placeholder: 'LINE',
   expected: 'a line of the last output, or none',
   example: 'none',

@@ -1,6 +1,6 @@
 /** The alarm state that one run of `--about` saves for the next, and its encoding as one line of output. */
 
-import type { Kind, State } from '@lvs/plugin'
+import type { OptionValueType, State } from '@lvs/plugin'
 import { parseState } from '@lvs/plugin/runner'
 import type { Levels } from './levels.ts'
 
@@ -93,7 +93,7 @@ export function withMemory<Options extends { readonly previous?: Previous }>(
 }
 
 /** Parses `HARD,STAMP,CRITICAL,OK,OK,OUTPUT`, from the macros of the monitoring system. */
-export const previousResults: Kind<Previous> = {
+export const previousResults: OptionValueType<Previous> = {
   placeholder: 'RESULTS',
   expected: `a state type, a stamp, ${alarmCount} states and the last output, with commas between them`,
   example: 'HARD,0,OK,OK,OK,',

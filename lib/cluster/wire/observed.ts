@@ -1,6 +1,12 @@
 /** The schema of the facts that a check has observed, which an agent sends beside its findings. */
 
-import type { CheckedVip, DirectResult, FailingTracker, Observed, RequestResult } from '@lvs/checks/facts'
+import type {
+  CheckedVip,
+  DirectResult,
+  FailingTracker,
+  ObservedFacts,
+  RequestResult,
+} from '@lvs/checks/facts'
 import * as z from 'zod'
 import { amount, type KeysOf, name, names, port, seconds } from './fields.ts'
 import { databaseSchema } from './replication.ts'
@@ -57,4 +63,4 @@ export const observedSchema = z.object({
   fullDisks: names.optional(),
   requests: z.array(request).max(10).optional(),
   databases: z.array(databaseSchema).max(20_000).optional(),
-} satisfies KeysOf<Observed>)
+} satisfies KeysOf<ObservedFacts>)

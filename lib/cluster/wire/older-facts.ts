@@ -4,7 +4,7 @@
  */
 
 import { parseEndpoint } from '@lvs/checks/core'
-import type { FailingTracker, Observed, RequestResult } from '@lvs/checks/facts'
+import type { FailingTracker, ObservedFacts, RequestResult } from '@lvs/checks/facts'
 import { joinObserved } from '#core/observed.ts'
 import type { Report, SentProblem } from './answer.ts'
 import { upgradeGap } from './older-gaps.ts'
@@ -14,11 +14,11 @@ export function upgradeReport(report: Report): Report {
   return { ...report, observed, ...(unchecked && { unchecked: unchecked.map(upgradeGap) }) }
 }
 
-function inferFacts(report: Report): Observed {
+function inferFacts(report: Report): ObservedFacts {
   return joinObserved([...report.problems.map(inferFromProblem), inferFromMetrics(report)])
 }
 
-function inferFromProblem({ rule, variant, state, about = {}, values = {} }: SentProblem): Observed {
+function inferFromProblem({ rule, variant, state, about = {}, values = {} }: SentProblem): ObservedFacts {
   const { instances = [], trackers = [], interfaces = [] } = about
   const list = (kind: FailingTracker['kind'], names: readonly string[]): FailingTracker[] =>
     names.map(name => ({ kind, name, instances, hasTimedOut: `${values.logged}`.includes('timed') }))
@@ -46,7 +46,7 @@ function inferFromProblem({ rule, variant, state, about = {}, values = {} }: Sen
   }
 }
 
-function inferFromMetrics(report: Report): Observed {
+function inferFromMetrics(report: Report): ObservedFacts {
   const metrics = new Map(report.metrics.toReversed().map(({ label, value }) => [label, value]))
   const isPositive = (label: string): boolean | undefined => {
     const value: number | undefined = metrics.get(label)

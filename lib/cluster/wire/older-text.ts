@@ -2,7 +2,7 @@
  * Filters the responses and saved snapshots of versions before 0.12.0.
  * These quoted other programs, and that text is removed when they are read.
  */
-import { admit, admitOfKeepalived, admitStatus, nameError } from '@lvs/checks/parsers'
+import { nameError, redactHttpStatus, redactKeepalivedMessage, redactText } from '@lvs/checks/parsers'
 
 /**
  * Patterns that capture the words of these versions before a quotation, and the quotation, each with its filter.
@@ -11,15 +11,15 @@ import { admit, admitOfKeepalived, admitStatus, nameError } from '@lvs/checks/pa
 const quotations: readonly (readonly [RegExp, (text: string) => string])[] = [
   [
     /(the health check gets error \d+, )(.{1,200}?)(?= for \d|\. \S+ (?:serves?|go)\b|\)(?:$|, and )|$)/g,
-    admit,
+    redactText,
   ],
-  [/(the health check gets a wrong answer \()(.{1,200})(?=\))/g, admit],
-  [/((?:rejects clients|refuses the check|the answer is not \w+): ')(.{1,110})(?=')/g, admit],
-  [/(answers ')(.{1,80})(?=', expected)/g, admit],
-  [/(answers )(\d{3} (?!on )[^:,]{1,60})(?=, expected)/g, admitStatus],
+  [/(the health check gets a wrong answer \()(.{1,200})(?=\))/g, redactText],
+  [/((?:rejects clients|refuses the check|the answer is not \w+): ')(.{1,110})(?=')/g, redactText],
+  [/(answers ')(.{1,80})(?=', expected)/g, redactText],
+  [/(answers )(\d{3} (?!on )[^:,]{1,60})(?=, expected)/g, redactHttpStatus],
   [
     /(keepalived reports an error(?: in [^:]{1,200})?: |does not know: )(.{1,200}?)(?= \((?:logged|for) |$)/g,
-    admitOfKeepalived,
+    redactKeepalivedMessage,
   ],
 ]
 

@@ -4,11 +4,10 @@
  */
 
 import {
-  type Access,
-  type Contrast,
   contrastKinds,
   type Defect,
   defectKinds,
+  type HealthCheckContrast,
   maxCertificateFiles,
   maxPages,
   type OwnProgram,
@@ -20,6 +19,7 @@ import {
   serverStates,
   unusedReasons,
   type Website,
+  type WebsiteAccess,
   webProtocols,
   withoutTree,
 } from '@lvs/checks/balancers'
@@ -43,7 +43,7 @@ const contrast = z.object({
   check: name,
   client: name,
   status: amount,
-} satisfies KeysOf<Contrast>)
+} satisfies KeysOf<HealthCheckContrast>)
 
 const server = z.object({
   name,
@@ -91,7 +91,7 @@ const access = z.object({
   usesProxyHeader: flag,
   obstacle: z.enum(obstacles).optional().catch('unknown'),
   pages: z.array(z.object({ path: name, pool: name.optional() })).max(maxPages),
-} satisfies KeysOf<Access>)
+} satisfies KeysOf<WebsiteAccess>)
 
 const website = z.object({
   names: z.array(name).max(100),

@@ -2,18 +2,18 @@
 
 import {
   failureKinds,
+  type HistoryBucket,
   maxBuckets,
   maxPastBuckets,
   maxSources,
-  type PastBucket,
   type RequestFailure,
   type TrafficSample as Sample,
   type SourceReport,
   type TimeBucket,
   type Traffic,
+  type TrafficBaseline,
   trafficSources,
-  type Usual,
-  type Visitors,
+  type VisitorCounts,
 } from '@lvs/checks/balancers'
 import type { TypeOf } from '@lvs/checks/parsers'
 import * as z from 'zod'
@@ -53,7 +53,7 @@ const visitors = z
     main: sample,
     returned: sample,
     brokenPages: sample,
-  } satisfies KeysOf<Visitors>)
+  } satisfies KeysOf<VisitorCounts>)
   .optional()
 
 const pastBucket = z
@@ -63,7 +63,7 @@ const pastBucket = z
     lateMs: amount.optional(),
     visitors,
     waiting: visitors,
-  } satisfies KeysOf<PastBucket>)
+  } satisfies KeysOf<HistoryBucket>)
   .refine(isPossible)
 
 export const windowSchema = z.object({ ...bucketKeys, visitors })
@@ -73,7 +73,9 @@ const traffic = z.object({
   /** The time buckets of the recent traffic. */
   stretches: z.array(bucket).max(maxBuckets),
   past: z.array(pastBucket).max(maxPastBuckets).optional(),
-  usual: z.object({ share: share.optional(), ms: amount.optional() } satisfies KeysOf<Usual>).optional(),
+  usual: z
+    .object({ share: share.optional(), ms: amount.optional() } satisfies KeysOf<TrafficBaseline>)
+    .optional(),
   /** The number of errors that are not counted, because only one or two visitors had them. */
   lone: amount.optional(),
   rejected: z.object({ code, share, isWide: flag }).optional(),

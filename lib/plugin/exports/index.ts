@@ -2,15 +2,15 @@
 
 export { type Check, defineMode, type Mode } from '../check.ts'
 export { chosenFamily, type Given } from '../options/common.ts'
-export type { Idle } from '../options/idle.ts'
+export type { IneffectiveOptions } from '../options/idle.ts'
 export {
   flag,
-  type Kind,
   many,
   maybe,
   type Option,
+  type OptionTable,
+  type OptionValueType,
   single,
-  type Table,
   type Values,
   withDefault,
 } from '../options/option.ts'

@@ -1,6 +1,6 @@
 /** `@lvs/plugin/runner` has the single steps of a run, for a suite that extends them or runs many checks in one process. */
 
-export type { Call, Examined, Run, Suite, Supervisor, Surroundings } from '../check.ts'
+export type { Call, Run, RunEnvironment, Suite, Supervisor, UnrenderedResult } from '../check.ts'
 export {
   type CommonValues,
   commonOptions,
@@ -16,7 +16,7 @@ export { describeUnmatched, isGiven } from '../options/idle.ts'
 export { type Single, takesValue } from '../options/option.ts'
 export { whyRangeNeverTriggers } from '../options/option-types.ts'
 export {
-  asksFor,
+  containsFlag,
   defaultsOf,
   type GivenOption,
   type Parsed,
@@ -46,5 +46,5 @@ export { isStarved, overload, starvedMs } from '../run/overload.ts'
 export { present } from '../run/present.ts'
 export { describeProcess, mayColour, runProcess } from '../run/process.ts'
 export { applyStates, examine, reportOverload, reportUnfinished, run, runCall } from '../run/run.ts'
-export { Switch } from '../run/signal.ts'
+export { AbortableSignal } from '../run/signal.ts'
 export { limitWaiting, type Timer } from '../run/timer.ts'

@@ -1,5 +1,5 @@
-import type { Idle } from './idle.ts'
-import { counter, flag, many, maybe, type Table, type Values, withDefault } from './option.ts'
+import type { IneffectiveOptions } from './idle.ts'
+import { counter, flag, many, maybe, type OptionTable, type Values, withDefault } from './option.ts'
 import { choice, locator, ruleState, seconds, text } from './option-types.ts'
 
 const checksNothing = 'the call would check nothing'
@@ -58,7 +58,7 @@ export function idleOnMetrics<const Name extends string>(...options: readonly Na
   return { options, when: 'on metrics', applies: ({ output }: CommonValues) => output === 'prometheus' }
 }
 
-export const commonIdle: readonly Idle<CommonValues>[] = [idleOnMetrics('verbose')]
+export const commonIdle: readonly IneffectiveOptions<CommonValues>[] = [idleOnMetrics('verbose')]
 
 /** The names of -4 and -6. */
 export const families = ['use-ipv4', 'use-ipv6'] as const
@@ -75,10 +75,10 @@ export function chosenFamily(values: Pick<CommonValues, 'use-ipv4' | 'use-ipv6'>
 }
 
 /** The values of a mode's own options and of the common ones. */
-export type Given<T extends Table> = Values<T> & CommonValues
+export type Given<T extends OptionTable> = Values<T> & CommonValues
 
 /** The common options that no mode of a check defines itself, for example with another default. */
-export function commonOptionsBeside(modes: readonly { readonly options: Table }[]): Table {
+export function commonOptionsBeside(modes: readonly { readonly options: OptionTable }[]): OptionTable {
   const isCommon = ([name]: readonly [string, unknown]) =>
     !modes.some(({ options }) => Object.hasOwn(options, name))
   return Object.fromEntries(Object.entries(commonOptions).filter(isCommon))

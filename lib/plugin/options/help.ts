@@ -1,7 +1,7 @@
 import type { Check, Mode } from '../check.ts'
 import { quoteWord } from '../text/shell-word.ts'
 import { commonOptionsBeside } from './common.ts'
-import { type Option, type Table, takesValue } from './option.ts'
+import { type Option, type OptionTable, takesValue } from './option.ts'
 
 const width = 79
 
@@ -52,7 +52,7 @@ function shorten(help: string): string {
 function renderSubject(check: Manual, word: string): string[] {
   const isAbout = ([name, { section = '' }]: [string, Option]) =>
     `${section} --${name}`.toLowerCase().includes(word)
-  const select = (table: Table) => Object.fromEntries(Object.entries(table).filter(isAbout))
+  const select = (table: OptionTable) => Object.fromEntries(Object.entries(table).filter(isAbout))
   return word === '' ? [] : renderOptions(check, select).slice(1)
 }
 
@@ -81,7 +81,7 @@ function renderExamples({ name }: Manual, examples: ManualMode['examples']): str
   ])
 }
 
-function renderOptions({ modes }: Manual, select: (table: Table) => Table): string[] {
+function renderOptions({ modes }: Manual, select: (table: OptionTable) => OptionTable): string[] {
   return [
     ...modes.flatMap(mode => renderSections(select(mode.options), labelMode(modes, mode))),
     ...renderSections(select(commonOptionsBeside(modes)), ''),
@@ -101,7 +101,7 @@ const exitHelp =
   'Exit codes: 0 OK, 1 WARNING, 2 CRITICAL, 3 UNKNOWN. --help and --version exit with 3, so that a wrong command definition is noticed.'
 
 /** Renders options under their headings. */
-export function renderSections(table: Table, suffix: string): string[] {
+export function renderSections(table: OptionTable, suffix: string): string[] {
   const sections = Map.groupBy(Object.entries(table), ([, option]) => option.section ?? 'Options')
   return [...sections].flatMap(([section, options]) => [
     '',

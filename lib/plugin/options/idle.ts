@@ -1,14 +1,14 @@
 /** Builds the notes about options that have no effect in a call, and about thresholds that can never trigger. */
 
 import { quote, withVerb } from '../text/text.ts'
-import { type AnyValues, type Option, type Table, takesValue } from './option.ts'
+import { type AnyValues, type Option, type OptionTable, takesValue } from './option.ts'
 import type { GivenOption } from './parse.ts'
 
 /**
  * Declares options that have no effect in some calls, although the result is right. The output then has a note. If the
  * result would mislead, `validate` refuses the call instead. test/checks/contract/pairs/ finds options that are in neither.
  */
-export interface Idle<Values> {
+export interface IneffectiveOptions<Values> {
   readonly options: readonly (keyof Values & string)[]
   /** Completes "--x has no effect …". */
   readonly when: string
@@ -23,9 +23,9 @@ export function isGiven(option: Option | undefined, value: unknown): boolean {
 }
 
 /** The options of a call that have no effect. Each appears once, with its first reason. */
-export function findIdle<Values extends AnyValues>(
-  rules: readonly Idle<Values>[],
-  table: Table,
+export function findIneffectiveOptions<Values extends AnyValues>(
+  rules: readonly IneffectiveOptions<Values>[],
+  table: OptionTable,
   values: Values,
 ): { readonly names: readonly string[]; readonly when: string }[] {
   const found: string[] = []
@@ -38,19 +38,19 @@ export function findIdle<Values extends AnyValues>(
 }
 
 /** Builds notes such as `--no-verify has no effect without TLS`. */
-export function describeIdle<Values extends AnyValues>(
-  rules: readonly Idle<Values>[],
-  table: Table,
+export function describeIneffectiveOptions<Values extends AnyValues>(
+  rules: readonly IneffectiveOptions<Values>[],
+  table: OptionTable,
   values: Values,
 ): string[] {
   const write = (name: string) => formatOption(table, name)
-  return findIdle(rules, table, values).map(
+  return findIneffectiveOptions(rules, table, values).map(
     ({ names, when }) => `${withVerb(names.map(write), 'has', 'have')} no effect ${when}`,
   )
 }
 
 /** Formats an option as `-w`, or by its long name if it has no letter. */
-export function formatOption(table: Table, name: string): string {
+export function formatOption(table: OptionTable, name: string): string {
   return table[name]?.short === undefined ? `--${name}` : `-${table[name].short}`
 }
 
@@ -59,7 +59,7 @@ export function formatOption(table: Table, name: string): string {
  * `given` are the options as they were written. Only they show an empty value, because the parser drops it.
  */
 export function describeNeverTriggering(
-  table: Table,
+  table: OptionTable,
   values: AnyValues,
   given: readonly GivenOption[],
 ): string[] {

@@ -1,9 +1,14 @@
 import { canAlert, parseDecimal, parseRange, type Range } from '../result/range.ts'
 import { parseState, type State } from '../result/state.ts'
-import type { Kind } from './option.ts'
+import type { OptionValueType } from './option.ts'
 
 /** A whole number from `min` to `max`. */
-export function integer(min: number, max: number, placeholder = 'N', what = 'a whole number'): Kind<number> {
+export function integer(
+  min: number,
+  max: number,
+  placeholder = 'N',
+  what = 'a whole number',
+): OptionValueType<number> {
   return {
     placeholder,
     expected: `${what} from ${min} to ${max}`,
@@ -13,7 +18,7 @@ export function integer(min: number, max: number, placeholder = 'N', what = 'a w
 }
 
 /** A time in seconds, with decimals. */
-export function seconds(min: number, max: number): Kind<number> {
+export function seconds(min: number, max: number): OptionValueType<number> {
   return {
     placeholder: 'SECONDS',
     expected: `a time in seconds from ${min} to ${max}`,
@@ -27,7 +32,7 @@ function within(value: number | undefined, min: number, max: number): number | u
 }
 
 /** A threshold range of the Monitoring Plugins guidelines, for values from 0 to `max`. */
-export function range(unit: string, example: string, max?: number): Kind<Range> {
+export function range(unit: string, example: string, max?: number): OptionValueType<Range> {
   return {
     placeholder: 'RANGE',
     expected: `a range${unit === '' ? '' : ` in ${unit}`} such as ${example}, 10:20, ~:10 or @10:20`,
@@ -38,7 +43,7 @@ export function range(unit: string, example: string, max?: number): Kind<Range> 
 }
 
 /** A threshold range for a percentage. */
-export function percentRange(example: string): Kind<Range> {
+export function percentRange(example: string): OptionValueType<Range> {
   return range('percent', example, 100)
 }
 
@@ -49,7 +54,7 @@ export function whyRangeNeverTriggers(value: Range, max?: number): string | unde
 }
 
 /** One of these words. */
-export function choice<T extends string>(...words: readonly T[]): Kind<T> {
+export function choice<T extends string>(...words: readonly T[]): OptionValueType<T> {
   return {
     placeholder: words.join('|'),
     expected: `one of ${words.join(', ')}`,
@@ -59,7 +64,7 @@ export function choice<T extends string>(...words: readonly T[]): Kind<T> {
 }
 
 /** Any text that is not empty. NUL is not allowed: neither arguments of programs nor headers can contain it. */
-export function text(placeholder: string, example: string): Kind<string> {
+export function text(placeholder: string, example: string): OptionValueType<string> {
   return {
     placeholder,
     expected: 'a non-empty text',
@@ -69,24 +74,24 @@ export function text(placeholder: string, example: string): Kind<string> {
 }
 
 /** A TCP or UDP port. */
-export const port: Kind<number> = {
+export const port: OptionValueType<number> = {
   ...integer(1, 65_535, 'PORT', 'a port'),
   advise: text => (/^\d+[,:-]/.test(text) ? 'use one check for each port' : undefined),
 }
 
 /** The path of a file. */
-export const file: Kind<string> = {
+export const file: OptionValueType<string> = {
   ...text('FILE', '/etc/ssl/certs/ca-certificates.crt'),
   expected: 'a file name',
 }
 
 /** A section of an INI file, and the file. Both have defaults. */
-export interface Locator {
+export interface IniSectionLocator {
   readonly section: string | undefined
   readonly file: string | undefined
 }
 
-export const locator: Kind<Locator> = {
+export const locator: OptionValueType<IniSectionLocator> = {
   placeholder: '[SECTION][@FILE]',
   expected: 'a section of an INI file such as shop@/etc/nagios/plugins.ini',
   example: 'shop@/etc/nagios/plugins.ini',
@@ -106,7 +111,7 @@ export const locator: Kind<Locator> = {
 }
 
 /** `--state RULE=STATE`. The check itself knows whether the rule exists. */
-export const ruleState: Kind<{ readonly rule: string; readonly state: State }> = {
+export const ruleState: OptionValueType<{ readonly rule: string; readonly state: State }> = {
   placeholder: 'RULE=STATE',
   expected: 'RULE=STATE with the state ok, warning, critical or unknown',
   example: 'no-reply=warning',
@@ -121,7 +126,7 @@ const units: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3_600, 
 const maxSeconds = 7 * 86_400
 
 /** A time in seconds from `90`, `90s`, `15m`, `1h` or `1d`; at most a week. */
-export const duration: Kind<number> = {
+export const duration: OptionValueType<number> = {
   placeholder: 'TIME',
   expected: 'a time such as 15m, 1h or 900s, at most 7d',
   example: '1h',

@@ -4,7 +4,7 @@
 export type AnyValues = Readonly<Record<string, unknown>>
 
 /** The type of an option's value: how to parse it, and how to describe it. `parse` returns undefined if the text is invalid. */
-export interface Kind<T> {
+export interface OptionValueType<T> {
   /** The word for the value in usage lines, such as `RTA,PL%`. */
   readonly placeholder: string
   /** Completes "-w: '5%' is not …". */
@@ -23,7 +23,7 @@ export interface Kind<T> {
 }
 
 /** What every option declares, whatever its type. */
-interface Described {
+interface OptionMetadata {
   readonly short?: string
   /** Its long names in other plugins. They cannot be abbreviated. */
   readonly aliases?: readonly string[]
@@ -57,41 +57,41 @@ interface Described {
 }
 
 /** An option without a value. */
-export interface Flag extends Described {
+export interface Flag extends OptionMetadata {
   readonly type: 'flag'
 }
 /** An option that counts how often it is used (`-vvv`). */
-export interface Count extends Described {
+export interface Count extends OptionMetadata {
   readonly type: 'count'
 }
 /** An option with one value. A second one is an error, unless the last one wins. */
-export interface Single<T> extends Described {
+export interface Single<T> extends OptionMetadata {
   readonly type: 'single'
-  readonly kind: Kind<T>
+  readonly kind: OptionValueType<T>
   /** The default, and its text for `--help`. */
   readonly fallback?: T
   readonly fallbackText?: string
 }
 /** An option that takes a value each time it is used. */
-export interface Many<T> extends Described {
+export interface Many<T> extends OptionMetadata {
   readonly type: 'many'
-  readonly kind: Kind<T>
+  readonly kind: OptionValueType<T>
   /** The value is empty if no word or an option follows. */
   readonly valueIsOptional?: true
   /** Values on the command line replace those of --extra-opts. Otherwise they are added. */
   readonly replacesFile?: true
 }
 /** An option that takes a value only if it is attached: `-S`, `-S1.2`, `--ssl=1.2`. */
-export interface Maybe<T> extends Described {
+export interface Maybe<T> extends OptionMetadata {
   readonly type: 'maybe'
-  readonly kind: Kind<T>
+  readonly kind: OptionValueType<T>
 }
 
 /** The declaration of one option. */
 export type Option = Flag | Count | Single<unknown> | Many<unknown> | Maybe<unknown>
 
 /** The options of a check by their long names. The single source of parser, help, docs and definitions. */
-export type Table = Readonly<Record<string, Option>>
+export type OptionTable = Readonly<Record<string, Option>>
 
 type ValueOf<O> =
   O extends Single<infer T>
@@ -107,36 +107,36 @@ type ValueOf<O> =
           : boolean
 
 /** The typed values of all options in a table. */
-export type Values<T extends Table> = { readonly [Name in keyof T]: ValueOf<T[Name]> }
+export type Values<T extends OptionTable> = { readonly [Name in keyof T]: ValueOf<T[Name]> }
 
 /** Makes an option without a value, such as `--ssl`. */
-export function flag(about: Described): Flag {
+export function flag(about: OptionMetadata): Flag {
   return { type: 'flag', ...about }
 }
 /** Makes an option that counts its uses, such as `-vvv`. */
-export function counter(about: Described): Count {
+export function counter(about: OptionMetadata): Count {
   return { type: 'count', ...about }
 }
 /** Makes an option with one value, which is undefined if the option is not given. */
-export function single<T>(kind: Kind<T>, about: Described): Single<T> {
+export function single<T>(kind: OptionValueType<T>, about: OptionMetadata): Single<T> {
   return { type: 'single', kind, ...about }
 }
 /** Makes an option with a default, which is written as on a command line. */
 export function withDefault<T>(
-  kind: Kind<T>,
+  kind: OptionValueType<T>,
   text: string,
-  about: Described,
+  about: OptionMetadata,
 ): Single<T> & { readonly fallback: T } {
   const fallback = kind.parse(text)
   if (fallback === undefined) throw new Error(`the default ${text} is not ${kind.expected}`)
   return { type: 'single', kind, fallback, fallbackText: text, ...about }
 }
 /** Makes an option that may be repeated. Its value is a list. */
-export function many<T>(kind: Kind<T>, about: Omit<Many<T>, 'type' | 'kind'>): Many<T> {
+export function many<T>(kind: OptionValueType<T>, about: Omit<Many<T>, 'type' | 'kind'>): Many<T> {
   return { type: 'many', kind, ...about }
 }
 /** Makes an option whose value is optional, and must be attached: `-S` or `-S1.2`. */
-export function maybe<T>(kind: Kind<T>, about: Described): Maybe<T> {
+export function maybe<T>(kind: OptionValueType<T>, about: OptionMetadata): Maybe<T> {
   return { type: 'maybe', kind, ...about }
 }
 

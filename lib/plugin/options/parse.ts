@@ -1,14 +1,21 @@
 import { blameLookalike, explainLookalike, hasTypographicQuotes, toAscii } from '../text/lookalike.ts'
 import { hidePassword } from '../text/password.ts'
 import { listSome, quote } from '../text/text.ts'
-import { type Many, type Option, type Table, takesValue, type Values, type WithValue } from './option.ts'
+import {
+  type Many,
+  type Option,
+  type OptionTable,
+  takesValue,
+  type Values,
+  type WithValue,
+} from './option.ts'
 import { findSynonym, type Synonyms } from './synonyms.ts'
 
 /** The first mistake of a command line, as a sentence. */
 export type Invalid = { readonly ok: false; readonly problem: string }
 
 /** The values of a command line, or its first mistake. */
-export type Parsed<T extends Table> = { readonly ok: true; readonly values: Values<T> } | Invalid
+export type Parsed<T extends OptionTable> = { readonly ok: true; readonly values: Values<T> } | Invalid
 
 /** An option as the user typed it, with its value as text. */
 export interface GivenOption {
@@ -42,7 +49,7 @@ const oldSpellings: ReadonlyMap<string, string> = new Map([
  * A value may begin with `-`. Empty words between the options are ignored.
  * `positional` is the name of the option that takes words without an option.
  */
-export function parseOptions<T extends Table>(
+export function parseOptions<T extends OptionTable>(
   table: T,
   argv: readonly string[],
   positional?: string,
@@ -64,13 +71,13 @@ function catchMistake<T>(read: () => T): ({ readonly ok: true } & T) | Invalid {
 }
 
 /** The values of a command line without any option. */
-export function defaultsOf<T extends Table>(table: T): Values<T> {
+export function defaultsOf<T extends OptionTable>(table: T): Values<T> {
   return assign(table, [])
 }
 
 /** The options of a command line in their order, without parsing their values. */
 export function textsOf(
-  table: Table,
+  table: OptionTable,
   argv: readonly string[],
   positional?: string,
 ): { readonly ok: true; readonly given: readonly GivenOption[] } | Invalid {
@@ -78,7 +85,7 @@ export function textsOf(
 }
 
 /** Whether a command line contains this flag, even if it has mistakes. */
-export function asksFor(table: Table, argv: readonly string[], name: string): boolean {
+export function containsFlag(table: OptionTable, argv: readonly string[], name: string): boolean {
   const short = table[name]?.short
   const end = argv.indexOf('--')
   return (end < 0 ? argv : argv.slice(0, end)).some(
@@ -87,7 +94,7 @@ export function asksFor(table: Table, argv: readonly string[], name: string): bo
 }
 
 function scan(
-  table: Table,
+  table: OptionTable,
   argv: readonly string[],
   positional?: string,
   synonyms: Synonyms = [],
@@ -115,7 +122,7 @@ function scan(
 }
 
 /** Replaces plain numbers with the options that they stand for. These come first, so that a written option wins. */
-function resolveNumbers(table: Table, given: GivenOption[], positional: string = ''): GivenOption[] {
+function resolveNumbers(table: OptionTable, given: GivenOption[], positional: string = ''): GivenOption[] {
   const isNumber = ({ typed, value = '' }: GivenOption): boolean =>
     typed === `--${positional}` && /^\d+\.?\d*$/.test(value)
   const meant = table[positional]?.readNumbers?.(given.filter(isNumber).map(({ value = '' }) => value))
@@ -125,7 +132,7 @@ function resolveNumbers(table: Table, given: GivenOption[], positional: string =
 }
 
 /** True if a word would be an option with ASCII characters. Word processors and web pages replace `-` and `--`. */
-function resemblesOption(table: Table, word: string): boolean {
+function resemblesOption(table: OptionTable, word: string): boolean {
   const [, name = ''] = /^ *-+([^ =]*)/.exec(toAscii(word)) ?? []
   return indexTable(table).byLetter.has(name.charAt(0)) || listFitting(table, name).length > 0
 }
@@ -136,7 +143,7 @@ function cutValue(word: string): string {
 }
 
 /** Throws a mistake if an invalid word contains a lookalike character. The message leaves out the value in the word. */
-function refusePasted(table: Table, word: string): void {
+function refusePasted(table: OptionTable, word: string): void {
   const start: string = cutValue(word)
   const [, name = ''] = /^ *-(\w[^ =]+)/.exec(word.startsWith('-') ? '' : toAscii(start)) ?? []
   // Word processors make one dash of two. After any other single dash, a value may follow the first letter.
@@ -158,7 +165,7 @@ function isSecret(option: Option | undefined): boolean {
   return option?.secret ?? (takesValue(option) && option.kind.mayBeSecret === true)
 }
 
-function asPositional(table: Table, word: string, positional: string | undefined): GivenOption {
+function asPositional(table: OptionTable, word: string, positional: string | undefined): GivenOption {
   if (word.trim() === '') return emptyWord
   if (positional === undefined) {
     refusePasted(table, word)
@@ -168,7 +175,7 @@ function asPositional(table: Table, word: string, positional: string | undefined
 }
 
 function resolveEmptyWords(
-  table: Table,
+  table: OptionTable,
   all: readonly GivenOption[],
   positional: string = '',
 ): GivenOption[] {
@@ -181,7 +188,7 @@ function resolveEmptyWords(
 }
 
 /** Removes the values that only a command definition has put there: allowed empty values, and those that repeat another option. */
-function dropFillers(table: Table, all: readonly GivenOption[]): GivenOption[] {
+function dropFillers(table: OptionTable, all: readonly GivenOption[]): GivenOption[] {
   const mayBeEmpty = ({ mayBeEmpty: beside }: Partial<Option> = {}): boolean =>
     beside === true || all.some(({ name }) => name === beside)
   const given: GivenOption[] = all.filter(({ name, value }) => value !== '' || !mayBeEmpty(table[name]))
@@ -192,7 +199,7 @@ function dropFillers(table: Table, all: readonly GivenOption[]): GivenOption[] {
   return given.filter(each => !givesWay(each))
 }
 
-function scanLong(table: Table, word: string, words: string[], synonyms: Synonyms): GivenOption {
+function scanLong(table: OptionTable, word: string, words: string[], synonyms: Synonyms): GivenOption {
   const equals = word.indexOf('=')
   const written = equals < 0 ? word.slice(2) : word.slice(2, equals)
   const inline = equals < 0 ? undefined : word.slice(equals + 1)
@@ -201,13 +208,13 @@ function scanLong(table: Table, word: string, words: string[], synonyms: Synonym
 }
 
 /** The option that has exactly this long name, or this alias. */
-export function findName(table: Table, written: string): string | undefined {
+export function findName(table: OptionTable, written: string): string | undefined {
   if (Object.hasOwn(table, written)) return written
   return Object.keys(table).find(name => table[name]?.aliases?.includes(written))
 }
 
 /** The options that a long name or its abbreviation can mean. It is ambiguous if there are several. */
-export function listFitting(table: Table, written: string): readonly string[] {
+export function listFitting(table: OptionTable, written: string): readonly string[] {
   const exact = findName(table, written)
   if (exact !== undefined) return [exact]
   const fits = written === '' ? [] : Object.keys(table).filter(name => name.startsWith(written))
@@ -215,7 +222,7 @@ export function listFitting(table: Table, written: string): readonly string[] {
   return oldest.length === 1 ? oldest : fits
 }
 
-function findLong(table: Table, written: string, synonyms: Synonyms): string {
+function findLong(table: OptionTable, written: string, synonyms: Synonyms): string {
   const fits = listFitting(table, written)
   const [only] = fits
   if (only !== undefined && fits.length === 1) return only
@@ -226,25 +233,25 @@ function findLong(table: Table, written: string, synonyms: Synonyms): string {
   const near = findSynonym(written, Object.keys(table), synonyms)
   const advice = near === undefined ? 'see --help' : `did you mean --${near}?`
   throw new Mistake(
-    `unknown option ${quote(cutValue(`--${written}`))}, ${askOptions(table, written) ?? advice}`,
+    `unknown option ${quote(cutValue(`--${written}`))}, ${adviseOnUnknownOption(table, written) ?? advice}`,
   )
 }
 
 /** The advice that an option of the table has for an unknown name or letter. */
-function askOptions(table: Table, written: string): string | undefined {
+function adviseOnUnknownOption(table: OptionTable, written: string): string | undefined {
   return Object.values(table)
     .map(option => option.adviseUnknown?.(written))
     .find(Boolean)
 }
 
 /** Returns those of the options that were released first. Users may have abbreviated one of them before the others existed. */
-function findOldest(table: Table, names: readonly string[]): string[] {
+function findOldest(table: OptionTable, names: readonly string[]): string[] {
   const releaseOf = (name: string) => table[name]?.since ?? ''
   const [first] = names.map(releaseOf).sort((one, other) => one.localeCompare(other, 'en', { numeric: true }))
   return names.filter(name => releaseOf(name) === first)
 }
 
-function scanShort(table: Table, word: string, words: string[], synonyms: Synonyms): GivenOption[] {
+function scanShort(table: OptionTable, word: string, words: string[], synonyms: Synonyms): GivenOption[] {
   // `-ssl` would search for the text `sl`. Only `-help` does what it seems to.
   if (word.length > 3 && word !== '-help' && Object.hasOwn(table, word.slice(1))) {
     throw new Mistake(`unknown option ${quote(word)}, did you mean -${word}?`)
@@ -280,19 +287,19 @@ function readAttached(option: Option | undefined, attached: string): string | un
 }
 
 /** Builds the message for an unknown letter. Common mistakes are `-warning` for `--warning`, and a letter in the wrong case. */
-function unknownLetter(table: Table, word: string, letter: string, synonyms: Synonyms): string {
+function unknownLetter(table: OptionTable, word: string, letter: string, synonyms: Synonyms): string {
   const other = letter === letter.toLowerCase() ? letter.toUpperCase() : letter.toLowerCase()
   const long = Object.keys(table).find(name => word.length > 3 && name.startsWith(word.slice(1)))
   const letters = Object.values(table).some(option => option.short === other)
   const name = long ?? findSynonym(letter, Object.keys(table), synonyms)
   const advice =
     name !== undefined ? `did you mean --${name}?` : letters ? `did you mean -${other}?` : 'see --help'
-  return `unknown option ${quote(`-${letter}`)}, ${askOptions(table, letter) ?? advice}`
+  return `unknown option ${quote(`-${letter}`)}, ${adviseOnUnknownOption(table, letter) ?? advice}`
 }
 
 /** Takes the value of an option: attached, or the next word, even if that begins with `-`, as in `-w -5:5`. */
 function take(
-  table: Table,
+  table: OptionTable,
   name: string,
   typed: string,
   inline: string | undefined,
@@ -312,7 +319,7 @@ function take(
 }
 
 /** Collects the uses of each option, and reads their values according to its kind. */
-function assign<T extends Table>(table: T, given: readonly GivenOption[]): Values<T> {
+function assign<T extends OptionTable>(table: T, given: readonly GivenOption[]): Values<T> {
   const usesOf = Map.groupBy(given, ({ name }) => name)
   const { names, unused } = indexTable(table)
   const values: Record<string, unknown> = { ...unused }
@@ -339,9 +346,9 @@ interface Index {
 }
 
 /** The cached index of each table. One process may read thousands of calls with the same table. */
-const indexes = new WeakMap<Table, Index>()
+const indexes = new WeakMap<OptionTable, Index>()
 
-function indexTable(table: Table): Index {
+function indexTable(table: OptionTable): Index {
   return indexes.getOrInsertComputed(table, () => {
     const unused = Object.entries(table).map(([name, option]) => [name, readValue(option, [], name, 0)])
     const names: string[] = Object.keys(table)

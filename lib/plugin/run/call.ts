@@ -3,9 +3,16 @@
 import type { Call, Check, Mode } from '../check.ts'
 import { commonIdle, commonOptions, validateCommon } from '../options/common.ts'
 import { renderHelp } from '../options/help.ts'
-import type { Idle } from '../options/idle.ts'
-import type { Table, Values } from '../options/option.ts'
-import { asksFor, findName, type GivenOption, type Parsed, parseOptions, textsOf } from '../options/parse.ts'
+import type { IneffectiveOptions } from '../options/idle.ts'
+import type { OptionTable, Values } from '../options/option.ts'
+import {
+  containsFlag,
+  findName,
+  type GivenOption,
+  type Parsed,
+  parseOptions,
+  textsOf,
+} from '../options/parse.ts'
 import type { Result } from '../output/print.ts'
 import { renderLine, renderText } from '../output/render.ts'
 import type { Action } from '../result/action.ts'
@@ -16,10 +23,10 @@ import { advise } from '../text/nearest.ts'
 import { quote } from '../text/text.ts'
 
 /** The result of a command line that runs no check. `reason` is the usage error, and is absent for the help or the version. */
-export type Refused = Result & { readonly reason?: string }
+export type UsageResult = Result & { readonly reason?: string }
 
 /** The result of a refused command line, without the key that only programs read. */
-export function withoutReason({ exitCode, stdout }: Refused): Result {
+export function withoutReason({ exitCode, stdout }: UsageResult): Result {
   return { exitCode, stdout }
 }
 
@@ -29,7 +36,7 @@ export async function loadCall<C extends Check>(
   argv: readonly string[],
   probes: unknown,
   isTerminal?: boolean,
-): Promise<Call<C> | Refused> {
+): Promise<Call<C> | UsageResult> {
   const mayNameFile = (word: string) =>
     word.startsWith('--e') && '--extra-opts'.startsWith(word.split('=', 1).join())
   if (!argv.some(mayNameFile) || argv[0] === 'help') return readCall(check, argv)
@@ -46,8 +53,8 @@ export async function loadCall<C extends Check>(
       check.suite?.synonyms,
     )
     if (!words.ok) {
-      if (asksFor(commonOptions, argv, 'help')) return showHelp(check, readWords(check, argv).mode, argv)
-      return asksFor(commonOptions, argv, 'version')
+      if (containsFlag(commonOptions, argv, 'help')) return showHelp(check, readWords(check, argv).mode, argv)
+      return containsFlag(commonOptions, argv, 'version')
         ? showVersion(check)
         : unknown(check, words.text, words.hint, isTerminal)
     }
@@ -59,15 +66,15 @@ export async function loadCall<C extends Check>(
 }
 
 /** Reads a command line without the files of --extra-opts. Returns the result if there is nothing to check: the help, the version, or a mistake. */
-export function readCall<C extends Check>(check: C, argv: readonly string[]): Call<C> | Refused {
+export function readCall<C extends Check>(check: C, argv: readonly string[]): Call<C> | UsageResult {
   if (argv[0] === 'help') return readCall(check, ['--help', ...argv.slice(1)])
   try {
     const { mode, table, parsed } = readWords(check, argv)
     if (!parsed.ok) {
       // -h works on a command line with mistakes, too. On a correct one it may be the value of another option.
-      if (asksFor(table, argv, 'help')) return showHelp(check, mode, argv)
-      if (asksFor(table, argv, 'version')) return showVersion(check)
-      return unknown(check, elsewhere(check, mode, argv) ?? parsed.problem)
+      if (containsFlag(table, argv, 'help')) return showHelp(check, mode, argv)
+      if (containsFlag(table, argv, 'version')) return showVersion(check)
+      return unknown(check, explainForeignOption(check, mode, argv) ?? parsed.problem)
     }
     const values = extendTimeout({ check, mode, argv, values: parsed.values as Call['values'] })
     if (values.help !== undefined) return showHelp(check, mode, argv)
@@ -95,17 +102,17 @@ function extendTimeout(call: Call): Call['values'] {
 }
 
 /** A command line as one mode of the check reads it. */
-interface Reading {
+interface ParsedCommandLine {
   readonly mode: Mode
-  readonly table: Table
-  readonly parsed: Parsed<Table>
+  readonly table: OptionTable
+  readonly parsed: Parsed<OptionTable>
 }
 
 /**
  * Reads a command line in the mode that it selects. Only parsing shows for certain which one that is: the flag may be
  * shortened (`--tc`), and a word that looks like it may be the value of another option.
  */
-function readWords(check: Check, argv: readonly string[]): Reading {
+function readWords(check: Check, argv: readonly string[]): ParsedCommandLine {
   const named = check.modes.find(mode => mode.flag !== undefined && argv.includes(`--${mode.flag}`))
   const guess = readAs(check, named ?? check.modes[0], argv)
   if (!guess.parsed.ok) return guess
@@ -113,7 +120,7 @@ function readWords(check: Check, argv: readonly string[]): Reading {
   return selected === guess.mode ? guess : readAs(check, selected, argv)
 }
 
-function readAs(check: Check, mode: Mode, argv: readonly string[]): Reading {
+function readAs(check: Check, mode: Mode, argv: readonly string[]): ParsedCommandLine {
   const table = tableOf(check, mode)
   return { mode, table, parsed: parseOptions(table, argv, mode.positional, check.suite?.synonyms) }
 }
@@ -137,20 +144,20 @@ function showVersion(check: Check): Result {
   return { exitCode: exitCodes.UNKNOWN, stdout: `${check.name} ${check.version}\n` }
 }
 
-const tables = new WeakMap<Check, Map<Mode, Table>>()
+const tables = new WeakMap<Check, Map<Mode, OptionTable>>()
 
 /** All options that a mode accepts. */
-export function tableOf(check: Check, mode: Mode): Table {
+export function tableOf(check: Check, mode: Mode): OptionTable {
   const ofModes = tables.getOrInsertComputed(check, () => new Map())
   return ofModes.getOrInsertComputed(mode, () => ({ ...commonOptions, ...modeFlags(check), ...mode.options }))
 }
 
 /** Returns all declarations of when an option of this mode has no effect. */
-export function idleOf(mode: Mode): readonly Idle<Call['values']>[] {
+export function ineffectiveOptionsOf(mode: Mode): readonly IneffectiveOptions<Call['values']>[] {
   return [...(mode.idle ?? []), ...commonIdle]
 }
 
-function modeFlags(check: Check): Table {
+function modeFlags(check: Check): OptionTable {
   return Object.fromEntries(
     check.modes.flatMap(({ flag, since }) =>
       flag === undefined ? [] : [[flag, { type: 'flag', help: '', since }] as const],
@@ -159,7 +166,7 @@ function modeFlags(check: Check): Table {
 }
 
 /** Explains an option of another plugin, or of another mode of this check. */
-function elsewhere(check: Check, mode: Mode, argv: readonly string[]): string | undefined {
+function explainForeignOption(check: Check, mode: Mode, argv: readonly string[]): string | undefined {
   for (const word of argv) {
     const written = word.startsWith('--')
       ? word.split('=', 1)[0]
@@ -178,7 +185,7 @@ function elsewhere(check: Check, mode: Mode, argv: readonly string[]): string | 
   return undefined
 }
 
-function hasOption(table: Table, written: string): boolean {
+function hasOption(table: OptionTable, written: string): boolean {
   if (written.startsWith('--')) return findName(table, written.slice(2)) !== undefined
   return Object.values(table).some(option => option.short === written.slice(1))
 }
@@ -213,7 +220,7 @@ function unknown(
   text: string,
   actions?: readonly Action[],
   isTerminal?: boolean,
-): Refused {
+): UsageResult {
   const stdout =
     actions === undefined
       ? renderLine(service, 'UNKNOWN', text)

@@ -1,7 +1,7 @@
 import type { Deadline } from './deadline.ts'
 import { readLostTime, watchLostTime } from './lost-time.ts'
 import { starvedMs } from './overload.ts'
-import { type Signal, Switch } from './signal.ts'
+import { AbortableSignal, type Signal } from './signal.ts'
 
 /** A running deadline. Its timer keeps the process alive until `stop` is called, or `using` ends it. */
 export interface RunningDeadline extends Deadline, Disposable {
@@ -23,7 +23,7 @@ const lostAtStart = new WeakMap<Signal, number>()
  */
 export function startDeadline(seconds: number, outer: Signal, isHurried = false): RunningDeadline {
   const began = process.hrtime()
-  const signal = new Switch()
+  const signal = new AbortableSignal()
   const stopWatching = watchLostTime()
   const lostBefore: number = readLostTime()
   const origin: number = lostAtStart.get(outer) ?? lostBefore

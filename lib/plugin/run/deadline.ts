@@ -1,4 +1,4 @@
-import { type Signal, Switch } from './signal.ts'
+import { AbortableSignal, type Signal } from './signal.ts'
 
 /** The one deadline of a check. Probes have no clock of their own: they measure with `elapsed` and stop with `signal`. */
 export interface Deadline {
@@ -49,7 +49,7 @@ export function withinSeconds(seconds: number, deadline: Deadline): Deadline {
     ...deadline,
     isHurried: false,
     seconds: seconds <= left ? seconds : Math.ceil(left * 10) / 10,
-    signal: Switch.within(seconds * 1000, deadline.signal),
+    signal: AbortableSignal.within(seconds * 1000, deadline.signal),
     elapsed: () => deadline.elapsed() - began,
   }
 }

@@ -8,7 +8,7 @@ const beatMs = 200
 /** How long a measurement is reused, in milliseconds. Thousands of connections may need it at once. */
 const sharedMs = 5
 
-interface Reading {
+interface ThreadTimes {
   readonly time: number
   readonly cpu: number
   /** The time outside of the wait for events. */
@@ -19,7 +19,7 @@ let watchers = 0
 let timer: NodeJS.Timeout | undefined
 let due = 0
 let hasBeaten = false
-let last: Reading | undefined
+let last: ThreadTimes | undefined
 let lost = 0
 
 /** Starts to measure the lost time, and returns the function that stops it. */
@@ -41,7 +41,7 @@ export function watchLostTime(): () => void {
 /** Returns the lost time so far, in milliseconds. Only the difference between two results has a meaning. */
 export function readLostTime(): number {
   if (last === undefined || process.uptime() * 1000 - last.time < sharedMs) return lost
-  const now: Reading = read()
+  const now: ThreadTimes = read()
   const late: number = now.time - Math.max(due, last.time)
   const busy: number = now.active === undefined || last.active === undefined ? 0 : now.active - last.active
   // Nothing shows when a long standstill has begun.
@@ -60,7 +60,7 @@ function schedule(): void {
   }, beatMs).unref()
 }
 
-function read(): Reading {
+function read(): ThreadTimes {
   const { user, system } = process.threadCpuUsage()
   // The first use of `performance` loads a module, which a short check must not pay for.
   const active: number | undefined = hasBeaten ? performance.eventLoopUtilization().active : undefined

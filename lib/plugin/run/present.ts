@@ -1,6 +1,6 @@
-import type { Call, Examined, Surroundings } from '../check.ts'
-import { describeIdle, describeNeverTriggering, describeUnmatched } from '../options/idle.ts'
-import type { Table } from '../options/option.ts'
+import type { Call, RunEnvironment, UnrenderedResult } from '../check.ts'
+import { describeIneffectiveOptions, describeNeverTriggering, describeUnmatched } from '../options/idle.ts'
+import type { OptionTable } from '../options/option.ts'
 import type { Result } from '../output/print.ts'
 import { describeFamilies, listSamples, renderPrometheus } from '../output/prometheus.ts'
 import { renderJson, renderText } from '../output/render.ts'
@@ -8,16 +8,16 @@ import { type Finding, metricsOf, statementsOf, withHost } from '../result/findi
 import { fillLabels } from '../result/metric.ts'
 import { findRuleId, type Rules } from '../result/rule.ts'
 import { exitCodes } from '../result/state.ts'
-import { idleOf, listGiven, tableOf } from './call.ts'
+import { ineffectiveOptionsOf, listGiven, tableOf } from './call.ts'
 
 /** The notes that follow from the options of a call alone. */
 export function describeCall(call: Call): string[] {
   const { check, mode, values } = call
-  const table: Table = tableOf(check, mode)
+  const table: OptionTable = tableOf(check, mode)
   const possible: Rules = mode.listRules?.(values) ?? check.rules
   const foreign = values.state.filter(({ rule }) => findRuleId(possible, rule) === undefined)
   return [
-    ...describeIdle(idleOf(mode), table, values),
+    ...describeIneffectiveOptions(ineffectiveOptionsOf(mode), table, values),
     ...describeNeverTriggering(table, values, listGiven(call)),
     ...describeUnmatched(
       'state',
@@ -29,7 +29,7 @@ export function describeCall(call: Call): string[] {
 }
 
 /** Renders the result of a call in the format that `--output` selects. */
-export function present(call: Call, examined: Examined, surroundings?: Surroundings): Result {
+export function present(call: Call, examined: UnrenderedResult, surroundings?: RunEnvironment): Result {
   const { check, mode, values } = call
   const { name, version, service, suite = {} } = check
   const annotated: Finding = suite.annotate?.(call, examined.finding) ?? examined.finding

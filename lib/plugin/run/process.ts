@@ -1,10 +1,10 @@
 import { fstatSync } from 'node:fs'
-import type { Check, Surroundings } from '../check.ts'
+import type { Check, RunEnvironment } from '../check.ts'
 import { printResult, type Result, stopSignals } from '../output/print.ts'
 import { renderLine } from '../output/render.ts'
 import { exitCodes } from '../result/state.ts'
 import { run } from './run.ts'
-import { Switch } from './signal.ts'
+import { AbortableSignal } from './signal.ts'
 
 /** How long a reader of stdout may block a check before the rest of the output is dropped, in ms. */
 const checkPatience = 2_000
@@ -14,7 +14,7 @@ const nullDevice = 0x103
 
 /** Runs a check with the arguments of this process, prints its result, and exits with its code. */
 export function runPlugin(check: Check): Promise<never> {
-  const signal = new Switch()
+  const signal = new AbortableSignal()
   const surroundings = describeProcess(check.service, undefined)
   return runProcess(check.service, signal, () => run(check, process.argv.slice(2), signal, surroundings))
 }
@@ -50,7 +50,7 @@ export async function runProcess(
 }
 
 /** Returns the environment for a check that has this process to itself. */
-export function describeProcess<Probes>(service: string, probes: Probes): Surroundings<Probes> {
+export function describeProcess<Probes>(service: string, probes: Probes): RunEnvironment<Probes> {
   const exit = (result: Result): never => finish(service, result)
   return { probes, colour: mayColour(), isTerminal: isTerminal(), exit, isOwnProcess: true }
 }

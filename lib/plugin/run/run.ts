@@ -1,4 +1,4 @@
-import type { Call, Check, Examined, Run, Supervisor, Surroundings } from '../check.ts'
+import type { Call, Check, Run, RunEnvironment, Supervisor, UnrenderedResult } from '../check.ts'
 import type { Result } from '../output/print.ts'
 import type { Action } from '../result/action.ts'
 import { type Finding, override, state } from '../result/finding.ts'
@@ -18,14 +18,14 @@ export async function run(
   check: Check,
   argv: readonly string[],
   signal: Signal,
-  surroundings: Surroundings,
+  surroundings: RunEnvironment,
 ): Promise<Result> {
   const call = await loadCall(check, argv, surroundings.probes, surroundings.isTerminal)
   return 'exitCode' in call ? withoutReason(call) : runCall(call, signal, surroundings)
 }
 
 /** Runs a valid command line, and renders its result. */
-export function runCall(call: Call, signal: Signal, surroundings: Surroundings): Promise<Result> {
+export function runCall(call: Call, signal: Signal, surroundings: RunEnvironment): Promise<Result> {
   return examine(call, signal, surroundings)
     .then(examined => present(call, examined, surroundings))
     .catch(error => reportBug(call.check, error))
@@ -58,7 +58,11 @@ function reportNoResult({ check, mode, values }: Call, text: string, isOverloade
 }
 
 /** Gathers the facts of a call within its deadline, and judges them. */
-export async function examine(call: Call, signal: Signal, surroundings: Surroundings): Promise<Examined> {
+export async function examine(
+  call: Call,
+  signal: Signal,
+  surroundings: RunEnvironment,
+): Promise<UnrenderedResult> {
   const { check, values } = call
   const started: number = surroundings.isOwnProcess ? process.uptime() * 1000 : 0
   if (started > Math.max(startMs.hopeless, (values.timeout * 1000) / 3))
@@ -94,7 +98,7 @@ export async function examine(call: Call, signal: Signal, surroundings: Surround
     deadline.stop()
   }
   if (signal.aborted) finding = reportNoResult(call, 'was stopped before it finished', isStarved(deadline))
-  const examined: Examined = { finding: applyStates(call, finding), facts }
+  const examined: UnrenderedResult = { finding: applyStates(call, finding), facts }
   return supervisor.conclude?.(examined) ?? examined
 }
 

@@ -8,7 +8,7 @@ export interface Signal {
 }
 
 /** A signal that its owner can abort. In a process with many checks, AbortController would cost about 5 % of a check. */
-export class Switch implements Signal {
+export class AbortableSignal implements Signal {
   aborted = false
   readonly #listeners = new Set<() => void>()
 
@@ -16,8 +16,8 @@ export class Switch implements Signal {
    * Returns a signal that aborts after `ms` milliseconds, or when the outer signal does.
    * Its timer does not keep the process alive.
    */
-  static within(ms: number, outer: Signal): Switch {
-    const inner = new Switch()
+  static within(ms: number, outer: Signal): AbortableSignal {
+    const inner = new AbortableSignal()
     const abort = () => {
       timer.stop()
       outer.removeEventListener('abort', abort)

@@ -1,5 +1,5 @@
 import { appendFileSync, writeFileSync } from 'node:fs'
-import { Turns } from '../../../lib/checks/probe/turns.ts'
+import { Semaphore } from '../../../lib/checks/probe/turns.ts'
 import { allowLogins } from '../../../test/support/booted-ssh.ts'
 import { makeIdentity } from '../../../test/support/certificate.ts'
 import { hideLoad } from '../../../test/support/hosts/host.ts'
@@ -79,7 +79,7 @@ export class Hosts implements AsyncDisposable {
     await settleAll([this.bootHost('web', layer), this.bootHost('monitor', layer, system)])
     writeFileSync(this.web.path('/etc/nginx/sites-available/default'), backEnds)
     await this.web.shell('systemctl start nginx')
-    const turns = new Turns(pairsAtOnce)
+    const turns = new Semaphore(pairsAtOnce)
     const directors = await settleAll(this.pairs.map(pair => turns.run(() => this.start(pair, layer))))
     await allowLogins(this.monitor, directors.flat())
     for (const { vip } of this.pairs) {

@@ -1,6 +1,6 @@
 /** The ways to monitor the hosts. Each leaves its objects in the configuration of the monitoring system. */
 import { readFileSync, writeFileSync } from 'node:fs'
-import { Turns } from '../../../lib/checks/probe/turns.ts'
+import { Semaphore } from '../../../lib/checks/probe/turns.ts'
 import type { BootedHost } from '../../../test/support/hosts/systemd.ts'
 import { allowKey } from '../../../test/support/sshd.ts'
 import { type Hosts, makePair, type Pair, pairsAtOnce, settleAll } from './hosts.ts'
@@ -15,7 +15,7 @@ export async function followSetup({ monitor, pairs }: Hosts, system: MonitoringS
   await monitor.shell(`lvs-checks init ${names} --ssh --cluster ${first.cluster}`)
   await connect(monitor, first, system)
   const site: string = readFileSync(monitor.path(siteFile(first)), 'utf8')
-  const turns = new Turns(pairsAtOnce)
+  const turns = new Semaphore(pairsAtOnce)
   await settleAll(
     pairs.slice(1).map(pair => {
       const own: string = site.replaceAll(first.cluster, pair.cluster).replaceAll(first.vip, pair.vip)

@@ -1,7 +1,7 @@
 /** The services of the basket, and the options that each one offers. */
 import type { AnyMode, Check } from '../../../lib/checks/runtime/check.ts'
 import { commonOptionsBeside } from '../../../lib/plugin/options/common.ts'
-import type { Option, Table } from '../../../lib/plugin/options/option.ts'
+import type { Option, OptionTable } from '../../../lib/plugin/options/option.ts'
 
 export const roles = ['director', 'real server', 'VIP'] as const
 export type Role = (typeof roles)[number]
@@ -57,9 +57,9 @@ export interface Service extends Omit<Definition, 'check' | 'flag'> {
   readonly check: Check
   readonly mode: AnyMode
   /** The arguments of its command. */
-  readonly options: Table
+  readonly options: OptionTable
   /** The options that get a data field. */
-  readonly commonOptions: Table
+  readonly commonOptions: OptionTable
 }
 
 /** A monitoring system has no use for these options. */

@@ -3,12 +3,12 @@ import { createServer, type IncomingMessage } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { expect, onTestFinished, test } from 'vitest'
 import type { Defect } from '../../../lib/checks/balancers/defect.ts'
-import { askAsClient } from '../../../lib/checks/balancers/haproxy/ask-as-client.ts'
+import { testAsClient } from '../../../lib/checks/balancers/haproxy/ask-as-client.ts'
 import { parseHaproxyConfig } from '../../../lib/checks/balancers/haproxy/config.ts'
-import type { WatchRequest } from '../../../lib/checks/balancers/proxy/proxy.ts'
+import type { ProxyObservationRequest } from '../../../lib/checks/balancers/proxy/proxy.ts'
 import { adviseOnDefect } from '../../../lib/checks/lvs-realserver/proxy/judge/words.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { within } from '../../support/deadline.ts'
 
 function answer({ url, method, headers, httpVersion }: IncomingMessage): number {
@@ -41,11 +41,11 @@ async function advise(check: string, code: number): Promise<{ text: string; requ
     server web1 127.0.0.1:${(listener.address() as AddressInfo).port} check`)
   const defect: Defect = code === 0 ? { kind: 'refused' } : { kind: 'status', code }
   const failing = pools.map(pool => ({ ...pool, servers: pool.servers.map(each => ({ ...each, defect })) }))
-  const request = { entrances, pools: failing } as unknown as WatchRequest
+  const request = { entrances, pools: failing } as unknown as ProxyObservationRequest
   const [pool] = await within(30, deadline => {
     // A busy machine may need more than the two seconds of the agent.
-    const probes: Probes = { ...world, http: each => world.http(each, deadline) }
-    return askAsClient(request, probes, deadline)
+    const probes: Probes = { ...realProbes, http: each => realProbes.http(each, deadline) }
+    return testAsClient(request, probes, deadline)
   })
   const server = pool?.servers[0] ?? expect.fail()
   return { text: adviseOnDefect(server, [server], []).text, requests }

@@ -6,11 +6,11 @@ import { findEdit } from '../../../lib/checks/balancers/proxy/change.ts'
 import { ProxyFiles } from '../../../lib/checks/balancers/proxy/files.ts'
 import type { RunningProxy } from '../../../lib/checks/balancers/proxy/proxy.ts'
 import { limits } from '../../../lib/checks/core/limits.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { makeFolder } from '../../support/temporary.ts'
 
 async function read(main: string) {
-  const files = new ProxyFiles(world)
+  const files = new ProxyFiles(realProbes)
   const config = await reader.readConfig([main], files)
   return { ...config, files: [...files.paths], listed: [...files.listed], problem: files.problem?.text }
 }
@@ -44,7 +44,7 @@ test('the swap file of an editor is not a change of the configuration, but a new
   // The start of a process is only known so exactly.
   await sleep(400)
   rmSync(folder.write('enabled/.shop.conf.swp', ''))
-  expect(await findEdit(proxy, await read(main), world)).toMatchObject({ isOfConfig: false })
+  expect(await findEdit(proxy, await read(main), realProbes)).toMatchObject({ isOfConfig: false })
   symlinkSync(blog, `${folder.path}/enabled/blog.conf`)
-  expect(await findEdit(proxy, await read(main), world)).toMatchObject({ isOfConfig: true })
+  expect(await findEdit(proxy, await read(main), realProbes)).toMatchObject({ isOfConfig: true })
 })

@@ -9,7 +9,7 @@ import type { RunningProxy } from '../../../lib/checks/balancers/proxy/proxy.ts'
 import { sumBuckets } from '../../../lib/checks/balancers/traffic/traffic.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { findProgram } from '../../../lib/checks/probe/programs/command.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { within } from '../../support/deadline.ts'
 import { need } from '../../support/need.ts'
 import { makeStore } from '../../support/probes.ts'
@@ -74,9 +74,9 @@ need('haproxy')('the real HAProxy', () => {
     const proxy = { words: [], loaded, started: 1, worker: child.pid } as unknown as RunningProxy
     const observe = async (path: string) => {
       const probes: Probes = {
-        ...world,
+        ...realProbes,
         store: makeStore(),
-        readFileEnd: (_, bytes) => world.readFileEnd(path, bytes),
+        readFileEnd: (_, bytes) => realProbes.readFileEnd(path, bytes),
       }
       const request = { proxy, config, pools: config.pools, services: [], isEdited: false }
       const { pools } = await within(60, deadline => reader.observe(request, probes, deadline))

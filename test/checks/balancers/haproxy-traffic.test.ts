@@ -9,7 +9,7 @@ import { compareLimits } from '../../../lib/checks/balancers/haproxy/observe.ts'
 import { reader } from '../../../lib/checks/balancers/haproxy/reader.ts'
 import { type HaproxyState, parseStatistics } from '../../../lib/checks/balancers/haproxy/state.ts'
 import type { RunningProxy } from '../../../lib/checks/balancers/proxy/proxy.ts'
-import { type Counts, countFailed } from '../../../lib/checks/balancers/traffic/counters.ts'
+import { countFailed, type RequestCounts } from '../../../lib/checks/balancers/traffic/counters.ts'
 import { sumPresent } from '../../../lib/checks/balancers/traffic/traffic.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
@@ -78,7 +78,7 @@ test.each([
 ])('the time of a stretch shows %s', (_, requests, ms, more, expected) => {
   let mean: number = ms
   for (let at = requests + 1; at <= requests + more; at++) mean += (expected - mean) / Math.min(at, 512)
-  const after: Counts = { requests: requests + more, failures: {}, ms: Math.ceil(mean) }
+  const after: RequestCounts = { requests: requests + more, failures: {}, ms: Math.ceil(mean) }
   expect(Math.abs(Number(measureBucket(after, { requests, failures: {}, ms })) - expected)).toBeLessThan(100)
 })
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { parseNginxFile, readNginxConfig } from '../../../lib/checks/balancers/nginx/config.ts'
 import { addTraffic, readPortsTraffic } from '../../../lib/checks/balancers/nginx/logs/traffic.ts'
 import { parseNginxErrors } from '../../../lib/checks/balancers/nginx/observe.ts'
-import { findEntrances, type RunningProxy } from '../../../lib/checks/balancers/proxy/proxy.ts'
+import { findProxyListeners, type RunningProxy } from '../../../lib/checks/balancers/proxy/proxy.ts'
 import type { NoteSource, SourceReport } from '../../../lib/checks/balancers/source.ts'
 import { sumBuckets, type Traffic } from '../../../lib/checks/balancers/traffic/traffic.ts'
 import { limits } from '../../../lib/checks/core/limits.ts'
@@ -57,7 +57,7 @@ function spell(traffic: readonly Traffic[]): string {
 /** A line for each subject with traffic. Port 80 is that of the VIP. */
 async function observe(file: string, disk: Disk, errors = ''): Promise<string[]> {
   const config = readNginxConfig(parseNginxFile(file) ?? [])
-  const entrances = findEntrances({ address: '192.0.2.10', port: 80 }, config)
+  const entrances = findProxyListeners({ address: '192.0.2.10', port: 80 }, config)
   const request = {
     proxy,
     config,
@@ -294,7 +294,7 @@ test.each([
   const ports = [80, 443].map(port => ({
     key: `${port}`,
     port,
-    entrances: findEntrances({ address: undefined, port }, config),
+    entrances: findProxyListeners({ address: undefined, port }, config),
   }))
   const probes: Probes = makeProbes({ files: { [usualLog]: twoLines, '/tls.log': writeLine(200) } })
   const all = await readPortsTraffic({ proxy, config, ports }, async () => [], probes, deadline)

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { nginx } from '../../../lib/checks/balancers/nginx/balancer.ts'
 import { parseNginxFile, readNginxConfig } from '../../../lib/checks/balancers/nginx/config.ts'
 import { observeNginx } from '../../../lib/checks/balancers/nginx/observe.ts'
-import type { WatchRequest } from '../../../lib/checks/balancers/proxy/proxy.ts'
+import type { ProxyObservationRequest } from '../../../lib/checks/balancers/proxy/proxy.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { within } from '../../support/deadline.ts'
@@ -82,8 +82,14 @@ async function observe(
     tcp: async ({ target }: { target: { host: string } }) =>
       target.host === '192.0.2.22' ? problem : success({}),
   } as unknown as Probes
-  const proxy = { name: 'nginx' } as WatchRequest['proxy']
-  const request: WatchRequest = { proxy, config, pools: config.pools, services: [], isEdited: false }
+  const proxy = { name: 'nginx' } as ProxyObservationRequest['proxy']
+  const request: ProxyObservationRequest = {
+    proxy,
+    config,
+    pools: config.pools,
+    services: [],
+    isEdited: false,
+  }
   const { pools } = await within(30, deadline => observeNginx(request, probes, deadline))
   return pools[0]?.servers ?? []
 }

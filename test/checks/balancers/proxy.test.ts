@@ -5,7 +5,7 @@ import { parseStateLine, parseStatistics } from '../../../lib/checks/balancers/h
 import { listNameFiles } from '../../../lib/checks/balancers/haproxy/websites.ts'
 import { parseNginxFile, readNginxConfig } from '../../../lib/checks/balancers/nginx/config.ts'
 import { parseNginxErrors } from '../../../lib/checks/balancers/nginx/observe.ts'
-import type { Entrance } from '../../../lib/checks/balancers/proxy/proxy.ts'
+import type { ProxyListener } from '../../../lib/checks/balancers/proxy/proxy.ts'
 import { listChosen } from '../../../lib/checks/balancers/tree.ts'
 import { findConfigError, nameError } from '../../../lib/checks/parsers/foreign/errors.ts'
 
@@ -20,7 +20,7 @@ const failing = {
 }
 
 /** One line for each website: `NAMES: PATH POOL, …`. Without a pool, the proxy answers itself. */
-const listWebsites = ({ websites }: Entrance) =>
+const listWebsites = ({ websites }: ProxyListener) =>
   websites.map(
     ({ names, routes }) =>
       `${names.join(' ') || '*'}: ${routes.map(({ path, pool = 'itself' }) => (path ? `${path} ${pool}` : pool)).join(', ')}`,

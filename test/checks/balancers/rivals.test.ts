@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { findRivals } from '../../../lib/checks/balancers/proxy/rivals.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { findDuplicateProxies } from '../../../lib/checks/balancers/proxy/rivals.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { within } from '../../support/deadline.ts'
 
 const key = 'TCP 192.0.2.10:80'
@@ -19,8 +19,8 @@ test.each([
   const own = { pid: 20, members: [20, 21], started: Date.now() - age * 1000 + 1_500 }
   const old = { pid: 10, members: [10, 11], started: 0 }
   const found = await within(30, deadline => {
-    const command = () => world.command('printf', ['%s\n', ...lines], deadline)
-    return findRivals(own, [old], [{ key, vip: '192.0.2.10', port: 80 }], { command }, deadline)
+    const command = () => realProbes.command('printf', ['%s\n', ...lines], deadline)
+    return findDuplicateProxies(own, [old], [{ key, vip: '192.0.2.10', port: 80 }], { command }, deadline)
   })
   expect(found).toEqual(isFault ? [{ pids: [10, 20], services: [key] }] : [])
 })
@@ -33,9 +33,9 @@ test.each([
   const family = (pid: number) => ({ pid, members: [pid], started: 0 })
   const gaps: string[] = []
   await within(30, deadline => {
-    const command = () => world.command('printf', ['%s\n', ...lines], deadline)
+    const command = () => realProbes.command('printf', ['%s\n', ...lines], deadline)
     const noteGap = ({ subject }: { subject: string }) => void gaps.push(subject)
-    return findRivals(
+    return findDuplicateProxies(
       family(20),
       [family(10)],
       [{ key, vip: '192.0.2.10', port: 80 }],

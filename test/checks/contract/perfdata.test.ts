@@ -2,7 +2,7 @@ import { readFileSync, rmSync } from 'node:fs'
 import { afterAll, describe, expect, test } from 'vitest'
 import { failure, failureKinds } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
 import { makeCertificates } from '../../support/certificates.ts'
 import { checks, examples, variants } from '../../support/contract.ts'
@@ -196,9 +196,9 @@ describe('check_ipvs_drift', () => {
     const services = ['[2001:db8::10]:80', '192.0.2.10:80', '[2001:db8::11]:80']
     const rules: string = folder.write('rules', services.map(each => `-A -t ${each} -s rr\n`).join(''))
     const line = `check_ipvs_drift --config ${rules} --table ${rules} --per-service`
-    const { labels } = await measure(line, world)
+    const { labels } = await measure(line, realProbes)
     expect(labels.slice(4)).toEqual(['192.0.2.10:80 TCP', '[2001:db8::10]:80 TCP', '[2001:db8::11]:80 TCP'])
-    const { perfdata } = JSON.parse(await call(`${line} --output json`, world))
+    const { perfdata } = JSON.parse(await call(`${line} --output json`, realProbes))
     expect(parsePerfdata(perfdata.join(' ')).map(({ label }) => label)).toEqual(labels)
   })
 })
@@ -207,11 +207,11 @@ test('check_keepalived_config: a missing backup and a missing file keep the labe
   using folder = makeFolder()
   const files: string[] = ['backup', 'keepalived.conf'].map(name => folder.write(name, web))
   const line = `check_keepalived_config --backup ${files[0]} --config ${files[1]}`
-  const { labels, values } = await measure(line, world)
+  const { labels, values } = await measure(line, realProbes)
   expect(Object.values(values)).not.toContain(undefined)
   for (const file of files) {
     rmSync(file)
-    expect(await measure(line, world)).toMatchObject({ labels, values: { backup_age: undefined } })
+    expect(await measure(line, realProbes)).toMatchObject({ labels, values: { backup_age: undefined } })
   }
 })
 
@@ -230,7 +230,7 @@ describe('check_vip_service against real servers', () => {
     const ask = (port: number, seconds = 1, host = '127.0.0.1') =>
       measure(
         `check_vip_service -H ${host} -p ${port} -t ${seconds} --ca-cert ${certificates.authority.certFile} ${options}`,
-        world,
+        realProbes,
       )
     // Each server has its own port, which is a part of the labels of a real server.
     const general = (labels: readonly string[]) => labels.map(label => label.replace(/:\d+/, ''))
@@ -252,12 +252,12 @@ describe('check_vip_service against real servers', () => {
 
   test('a missing value is U without a unit, and Prometheus gets no series for it', async () => {
     const line = `check_vip_service -H 127.0.0.1 -p ${await findRefusingPort()}`
-    expect((await call(line, world)).split('\n')[0]).toMatch(/ \| time=U;;;0;10 size=U$/)
-    expect(JSON.parse(await call(`${line} --output json`, world)).perfdata).toEqual([
+    expect((await call(line, realProbes)).split('\n')[0]).toMatch(/ \| time=U;;;0;10 size=U$/)
+    expect(JSON.parse(await call(`${line} --output json`, realProbes)).perfdata).toEqual([
       'time=U;;;0;10',
       'size=U',
     ])
-    expect(await call(`${line} --output prometheus`, world)).not.toMatch(/label=|NaN/)
+    expect(await call(`${line} --output prometheus`, realProbes)).not.toMatch(/label=|NaN/)
   })
 
   test('real servers that the check had no time to ask keep their labels', async () => {

@@ -5,7 +5,7 @@ import type { RealServerFacts } from '../../../lib/checks/lvs-realserver/facts.t
 import type { Check } from '../../../lib/checks/runtime/check.ts'
 import type { ConflictFacts } from '../../../lib/checks/vip-conflict/facts.ts'
 import type { PingFacts } from '../../../lib/checks/vip-ping/facts.ts'
-import type { Conversation, ServiceFacts } from '../../../lib/checks/vip-service/facts.ts'
+import type { ServiceAttempt, ServiceFacts } from '../../../lib/checks/vip-service/facts.ts'
 import { metricsOf } from '../../../lib/plugin/result/finding.ts'
 import { parsePerfdata } from '../../support/perfdata.ts'
 import type { JsonResult } from '../../support/scenario.ts'
@@ -37,7 +37,7 @@ const impliedOptions: Readonly<Record<string, (facts: never, argv: readonly stri
       '-H',
       targets.map(({ target }) => target),
     ),
-  check_vip_service: ({ vip, realServers }: ServiceFacts<Conversation>, argv) => [
+  check_vip_service: ({ vip, realServers }: ServiceFacts<ServiceAttempt>, argv) => [
     ...(argv.includes('--connections') || vip.length < 2 ? [] : ['--connections', `${vip.length}`]),
     ...(argv.includes('--realserver')
       ? []

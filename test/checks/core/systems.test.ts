@@ -2,7 +2,7 @@ import { globSync, mkdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { install, writeFor } from '../../../lib/checks/core/systems.ts'
+import { formatForDistribution, install } from '../../../lib/checks/core/systems.ts'
 import { findFamily } from '../../../lib/checks/probe/this-host.ts'
 import type { Step } from '../../../lib/cluster/commands/explain/remedy.ts'
 import { explainedRules } from '../../cluster/commands/explain/steps.ts'
@@ -34,9 +34,9 @@ test('a remedy names the family beside such a value', () => {
 })
 
 test('a text for a host of an unknown family names both, unless they are equal', () => {
-  expect(writeFor('redhat', install('arping', 'ip'))).toBe('dnf install iputils iproute')
-  expect(writeFor(undefined, ({ sshUnit }) => sshUnit)).toBe('ssh (Debian) or sshd (Red Hat)')
-  expect(writeFor(undefined, ({ packages }) => packages.tcpdump)).toBe('tcpdump')
+  expect(formatForDistribution('redhat', install('arping', 'ip'))).toBe('dnf install iputils iproute')
+  expect(formatForDistribution(undefined, ({ sshUnit }) => sshUnit)).toBe('ssh (Debian) or sshd (Red Hat)')
+  expect(formatForDistribution(undefined, ({ packages }) => packages.tcpdump)).toBe('tcpdump')
 })
 
 test.each([

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { CheckAnswer } from '../../../lib/checks/ipvs-drift/health/gather/contradiction.ts'
+import type { RepeatedCheckResult } from '../../../lib/checks/ipvs-drift/health/gather/contradiction.ts'
 import { findOwners } from '../../../lib/checks/ipvs-drift/health/gather/repeat-checks.ts'
 import { success } from '../../../lib/checks/probe/outcome.ts'
 import type { Deadline } from '../../../lib/plugin/run/deadline.ts'
@@ -14,7 +14,7 @@ const deadline: Deadline = {
 const silent = {
   candidate: { checker: { address: '192.0.2.22' } },
   verdict: { result: 'failed', kind: 'timeout', cause: 'silent', text: 'no answer' },
-} as CheckAnswer
+} as RepeatedCheckResult
 
 const absent = { dst: '192.0.2.22', dev: 'eth0', state: ['FAILED'] }
 const present = { dst: '192.0.2.22', dev: 'eth0', lladdr: '00:00:5e:00:53:12', state: ['REACHABLE'] }

@@ -2,7 +2,7 @@
 
 import { globSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import type { Remark } from '../../../lib/checks/keepalived-config/file/facts.ts'
+import type { ConfigRemark } from '../../../lib/checks/keepalived-config/file/facts.ts'
 import { agreedKeywords, toRemarks } from '../../../lib/checks/keepalived-config/file/gather/remarks.ts'
 import { readFiles } from '../../../lib/checks/parsers/keepalived/read-config.ts'
 import { explainedRules, remediesOf } from '../../cluster/commands/explain/steps.ts'
@@ -52,7 +52,7 @@ const mistakes: Readonly<Record<string, (line: string) => string>> = {
   'a second value': line => `${line}\n${line.replace(/\d$/, '2')}`,
 }
 
-function inspect(config: string): { adverts: Map<string, string>; remarks: readonly Remark[] } {
+function inspect(config: string): { adverts: Map<string, string>; remarks: readonly ConfigRemark[] } {
   const files = configFiles(config)
   const { read, diagnostics } = readFiles(files)
   const adverts = read.model.instances.map((each): [string, string] => [
@@ -67,7 +67,7 @@ function inspect(config: string): { adverts: Map<string, string>; remarks: reado
   return { adverts: new Map(adverts), remarks: toRemarks(diagnostics, [{ files, read }]).remarks }
 }
 
-const hasOrder = ({ hint = [] }: Remark): boolean => hint.some(({ isRollout }) => isRollout)
+const hasOrder = ({ hint = [] }: ConfigRemark): boolean => hint.some(({ isRollout }) => isRollout)
 
 const lines = good.split('\n')
 const intended = inspect(good)
@@ -85,11 +85,11 @@ const cases = Object.entries(mistakes).flatMap(([name, spoil]) =>
 )
 
 /** Without a running VRRP process, no director is MASTER. */
-const stops = ({ rule }: Remark): boolean => ['vrrp-stops', 'missing-parameter'].includes(rule)
+const stops = ({ rule }: ConfigRemark): boolean => ['vrrp-stops', 'missing-parameter'].includes(rule)
 
 test('each fix that changes the adverts has the order', () => {
   expect(intended.remarks).toEqual([])
-  const warns = (remark: Remark) => remark.hint?.some(({ text }) => text.includes('both become MASTER'))
+  const warns = (remark: ConfigRemark) => remark.hint?.some(({ text }) => text.includes('both become MASTER'))
   const changes = cases.filter(
     ({ isChange, remarks }) => isChange && remarks.length > 0 && !remarks.some(stops),
   )

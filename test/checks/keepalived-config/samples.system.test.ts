@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { check } from '../../../lib/checks/keepalived-config/check.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { run } from '../../../lib/plugin/run/run.ts'
 import { need } from '../../support/need.ts'
 import { samples } from '../../support/requirements.ts'
@@ -21,7 +21,7 @@ need('samples')('the samples of keepalived', () => {
   const names = readdirSync(samples).filter(name => name.startsWith('keepalived.conf.'))
   test.each(names.map(name => name.slice('keepalived.conf.'.length)))('%s', async name => {
     const argv = ['--output', 'json', '--copy', '--config', `${samples}/keepalived.conf.${name}`]
-    const surroundings = { probes: world, colour: false }
+    const surroundings = { probes: realProbes, colour: false }
     const { stdout } = await run(check, argv, new AbortController().signal, surroundings)
     const { state, text } = JSON.parse(stdout)
     const found = `${state} ${text}`

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
 import { quoteMatch } from '../../security/secrets/plant.ts'
 import { goodConfig } from '../../support/keepalived-config.ts'
@@ -48,8 +48,8 @@ const places = [0, ...blocks.values().map(at => at + 1)]
 
 /** Otherwise each of the thousands of calls would search the processes of this machine for a keepalived. */
 const probes: Probes = {
-  ...world,
-  listFolder: async (path, limit) => (path === '/proc' ? success([]) : world.listFolder(path, limit)),
+  ...realProbes,
+  listFolder: async (path, limit) => (path === '/proc' ? success([]) : realProbes.listFolder(path, limit)),
 }
 
 test.each(spellings)('the secret in %j is in no output, in any block', async spelling => {

@@ -1,7 +1,7 @@
 /** What the check shows of a line with a typo, and which version of keepalived it assumes. */
 
 import { afterAll, expect, test } from 'vitest'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
 import { makeFolder } from '../../support/temporary.ts'
 
@@ -12,7 +12,7 @@ const { signal } = new AbortController()
 async function check(lines: string, ...words: string[]): Promise<string> {
   const text = `vrrp_instance VI_1 {\ninterface eth0\n${lines}\nvirtual_router_id 51\npriority 100\nvirtual_ipaddress {\n192.0.2.10\n}\n}\n`
   const call = ['check_keepalived_config', '--copy', '-f', folder.write('keepalived.conf', text), ...words]
-  return (await runCheck(call, signal, { probes: world, colour: false })).stdout
+  return (await runCheck(call, signal, { probes: realProbes, colour: false })).stdout
 }
 
 const authentication = (line: string): string => `authentication {\n${line}\n}`
@@ -88,7 +88,7 @@ test('another check reads a copy as the given version does', async () => {
     'virtual_server 192.0.2.10 80 {\nlb_kind DR\nprotocol TCP # C:\\\nreal_server 127.0.0.1 80 {\n}\n}\n'
   const call = ['check_lvs_realserver', '--config', folder.write('servers.conf', server)]
   const run = async (...words: string[]): Promise<string> =>
-    (await runCheck([...call, ...words], signal, { probes: world, colour: false })).stdout
+    (await runCheck([...call, ...words], signal, { probes: realProbes, colour: false })).stdout
   const [assumed, older] = [await run(), await run('--keepalived-version', '2.2.7')]
   expect(assumed).toContain('2.4.3 is assumed')
   expect(older).not.toContain('assumed')

@@ -9,13 +9,13 @@ import type {
 } from '../../../lib/checks/lvs-director/facts.ts'
 import type { SettingsFacts } from '../../../lib/checks/lvs-director/ipvs/facts.ts'
 import type { LogFacts } from '../../../lib/checks/lvs-director/log/facts.ts'
-import { digest } from '../../../lib/checks/lvs-director/log/gather.ts'
+import { summarizeDirectorLog } from '../../../lib/checks/lvs-director/log/gather.ts'
 import type { OwnVips, VipElsewhere } from '../../../lib/checks/lvs-director/roles/facts.ts'
 import type { Tracker } from '../../../lib/checks/parsers/keepalived/candidate.ts'
 import { findLogErrors } from '../../../lib/checks/parsers/log/errors.ts'
 import type { LogError, VrrpState } from '../../../lib/checks/parsers/log/event.ts'
 import type { KeepalivedChild } from '../../../lib/checks/probe/host/keepalived-process.ts'
-import type { Launch } from '../../../lib/checks/probe/host/second-keepalived.ts'
+import type { KeepalivedLaunch } from '../../../lib/checks/probe/host/second-keepalived.ts'
 import { type Failure, failure, type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
 import { savedFacts } from '../../support/scenario.ts'
 import { line } from '../parsers/log/support.ts'
@@ -134,7 +134,7 @@ export function withLines(...texts: readonly string[]): Edit {
     const { now } = facts
     const lines = texts.map(text => line(text, { time: now - 300_000 }))
     const reading = { from: 'the journal', lines, completeSince: 0, knowsKeepalived: true, unread: [] }
-    logged(digest(reading, now - 900_000, now - 3_600_000, { now }))(facts)
+    logged(summarizeDirectorLog(reading, now - 900_000, now - 3_600_000, { now }))(facts)
   }
 }
 
@@ -229,7 +229,7 @@ export function withOtherMaster(answers: readonly VipElsewhere['answeredBy'][], 
 /** Another keepalived has been running for some seconds in the same network namespace. */
 export function withSecondKeepalived(
   seconds: number,
-  own: Partial<Launch>,
+  own: Partial<KeepalivedLaunch>,
   other: Partial<SecondKeepalived>,
 ): Edit {
   return facts => {

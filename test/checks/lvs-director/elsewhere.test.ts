@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findElsewhere } from '../../../lib/checks/lvs-director/roles/gather/log-errors.ts'
+import { pingVipsElsewhere } from '../../../lib/checks/lvs-director/roles/gather/log-errors.ts'
 import type { PingReply } from '../../../lib/checks/probe/net/ping.ts'
 import { type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
 import { within } from '../../support/deadline.ts'
@@ -23,7 +23,7 @@ async function look(vips: readonly string[], reply: Outcome<PingReply>) {
     ping: () => Promise.resolve(reply),
   }
   const [network, log] = [known(local?.network), known(local?.log)]
-  return within(5, deadline => findElsewhere({ instances }, network, log, probes, deadline))
+  return within(5, deadline => pingVipsElsewhere({ instances }, network, log, probes, deadline))
 }
 
 test.each([

@@ -7,7 +7,7 @@ import type {
 import { parseIptablesSave } from '../../../lib/checks/parsers/firewall/parse-iptables.ts'
 import { parseNftRuleset } from '../../../lib/checks/parsers/firewall/parse-nft.ts'
 import type { Ruleset } from '../../../lib/checks/parsers/firewall/ruleset.ts'
-import type { FirewallReading } from '../../../lib/checks/probe/host/firewall-reading.ts'
+import type { FirewallSnapshot } from '../../../lib/checks/probe/host/firewall-reading.ts'
 import { type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
 import { backup, type Edit, known, master, vip, vip6 } from './edits.ts'
 
@@ -33,7 +33,7 @@ export const tunnelled: BalancedService = {
 }
 
 /** Rules as `iptables-save` prints them, after the name of their table: `filter -A INPUT -j DROP`. */
-function read(rules: readonly string[], drops: readonly string[], family: 4 | 6): FirewallReading {
+function read(rules: readonly string[], drops: readonly string[], family: 4 | 6): FirewallSnapshot {
   const words = [...drops.map(chain => ['filter', '', chain]), ...rules.map(rule => rule.split(' '))]
   const lines = [...Map.groupBy(words, ([table]) => table)].flatMap(([table, own]) => [
     `*${table}`,
@@ -111,4 +111,4 @@ export const filteredCopies = (...rules: readonly string[]) =>
     Object.assign(found, { packetFilter: facts({}, rules) })
   })
 
-export const unreadable = (firewall: Outcome<FirewallReading>) => filtered({ firewall })
+export const unreadable = (firewall: Outcome<FirewallSnapshot>) => filtered({ firewall })

@@ -1,9 +1,9 @@
 import { utimesSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { digest, gatherLog } from '../../../lib/checks/lvs-director/log/gather.ts'
+import { gatherLog, summarizeDirectorLog } from '../../../lib/checks/lvs-director/log/gather.ts'
 import type { DirectorOptions } from '../../../lib/checks/lvs-director/options.ts'
-import type { LogLine, LogReading } from '../../../lib/checks/parsers/log/event.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import type { LogLine, LogReadResult } from '../../../lib/checks/parsers/log/event.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { within } from '../../support/deadline.ts'
 import { makeFolder } from '../../support/temporary.ts'
 
@@ -16,7 +16,7 @@ const line = (minutesAgo: number | undefined, text: string): LogLine => ({
   priority: undefined,
   text,
 })
-const reading = (...lines: readonly LogLine[]): LogReading => ({
+const reading = (...lines: readonly LogLine[]): LogReadResult => ({
   from: '/var/log/syslog',
   lines,
   completeSince: now - 600 * minutes,
@@ -25,7 +25,7 @@ const reading = (...lines: readonly LogLine[]): LogReading => ({
 })
 /** keepalived was started two hours ago; the check uses --since 15m. */
 const digestOf = (...lines: readonly LogLine[]) =>
-  digest(reading(...lines), now - 15 * minutes, now - 120 * minutes, { now })
+  summarizeDirectorLog(reading(...lines), now - 15 * minutes, now - 120 * minutes, { now })
 
 describe('the last role of an instance', () => {
   test('comes from the whole log, but only changes within --since count', () => {
@@ -114,7 +114,7 @@ test.each([
   const options = { log: folder.write('log', '') } as DirectorOptions
   utimesSync(options.log ?? '', new Date(now), new Date(now - age * minutes))
   const subjects: string[] = []
-  const probes = { ...world, noteGap: ({ subject }: { subject: string }) => void subjects.push(subject) }
+  const probes = { ...realProbes, noteGap: ({ subject }: { subject: string }) => void subjects.push(subject) }
   await within(60, deadline =>
     gatherLog(
       options,

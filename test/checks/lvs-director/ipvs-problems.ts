@@ -1,6 +1,6 @@
 import type { ipvsRules } from '../../../lib/checks/lvs-director/ipvs/rules.ts'
 import { failure } from '../../../lib/checks/probe/outcome.ts'
-import type { Losses } from '../../../lib/checks/shared/kernel/facts.ts'
+import type { KernelLosses } from '../../../lib/checks/shared/kernel/facts.ts'
 import {
   backup,
   changedConfig,
@@ -24,7 +24,7 @@ import type { Problem } from './problems.ts'
 const dropped = { by: 1200, seconds: 300, limit: 4096 }
 const link = { name: 'eth1', bond: 'bond0', isDown: false, failures: 3 }
 const withLosses =
-  (losses: Partial<Losses>): Edit =>
+  (losses: Partial<KernelLosses>): Edit =>
   facts =>
     void Object.assign(facts, { losses: { links: [], ...losses } })
 

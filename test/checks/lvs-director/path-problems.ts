@@ -1,7 +1,7 @@
 import type {
   Ipv6Loss,
+  MtuRejections,
   PathFacts,
-  Rejections,
   ServerAnswers,
   ServerPathFacts,
   VirtualAnswers,
@@ -87,7 +87,7 @@ export function withHalfOpen(about: Partial<VirtualAnswers>): Edit {
   })
 }
 
-export function withRejections(about: Partial<Rejections>): Edit {
+export function withRejections(about: Partial<MtuRejections>): Edit {
   const tunnel = {
     of: 'requests',
     family: 4,

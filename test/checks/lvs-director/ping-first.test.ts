@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { PingReply } from '../../../lib/checks/probe/net/ping.ts'
 import { failure, type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
 import { behaviours, startTcp } from '../../support/tcp-server.ts'
 import { good, silent } from '../vip-ping/replies.ts'
@@ -14,7 +14,7 @@ test.each<[string, string[], Outcome<PingReply>, { exitCode: number; connections
 ])('the host check connects only if it must: %s', async (_, words, reply, expected) => {
   await using server = await startTcp(behaviours.smtp)
   const call = ['check_lvs_director', '-H', '127.0.0.1', '-p', `${server.port}`, ...words]
-  const probes = { ...world, ping: async () => reply }
+  const probes = { ...realProbes, ping: async () => reply }
   const { exitCode } = await runCheck(call, new AbortController().signal, { probes, colour: false })
   await expect.poll(() => ({ exitCode, connections: server.connections })).toEqual(expected)
 })

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { pingServers } from '../../../lib/checks/lvs-director/path/gather/pings.ts'
 import type { PingReply, PingRequest } from '../../../lib/checks/probe/net/ping.ts'
 import { success } from '../../../lib/checks/probe/outcome.ts'
-import { askFairly, doubts } from '../../../lib/checks/probe/overload.ts'
+import { overloadRules, probeWithOverloadCheck } from '../../../lib/checks/probe/overload.ts'
 import type { Deadline } from '../../../lib/plugin/run/deadline.ts'
 
 const deadline = { signal: new AbortController().signal, seconds: 10, elapsed: () => 0, today: () => 0 }
@@ -53,7 +53,7 @@ test.each<[string, (request: PingRequest) => Partial<PingReply>, object | undefi
   const ping = (request: PingRequest, within: Deadline) => {
     const all = { sent: request.packets, received: request.packets, duplicates: 0, damaged: 0 }
     const reply: PingReply = { ...all, notices: [], redirects: [], times: [], ...answer(request) }
-    return askFairly(within, async () => success(reply), doubts.ping)
+    return probeWithOverloadCheck(within, async () => success(reply), overloadRules.ping)
   }
   const readFile = async (path: string) => success(Buffer.from(path.endsWith('mtu') ? `${mtu}\n` : '0\n'))
   const address = '192.0.2.21'

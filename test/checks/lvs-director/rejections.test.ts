@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { type Bottleneck, isNotResent } from '../../../lib/checks/lvs-director/path/facts.ts'
 import {
+  type CounterSample,
   countRejections,
   coversTime,
-  type Reading,
 } from '../../../lib/checks/lvs-director/path/gather/rejections.ts'
 
 const tunnel: Bottleneck = {
@@ -19,9 +19,9 @@ const tunnel: Bottleneck = {
 /** What happens in a tenth of a second: the ICMP errors, and the sizes of the packets. */
 type Step = readonly [errors: number, ...sizes: number[]]
 
-function read(step: (at: number) => Step): Reading[] {
-  const readings: Reading[] = []
-  let last: Reading = { time: 0, errors: 900, bytes: 7e9, packets: 5e6 }
+function read(step: (at: number) => Step): CounterSample[] {
+  const readings: CounterSample[] = []
+  let last: CounterSample = { time: 0, errors: 900, bytes: 7e9, packets: 5e6 }
   for (let at = 0; at <= 25; at++) {
     readings.push(last)
     const [errors, ...sizes] = step(at)

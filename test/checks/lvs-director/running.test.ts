@@ -3,9 +3,9 @@ import { check } from '../../../lib/checks/lvs-director/check.ts'
 import type { DirectorFacts } from '../../../lib/checks/lvs-director/facts.ts'
 import type { RunningFacts } from '../../../lib/checks/lvs-director/running/facts.ts'
 import { countConnected } from '../../../lib/checks/lvs-director/running/gather.ts'
-import { type Connection, selectNew } from '../../../lib/checks/parsers/ipvs/connections.ts'
+import { type Connection, selectNewConnections } from '../../../lib/checks/parsers/ipvs/connections.ts'
 import { parseTable } from '../../../lib/checks/parsers/ipvs/parse-table.ts'
-import type { Connected } from '../../../lib/checks/shared/connected-clients.ts'
+import type { ClientConnections } from '../../../lib/checks/shared/connected-clients.ts'
 import { levelOf, statementsOf } from '../../../lib/plugin/result/finding.ts'
 import { judge } from '../../support/scenario.ts'
 import {
@@ -29,7 +29,7 @@ async function listProblems({ local }: DirectorFacts, running: RunningFacts = {}
   )
 }
 
-const connected = (about: Partial<Connected> = {}): RunningFacts => ({
+const connected = (about: Partial<ClientConnections> = {}): RunningFacts => ({
   connected: [
     {
       services: [`TCP ${vip}:8082`],
@@ -54,7 +54,7 @@ const misplaced = master(facts => {
 })
 
 describe('clients that connect during the check', () => {
-  test.each<[string, DirectorFacts, Partial<Connected>, string]>([
+  test.each<[string, DirectorFacts, Partial<ClientConnections>, string]>([
     ['a rule of the firewall', dropped, {}, 'WARNING'],
     ['a missing mark', unmarked, { services: ['FWM 5'] }, 'advice'],
     ['net.ipv4.ip_forward', unforwarded, {}, 'advice'],
@@ -67,7 +67,7 @@ describe('clients that connect during the check', () => {
     ])
   })
 
-  test.each<[string, DirectorFacts, Partial<Connected>]>([
+  test.each<[string, DirectorFacts, Partial<ClientConnections>]>([
     ['they are too few', dropped, { connections: 2 }],
     ['they use another service', dropped, { services: [`TCP ${vip}:80`] }],
     ['they use another real server', unforwarded, { realServer: '198.51.100.32' }],
@@ -133,7 +133,7 @@ describe('new connections', () => {
   const web: string = '-t 192.0.2.10:80'
 
   test('those behind the last known one may be old', () => {
-    expect(selectNew([of('1'), of('3')], [of('1'), of('2'), of('3'), of('4')])).toEqual([of('2')])
+    expect(selectNewConnections([of('1'), of('3')], [of('1'), of('2'), of('3'), of('4')])).toEqual([of('2')])
   })
 
   test('only count if most of them get an answer', () => {

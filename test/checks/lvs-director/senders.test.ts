@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { askSenders } from '../../../lib/checks/lvs-director/roles/gather/senders.ts'
+import { probeAdvertSenders } from '../../../lib/checks/lvs-director/roles/gather/senders.ts'
 import type { PingReply, PingRequest } from '../../../lib/checks/probe/net/ping.ts'
 import { type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
 import { within } from '../../support/deadline.ts'
@@ -35,7 +35,7 @@ async function look(
   const [expected, network, log] = [known(local?.expected), known(local?.network), known(local?.log)]
   const instances = expected.instances.map(each => ({ ...each, advertInterval: 0.1 }))
   const found = await within(5, deadline =>
-    askSenders({ ...expected, instances }, network, log, probes, deadline),
+    probeAdvertSenders({ ...expected, instances }, network, log, probes, deadline),
   )
   return { found: found[0], asked }
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { ExpectedInstance } from '../../../lib/checks/lvs-director/facts.ts'
-import { digest } from '../../../lib/checks/lvs-director/log/gather.ts'
-import { findStuck } from '../../../lib/checks/lvs-director/roles/gather/log-errors.ts'
+import { summarizeDirectorLog } from '../../../lib/checks/lvs-director/log/gather.ts'
+import { findStuckInstances } from '../../../lib/checks/lvs-director/roles/gather/log-errors.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
 import { line } from '../parsers/log/support.ts'
@@ -46,6 +46,11 @@ test.each<[string, boolean, readonly string[], readonly string[], number?]>([
     ...probesThatAnswer(failure('missing', 'it does not exist')),
     readFile: async () => success(Buffer.from(title + sockets.map(socket).join(''))),
   }
-  const found = await findStuck([instance], digest(reading, now - 900_000, 0, { now }), now, probes)
+  const found = await findStuckInstances(
+    [instance],
+    summarizeDirectorLog(reading, now - 900_000, 0, { now }),
+    now,
+    probes,
+  )
   expect(found.map(({ device }) => device)).toEqual(isStuck ? ['eth0'] : [])
 })

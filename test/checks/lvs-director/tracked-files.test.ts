@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { digest } from '../../../lib/checks/lvs-director/log/gather.ts'
+import { summarizeDirectorLog } from '../../../lib/checks/lvs-director/log/gather.ts'
 import { addTrackedFiles } from '../../../lib/checks/lvs-director/log/tracked-files.ts'
 import type { Tracker } from '../../../lib/checks/parsers/keepalived/candidate.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { makeFolder } from '../../support/temporary.ts'
 import { clock, timed } from '../parsers/log/support.ts'
 
@@ -27,7 +27,11 @@ async function complete(content: string, about: Partial<Tracker>, ...texts: read
     vips: [],
     candidate: { priority: 150, trackers: [tracker] },
   }
-  return await addTrackedFiles(digest(reading, began, began, { now: Date.now() }), [instance], world)
+  return await addTrackedFiles(
+    summarizeDirectorLog(reading, began, began, { now: Date.now() }),
+    [instance],
+    realProbes,
+  )
 }
 
 const fault = '10 (VI_1) Entering FAULT STATE'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { gatherOwnTable } from '../../../lib/checks/lvs-realserver/also-director/gather/gather.ts'
-import { listUnshared } from '../../../lib/checks/lvs-realserver/expected/targets.ts'
+import { listUnsharedVips } from '../../../lib/checks/lvs-realserver/expected/targets.ts'
 import type { Interface } from '../../../lib/checks/parsers/host/interface.ts'
 import type { DescribedVirtualServer } from '../../../lib/checks/parsers/keepalived/configuration.ts'
 import { within } from '../../support/deadline.ts'
@@ -77,7 +77,7 @@ test('a host stays a director after notify_down has stopped its keepalived', asy
   expect(await look({ '/proc/net/ip_vs': title })).toBeUndefined()
 })
 
-test.each<[string, readonly (readonly string[])[], ReturnType<typeof listUnshared>]>([
+test.each<[string, readonly (readonly string[])[], ReturnType<typeof listUnsharedVips>]>([
   ['its only real server', [['192.0.2.3']], { unshared: [vip] }],
   ['its sorry server', [['192.0.2.21', '192.0.2.22']], { unshared: [vip] }],
   ['on the loopback', [['127.0.0.1', '192.0.2.22']], { unshared: [vip], ofDirector: [vip] }],
@@ -88,5 +88,5 @@ test.each<[string, readonly (readonly string[])[], ReturnType<typeof listUnshare
     block: { realServers: addresses.map(address => ({ address })) } as unknown as DescribedVirtualServer,
     vips: [vip],
   }))
-  expect(listUnshared(uses, new Set(['127.0.0.1', '192.0.2.3']))).toEqual(expected)
+  expect(listUnsharedVips(uses, new Set(['127.0.0.1', '192.0.2.3']))).toEqual(expected)
 })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { findFacing } from '../../../lib/checks/lvs-realserver/interfaces/director-links.ts'
+import { findDirectorFacingLinks } from '../../../lib/checks/lvs-realserver/interfaces/director-links.ts'
 import type { Interface } from '../../../lib/checks/parsers/host/interface.ts'
 
 function make(name: string, addresses: readonly string[], about: Partial<Interface> = {}): Interface {
@@ -58,6 +58,6 @@ describe('interfaces on which other hosts may ask for a VIP', () => {
     ['not if it does not use ARP', '192.0.2.10', [], [{ ...eth0, flags: ['NOARP', 'UP'] }, tunl0], []],
   ]
   test.each(table)('%s', (_, vip, rips, interfaces, names) => {
-    expect(findFacing(vip, rips, interfaces)).toEqual(names)
+    expect(findDirectorFacingLinks(vip, rips, interfaces)).toEqual(names)
   })
 })

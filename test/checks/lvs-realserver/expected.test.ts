@@ -2,24 +2,24 @@ import { describe, expect, test } from 'vitest'
 import { formatEndpoint } from '../../../lib/checks/core/endpoint.ts'
 import type { ServicePort } from '../../../lib/checks/core/service.ts'
 import {
-  type Named,
+  type ServicesFromOptions,
   targetLimit,
   targetsOfModel,
   targetsOfOptions,
 } from '../../../lib/checks/lvs-realserver/expected/targets.ts'
-import type { Target } from '../../../lib/checks/lvs-realserver/facts.ts'
+import type { ForwardedService } from '../../../lib/checks/lvs-realserver/facts.ts'
 import { readConfig } from '../../../lib/checks/parsers/keepalived/read.ts'
 import { sourcesOf } from '../../support/config-sources.ts'
 
 const own = new Set(['192.0.2.21', '2001:db8::21'])
 
-function expectedOf(text: string, named: Partial<Named> = {}) {
+function expectedOf(text: string, named: Partial<ServicesFromOptions> = {}) {
   const { model } = readConfig(sourcesOf(text), { configId: 'd1' })
   return targetsOfModel(model, own, { vips: [], ports: [], method: 'DR', ...named })
 }
 
 /** `DR 192.0.2.10:80 TCP from 192.0.2.21`. */
-function show({ method, vip, rip, service }: Target): string {
+function show({ method, vip, rip, service }: ForwardedService): string {
   const place = formatEndpoint(vip ?? '?', service?.port)
   return [method, place, ...(service === undefined ? [] : [service.protocol]), 'from', rip ?? '?'].join(' ')
 }
@@ -32,7 +32,7 @@ const tcpCheck = (port: number) => `TCP_CHECK {\nconnect_port ${port}\n}`
 
 describe('services of this host in keepalived.conf', () => {
   // title, file, options, targets
-  const table: readonly [string, string, Partial<Named>, string[]][] = [
+  const table: readonly [string, string, Partial<ServicesFromOptions>, string[]][] = [
     [
       'only entries with an address of this host',
       virtual(
@@ -180,7 +180,7 @@ test('options: each VIP with each port', () => {
     { protocol: 'TCP', port: 80 },
     { protocol: 'UDP', port: 53 },
   ]
-  const targets = (named: Named) => targetsOfOptions(named).map(show)
+  const targets = (named: ServicesFromOptions) => targetsOfOptions(named).map(show)
   expect(targets({ vips: ['192.0.2.10', '192.0.2.11'], ports, method: 'TUN' })).toEqual([
     'TUN 192.0.2.10:80 TCP from ?',
     'TUN 192.0.2.10:53 UDP from ?',

@@ -1,4 +1,4 @@
-import type { Target } from '../../../lib/checks/lvs-realserver/facts.ts'
+import type { ForwardedService } from '../../../lib/checks/lvs-realserver/facts.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { type Edit, expectOnly, filterWith, known, replace, scene, setArp, vip } from './edit-facts.ts'
 
@@ -6,7 +6,7 @@ const rip = '10.99.0.21'
 const chain = 'iptables -t nat PREROUTING'
 
 const editTarget =
-  (about: Partial<Target>): Edit =>
+  (about: Partial<ForwardedService>): Edit =>
   ({ expected }) => {
     for (const each of known(expected).targets) Object.assign(each, about)
   }

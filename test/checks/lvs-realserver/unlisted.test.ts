@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isHeldByStranger } from '../../../lib/checks/lvs-realserver/also-director/gather/own-table.ts'
+import { isHeldByUnlistedHost } from '../../../lib/checks/lvs-realserver/also-director/gather/own-table.ts'
 
 const [vip, server] = ['192.0.2.10', '192.0.2.21']
 const [one, other] = ['02:00:00:00:00:01', '02:00:00:00:00:02']
@@ -18,5 +18,5 @@ test.each<
     { address: vip, device: 'eth0', mac: ofVip },
     { address: server, device, mac: ofServer },
   ]
-  expect(isHeldByStranger(vip, [server], neighbours)).toBe(expected)
+  expect(isHeldByUnlistedHost(vip, [server], neighbours)).toBe(expected)
 })

@@ -1,6 +1,6 @@
 import type { BackupFact } from '../../../lib/checks/keepalived-config/backup/facts.ts'
 import type { ScriptFacts } from '../../../lib/checks/lvs-realserver/facts.ts'
-import type { Flaw } from '../../../lib/checks/parsers/host/script/script-flaw.ts'
+import type { ScriptDefect } from '../../../lib/checks/parsers/host/script/script-flaw.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Scenario, Scenarios } from '../../support/scenario.ts'
 import { replace, scene, vip } from './edit-facts.ts'
@@ -12,7 +12,7 @@ function given(facts: Partial<ScriptFacts>): Pick<Scenario, 'argv' | 'facts'> {
   return { argv, facts: scene('dr-well', replace({ script: { path, script: success({}), ...facts } })) }
 }
 
-const flawed = (flaw: Flaw, backups?: BackupFact[]) => given({ script: success({ flaw }), backups })
+const flawed = (flaw: ScriptDefect, backups?: BackupFact[]) => given({ script: success({ flaw }), backups })
 const copied = (verdict: 'equal' | 'line ends' | 'differs', days = 1): BackupFact[] => [
   { path, backup, answer: success({ verdict, line: 3, age: days * 86_400 }) },
 ]

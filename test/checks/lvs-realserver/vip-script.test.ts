@@ -2,14 +2,14 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 import { fixFlaw } from '../../../lib/checks/advice/script-flaw.ts'
 import { gatherScript } from '../../../lib/checks/lvs-realserver/vip-script/gather.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { writeVipScript } from '../../cluster/boot/vip-script.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
 import { makeFolder } from '../../support/temporary.ts'
 
 const good: string = writeVipScript('192.0.2.10')
 const ofWindows: string = good.replaceAll('\n', '\r\n')
-const gather = (path: string, backup?: string) => gatherScript(path, backup, world, makeManualDeadline())
+const gather = (path: string, backup?: string) => gatherScript(path, backup, realProbes, makeManualDeadline())
 /** Without an argument, the script changes nothing. */
 const runs = (path: string): boolean => `${spawnSync(path).stdout}`.startsWith('Usage')
 

@@ -1,9 +1,9 @@
 import { setImmediate as nextLoop } from 'node:timers/promises'
 import { expect, test } from 'vitest'
-import { Turns } from '../../../lib/checks/probe/turns.ts'
+import { Semaphore } from '../../../lib/checks/probe/turns.ts'
 
 test('only so many works run at once, in their order, and a failure gives its turn back', async () => {
-  const turns = new Turns(2)
+  const turns = new Semaphore(2)
   const begun: string[] = []
   let running = 0
   const work = async (name: string) => {

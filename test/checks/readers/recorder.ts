@@ -1,17 +1,17 @@
 /** Runs on a host of the lab. Prints the Recording of the check that its arguments name, and then its result. */
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
 import { encode, nameQuestion, routeProbes } from './recording.ts'
 
 const answers: Record<string, string[]> = {}
 
-const probes = routeProbes(world, (probe, asked) => {
+const probes = routeProbes(realProbes, (probe, asked) => {
   const keep = (answer: unknown) => {
     const question = nameQuestion(probe, asked)
     answers[question] = [...(answers[question] ?? []), encode(answer)]
     return answer
   }
-  const answer: unknown = Reflect.get(world, probe)(...asked)
+  const answer: unknown = Reflect.get(realProbes, probe)(...asked)
   return answer instanceof Promise ? answer.then(keep) : keep(answer)
 })
 

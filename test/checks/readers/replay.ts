@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { failure, type Outcome } from '../../../lib/checks/probe/outcome.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
 import { decode, nameQuestion, type Recording, routeProbes } from './recording.ts'
 
@@ -41,7 +41,7 @@ export async function replay(
     isChanged ||= !isDeepStrictEqual(changed, recorded)
     return changed
   }
-  const probes = routeProbes(world, (probe, words) => {
+  const probes = routeProbes(realProbes, (probe, words) => {
     if (probe === 'thisHost') return Promise.resolve({ family: 'debian', user: 'nagios' })
     const value = answer(nameQuestion(probe, words))
     return probe === 'environment' ? value : Promise.resolve(value)

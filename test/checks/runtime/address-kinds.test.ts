@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { address, endpoint, host } from '../../../lib/checks/runtime/address-kinds.ts'
-import type { Kind } from '../../../lib/plugin/options/option.ts'
+import type { OptionValueType } from '../../../lib/plugin/options/option.ts'
 import { describeKinds } from '../../support/kinds.ts'
 
 describeKinds([
@@ -25,7 +25,7 @@ describeKinds([
   ],
 ])
 
-test.each<[Kind<unknown>, string, string | undefined]>([
+test.each<[OptionValueType<unknown>, string, string | undefined]>([
   [host, 'https://user:hunter2@www.example.com/a', 'use www.example.com'],
   [host, '192.0.2.10/24', 'use 192.0.2.10'],
   [host, '192.0.2.10,192.0.2.11', 'use one check for each host'],

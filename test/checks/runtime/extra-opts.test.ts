@@ -5,7 +5,7 @@ import { afterAll, describe, expect, test } from 'vitest'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import type { Call } from '../../../lib/checks/runtime/check.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { describeTarget } from '../../../lib/checks/runtime/target.ts'
 import { check } from '../../../lib/checks/vip-service/check.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
@@ -22,7 +22,7 @@ afterAll(() => folder[Symbol.dispose]())
 
 function withVariables(variables: Readonly<Record<string, string>>): Probes {
   return {
-    ...world,
+    ...realProbes,
     environment: name => (name in variables ? success(variables[name] ?? '') : failure('missing', 'not set')),
   }
 }
@@ -51,7 +51,7 @@ test.each(examples)('a file can contain the whole call: $title', async ({ varian
   const lines = entries.map(({ name, value = '' }) => `${name}=${value}`)
   const file = folder.write('example.ini', [`[${variant.check.name}]`, 'verbose=0', ...lines].join('\n'))
   const words = [`--extra-opts=@${file}`, ...others.map(({ name, value }) => `--${name}=${value}`)]
-  const loaded = (await loadCall(variant.check, words, world)) as Call
+  const loaded = (await loadCall(variant.check, words, realProbes)) as Call
   expect(Object(loaded).stdout).toBeUndefined()
   expect(meaningOf(loaded)).toEqual(meaningOf(readCall(variant.check, argv) as Call))
 })

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import { fitHints } from '../../../lib/checks/advice/fit-hints.ts'
 import { type Command, daemon, runAfter, runCommand } from '../../../lib/checks/core/action.ts'
-import type { Manager } from '../../../lib/checks/probe/host/keepalived-manager.ts'
+import type { KeepalivedManager } from '../../../lib/checks/probe/host/keepalived-manager.ts'
 import { formatHint } from '../../../lib/plugin/result/action.ts'
 import { state } from '../../../lib/plugin/result/finding.ts'
 
-const docker: Manager = { isContainer: true, engine: 'docker', id: 'ab'.repeat(32), pid: 7 }
+const docker: KeepalivedManager = { isContainer: true, engine: 'docker', id: 'ab'.repeat(32), pid: 7 }
 const warning = 'cuts off the clients of the director for a moment'
 
-test.each<[Command, Manager, string]>([
+test.each<[Command, KeepalivedManager, string]>([
   [daemon.reload, { isContainer: true }, `Restart the container of keepalived (this ${warning})`],
   [daemon.start, docker, 'Run: docker start abababababab'],
   [daemon.reload, docker, 'Run: kill -HUP 7'],

@@ -1,11 +1,11 @@
 import { fix } from '../../../lib/checks/core/action.ts'
-import type { Sender } from '../../../lib/checks/parsers/arp/advert.ts'
+import type { AdvertSender } from '../../../lib/checks/parsers/arp/advert.ts'
 import { failure, type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
 import type { ConflictFacts, VipFacts } from '../../../lib/checks/vip-conflict/facts.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { answeredBy, factsOf, instanceOf, lvs1, lvs2, onEth0, vip } from './lan.ts'
 
-const first = (about: Partial<Sender> = {}): Sender => ({
+const first = (about: Partial<AdvertSender> = {}): AdvertSender => ({
   mac: lvs1,
   source: '192.0.2.1',
   family: 4,
@@ -15,10 +15,10 @@ const first = (about: Partial<Sender> = {}): Sender => ({
   places: [0, 2, 4, 6],
   ...about,
 })
-const second = (about: Partial<Sender> = {}) =>
+const second = (about: Partial<AdvertSender> = {}) =>
   first({ mac: lvs2, source: '192.0.2.2', priority: 100, places: [1, 3, 5, 7], ...about })
 /** A host of another cluster. */
-const foreign = (about: Partial<Sender> = {}) =>
+const foreign = (about: Partial<AdvertSender> = {}) =>
   second({
     mac: '00:00:5e:00:53:99',
     source: '192.0.2.66',
@@ -29,7 +29,7 @@ const foreign = (about: Partial<Sender> = {}) =>
 const configured = { instances: [instanceOf({ excluded: ['192.0.2.11'] })] }
 
 /** lvs1 answers for the VIP, and these adverts were heard in four seconds. */
-function heard(senders: Sender[] | Outcome<never>, others: Partial<ConflictFacts> = {}, seconds = 4) {
+function heard(senders: AdvertSender[] | Outcome<never>, others: Partial<ConflictFacts> = {}, seconds = 4) {
   const adverts = [
     { interface: 'eth0', seconds, senders: Array.isArray(senders) ? success(senders) : senders },
   ]

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import type { ConflictOptions } from '../../../lib/checks/vip-conflict/options.ts'
-import { askForVip } from '../../../lib/checks/vip-conflict/requests/gather/ask.ts'
+import { probeVipOwners } from '../../../lib/checks/vip-conflict/requests/gather/ask.ts'
 import { within } from '../../support/deadline.ts'
 import { lvs2, onEth0, vip } from './lan.ts'
 
@@ -31,7 +31,7 @@ function playDirector(isHeldBefore: boolean, answers: number): Probes {
     ])
   }
   return {
-    ...world,
+    ...realProbes,
     command: async (program, argv) =>
       success({ exitCode: 0, signal: undefined, stdout: print(program, argv), stderr: '', cut: false }),
   }
@@ -42,7 +42,7 @@ test.each([
   ['the other director answers, because this host has just given it up', true, 3],
 ])('%s', async (_, held, answers) => {
   const facts = await within(30, deadline =>
-    askForVip(
+    probeVipOwners(
       vip,
       success({ ...onEth0, held }),
       {

@@ -4,7 +4,7 @@ import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import type { InstanceFacts } from '../../../lib/checks/vip-conflict/facts.ts'
 import type { ConflictOptions } from '../../../lib/checks/vip-conflict/options.ts'
-import { askForVip } from '../../../lib/checks/vip-conflict/requests/gather/ask.ts'
+import { probeVipOwners } from '../../../lib/checks/vip-conflict/requests/gather/ask.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
 import { lvs1, lvs2, onEth0, vip } from './lan.ts'
@@ -44,7 +44,7 @@ async function play({ glance = [], held = false, count = 3, interval = 1, isHurr
     neighbours: [],
     arping: success({ program: 'arping', kind: 'iputils' } as const),
   }
-  const asked = askForVip(vip, success({ ...onEth0, held }), context, 1)
+  const asked = probeVipOwners(vip, success({ ...onEth0, held }), context, 1)
   await vi.runAllTimersAsync()
   return { fullRounds, macs: (await asked).rounds?.map(macsOf) }
 }

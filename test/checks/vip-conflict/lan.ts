@@ -1,4 +1,4 @@
-import type { Round } from '../../../lib/checks/parsers/arp/round.ts'
+import type { ArpRound } from '../../../lib/checks/parsers/arp/round.ts'
 import { success } from '../../../lib/checks/probe/outcome.ts'
 import type {
   ConflictFacts,
@@ -37,14 +37,14 @@ export const onEth0 = {
 }
 
 /** Three requests, each answered by all of these. */
-export const answeredBy = (...macs: readonly string[]): Round => ({
+export const answeredBy = (...macs: readonly string[]): ArpRound => ({
   sent: 3,
   replies: 3 * macs.length,
   answers: [0, 1, 2].flatMap(() => macs.map(mac => ({ mac }))),
 })
 
 /** Three requests, each answered once: by these, in this order. */
-export const answeredInTurn = (...macs: readonly string[]): Round => ({
+export const answeredInTurn = (...macs: readonly string[]): ArpRound => ({
   sent: 3,
   replies: macs.length,
   answers: macs.map(mac => ({ mac })),

@@ -12,11 +12,11 @@ import {
   statusTexts,
   tlsVersion,
 } from '../../../lib/checks/vip-service/option-types.ts'
-import type { Kind } from '../../../lib/plugin/options/option.ts'
+import type { OptionValueType } from '../../../lib/plugin/options/option.ts'
 
 const from = (start: number, end = Number.POSITIVE_INFINITY) => ({ start, end, inside: false })
 
-const tables: readonly [string, Kind<unknown>, readonly (readonly [string, unknown])[]][] = [
+const tables: readonly [string, OptionValueType<unknown>, readonly (readonly [string, unknown])[]][] = [
   [
     'certificateDays',
     certificateDays,

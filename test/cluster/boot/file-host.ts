@@ -2,7 +2,7 @@ import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
 import { makeFolder } from '../../support/temporary.ts'
 
@@ -29,11 +29,11 @@ export function makeFileHost({
     files[path] === 'closed' ? failure('denied', `cannot read '${path}': permission denied`) : undefined
   const probes: Probes = {
     ...probesThatAnswer(failure('missing', 'not installed')),
-    readFile: async (path, limit) => refuse(path) ?? world.readFile(inside(path), limit),
-    readFileStart: async (path, bytes) => refuse(path) ?? world.readFileStart(inside(path), bytes),
-    listFolder: (path, limit) => world.listFolder(inside(path), limit),
-    describeFile: path => world.describeFile(inside(path)),
-    configFiles: (path, id, deadline) => world.configFiles(inside(path), id, deadline, '2.2.7'),
+    readFile: async (path, limit) => refuse(path) ?? realProbes.readFile(inside(path), limit),
+    readFileStart: async (path, bytes) => refuse(path) ?? realProbes.readFileStart(inside(path), bytes),
+    listFolder: (path, limit) => realProbes.listFolder(inside(path), limit),
+    describeFile: path => realProbes.describeFile(inside(path)),
+    configFiles: (path, id, deadline) => realProbes.configFiles(inside(path), id, deadline, '2.2.7'),
     command: async (program, argv) => {
       const [, stdout] =
         Object.entries(programs).find(([start]) => [program, ...argv].join(' ').startsWith(start)) ?? []

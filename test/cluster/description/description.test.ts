@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { fix, orElse } from '../../../lib/checks/core/action.ts'
-import { makeChecksum } from '../../../lib/checks/core/checksum.ts'
+import { checksumOfSecret } from '../../../lib/checks/core/checksum.ts'
 import { compareModels } from '../../../lib/checks/keepalived-config/pair/gather/compare.ts'
 import {
   configurationSchema,
@@ -225,7 +225,7 @@ virtual_server 192.0.2.10 80 {
 
   test('a checksum does not confirm a guess, even among four digits', () => {
     const all = Array.from({ length: 10_000 }, (_, at) => `${at}`.padStart(4, '0'))
-    const alike = [...Map.groupBy(all, makeChecksum).values()]
+    const alike = [...Map.groupBy(all, checksumOfSecret).values()]
     expect(Math.min(...alike.map(({ length }) => length))).toBeGreaterThan(20)
   })
 
@@ -236,7 +236,7 @@ virtual_server 192.0.2.10 80 {
       ...printable.map(each => password.slice(0, at) + each + password.slice(at + 1)),
       password.slice(0, at) + (password[at + 1] ?? '') + own + password.slice(at + 2),
     ])
-    expect(new Set(mistakes.filter(each => makeChecksum(each) === makeChecksum(password)))).toEqual(
+    expect(new Set(mistakes.filter(each => checksumOfSecret(each) === checksumOfSecret(password)))).toEqual(
       new Set([password]),
     )
   })

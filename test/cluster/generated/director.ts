@@ -2,7 +2,7 @@ import { formatEndpoint } from '../../../lib/checks/core/endpoint.ts'
 import { formatService } from '../../../lib/checks/core/service.ts'
 import type { DriftFacts, HealthFact } from '../../../lib/checks/ipvs-drift/facts.ts'
 import type { DirectorFacts, ExpectedFacts } from '../../../lib/checks/lvs-director/facts.ts'
-import type { LocalFacts, Target } from '../../../lib/checks/lvs-realserver/facts.ts'
+import type { ForwardedService, LocalFacts } from '../../../lib/checks/lvs-realserver/facts.ts'
 import { listOwnServices } from '../../../lib/checks/lvs-realserver/on-director/readiness.ts'
 import type { TableService } from '../../../lib/checks/parsers/ipvs/table.ts'
 import type { Model } from '../../../lib/checks/parsers/keepalived/model.ts'
@@ -197,7 +197,12 @@ export function gatherProxy(cluster: Cluster, director: Machine): LocalFacts {
   const targets = own
     .flatMap(listEndpoints)
     .map(
-      ({ vip, port }): Target => ({ method: 'DR', vip, rip: undefined, service: { protocol: 'TCP', port } }),
+      ({ vip, port }): ForwardedService => ({
+        method: 'DR',
+        vip,
+        rip: undefined,
+        service: { protocol: 'TCP', port },
+      }),
     )
   const sockets = own
     .flatMap(each => (askProxy(cluster, each, director) === 'refused' ? [] : each.ports))

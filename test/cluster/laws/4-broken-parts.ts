@@ -1,6 +1,6 @@
 /** `what-if` never relies on a part that `status` reports as broken. */
 
-import type { About } from '../../../lib/checks/core/finding.ts'
+import type { ProblemSubjects } from '../../../lib/checks/core/finding.ts'
 import { type Prediction, stateOf } from '../../../lib/cluster/predict/prediction.ts'
 import type { RuleId } from '../../../lib/cluster/rules/findings.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
@@ -33,7 +33,7 @@ interface Part {
   /** These rules report that it does not work. The list does not come from the product, which could forget a rule. */
   readonly rules: readonly RuleId[]
   /** Rules about scripts fit several kinds of parts. A problem only counts if it names these. */
-  readonly names?: keyof About
+  readonly names?: keyof ProblemSubjects
   readonly isNeeded: (prediction: Prediction, problem: JsonProblem, snapshot: Snapshot) => boolean
 }
 
@@ -117,7 +117,7 @@ const parts: readonly Part[] = [
   },
 ]
 
-function isAboutVip({ vips, services }: About, vip: string): boolean {
+function isAboutVip({ vips, services }: ProblemSubjects, vip: string): boolean {
   return vips?.includes(vip) ?? services?.some(key => key.includes(vip)) ?? true
 }
 
@@ -150,7 +150,7 @@ function* disableScripts(snapshot: Snapshot, rule: RuleId): Generator<Snapshot> 
   const [holder] = listHolders(snapshot)
   const report = holder && findReport(snapshot, holder.host, 'check_keepalived_config')
   if (report === undefined) return
-  const disable = (about: About): Snapshot =>
+  const disable = (about: ProblemSubjects): Snapshot =>
     addProblem(
       snapshot,
       report,
@@ -166,7 +166,7 @@ function* disableScripts(snapshot: Snapshot, rule: RuleId): Generator<Snapshot> 
     servers.some(({ checks }) => checks?.length),
   )
   if (checked.length === 0) return
-  const about: About = {
+  const about: ProblemSubjects = {
     services: checked.map(({ key }) => key),
     realServers: checked.flatMap(({ servers }) => servers.map(({ address }) => address)),
   }

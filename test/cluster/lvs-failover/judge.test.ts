@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
-import type { Kernel } from '../../../lib/checks/simulation/kernel.ts'
+import type { SimulatedIpvsState } from '../../../lib/checks/simulation/kernel.ts'
 import { check } from '../../../lib/cluster/checks/lvs-failover.ts'
 import { failoverRules } from '../../../lib/cluster/rules/failover.ts'
 import { judge, type Scenario, testScenarios } from '../../support/scenario.ts'
@@ -41,7 +41,7 @@ const [warning, advice, unknown] = [expecting('WARNING'), expecting('OK'), expec
 
 const [web1, web2] = ['192.0.2.21', '192.0.2.22']
 const program = `services: { "${vip}:80": { check: tcp } }`
-const settings = (all: Kernel['settings']) => ({ view: { kernel: { settings: all } } })
+const settings = (all: SimulatedIpvsState['settings']) => ({ view: { kernel: { settings: all } } })
 const api = (priority: number, lines = '') =>
   instance(priority, lines, { name: 'API', id: 52, address: '192.0.2.11' })
 const track = 'track_script {\nchk_haproxy\n}'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { follows, isBroken, type Replication } from '../../../lib/checks/core/replication.ts'
+import { follows, isReplicationBroken, type Replication } from '../../../lib/checks/core/replication.ts'
 import type { StoredText } from '../../../lib/checks/probe/files/store.ts'
 import { failure } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
@@ -94,7 +94,7 @@ describe.each(['mariadb-pair', 'postgresql-patroni'])('a replica of %s', shape =
   const withReplica = (replication: Replication): Snapshot => ({
     ...snapshot,
     replicas: snapshot.replicas?.map(each =>
-      isBroken(each) ? { ...each, reason: undefined, ...replication } : each,
+      isReplicationBroken(each) ? { ...each, reason: undefined, ...replication } : each,
     ),
   })
   const start = (): Watch => Object.assign(new Watch(), { now: snapshot.ended })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { failure } from '../../../lib/checks/probe/outcome.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { runWhatIf } from '../../../lib/cluster/commands/what-if/command.ts'
 import { registry as checks } from '../../../lib/cluster/registry.ts'
 import type { Report } from '../../../lib/cluster/wire/answer.ts'
@@ -96,7 +96,7 @@ test('a script that finds itself does not help beside another tracker', async ()
 test('files whose hosts do not answer lead to --files-only', async () => {
   using folder = makeFolder()
   const files: string[] = [folder.write('a.conf', instance(150)), folder.write('b.conf', instance(100))]
-  const { configFiles, describeFile } = world
+  const { configFiles, describeFile } = realProbes
   const probes = {
     ...probesOf([]),
     findProgram: async () => failure('missing', 'not installed'),

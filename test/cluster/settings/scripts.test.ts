@@ -2,10 +2,10 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } 
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { seenFrom } from '../../../lib/checks/probe/host/container.ts'
+import { withProcessRoot } from '../../../lib/checks/probe/host/container.ts'
 import { failure } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { sumScripts } from '../../../lib/cluster/agent/settings/scripts.ts'
 import { modelOf } from '../description/support.ts'
 import { instance } from '../lvs-failover/cluster.ts'
@@ -22,9 +22,9 @@ function write(path: string, content: string): void {
 
 function sum(more: Partial<Probes> = {}): Promise<number | undefined> {
   const { scripts } = modelOf(instance(100, 'notify_master /opt/lb/notify'))
-  const listFolder: Probes['listFolder'] = (path, limit) => world.listFolder(root + path, limit)
+  const listFolder: Probes['listFolder'] = (path, limit) => realProbes.listFolder(root + path, limit)
   return sumScripts(scripts, ['/etc/keepalived'], ['/etc/keepalived/keepalived.conf'], {
-    ...seenFrom(root, world),
+    ...withProcessRoot(root, realProbes),
     listFolder,
     ...more,
   })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { sources } from '../../../lib/checks/core/permissions.ts'
+import type { factSources } from '../../../lib/checks/core/permissions.ts'
 import { registry } from '../../../lib/cluster/registry.ts'
 import { type HostName, hosts, makeLan, vips } from '../../support/lan.ts'
 import { need } from '../../support/need.ts'
@@ -7,7 +7,7 @@ import { allOptions, type Expected, expectVerdict, sceneNeeds } from '../../supp
 import { ask, type Verdict } from '../../support/verdict.ts'
 import { startPair } from '../../support/vrrp.ts'
 
-type Sources = typeof sources
+type Sources = typeof factSources
 /** The sources that every user may read, according to lib/checks/core/permissions.ts and docs/reference/permissions.md. */
 type OpenSource = { [Id in keyof Sources]: Sources[Id]['everybody'] extends true ? Id : never }[keyof Sources]
 

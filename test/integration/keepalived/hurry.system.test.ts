@@ -1,10 +1,10 @@
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { macsOf } from '../../../lib/checks/parsers/arp/round.ts'
-import { glanceArp, glanceNdisc } from '../../../lib/checks/probe/host/glance.ts'
+import { probeArpQuickly, probeNdiscQuickly } from '../../../lib/checks/probe/host/glance.ts'
 import { success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { batchQuestions } from '../../../lib/cluster/probe/share-routes.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
 import { hosts, type Lan, makeLan, secondVips, take } from '../../support/lan.ts'
@@ -81,7 +81,7 @@ need(
   }, 30_000)
 
   const onMonitoringHost = (started: string[] = []): Probes => ({
-    ...world,
+    ...realProbes,
     command: async (program, argv) => {
       started.push(program)
       const { exitCode, stdout, stderr } = await lan.m.run([program, ...argv])
@@ -100,8 +100,8 @@ need(
       const request = { address, interface: 'eth0', count: 3, quiet: false }
       const glance = () =>
         address.includes(':')
-          ? glanceNdisc('ndisc6', request, onMonitoringHost(), makeManualDeadline())
-          : glanceArp(
+          ? probeNdiscQuickly('ndisc6', request, onMonitoringHost(), makeManualDeadline())
+          : probeArpQuickly(
               { program: 'arping', kind: 'iputils' },
               request,
               onMonitoringHost(),

@@ -6,14 +6,14 @@
 import { waitForClosing } from '../../../lib/checks/probe/net/closing.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
 import { good } from '../../checks/vip-ping/replies.ts'
 
 const atOnce = 4
 const [count, ...words] = process.argv.slice(2)
 const probes: Probes = {
-  ...world,
+  ...realProbes,
   ping: async () => success(good),
   command: async program => failure('missing', `${program} is not installed`),
 }

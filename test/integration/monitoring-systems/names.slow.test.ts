@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { Turns } from '../../../lib/checks/probe/turns.ts'
+import { Semaphore } from '../../../lib/checks/probe/turns.ts'
 import { icingaString } from '../../../lib/cluster/commands/objects/write/escape.ts'
 import { objectName } from '../../../lib/cluster/site/file/directors.ts'
 import { need } from '../../support/need.ts'
@@ -53,7 +53,7 @@ need('icinga2', 'root')('names of hosts and services in Icinga 2', () => {
     const hosts = await icinga.objects('hosts')
     expect(hosts.map(({ name }) => name).sort()).toEqual([...names].sort())
     // Hundreds of requests at once would wait for the one connection, and Icinga may close it on a busy machine.
-    const turns = new Turns(10)
+    const turns = new Semaphore(10)
     const results = await Promise.all(names.map(name => turns.run(() => icinga.force(name, name))))
     expect(results.filter(({ output }) => output !== 'fine')).toEqual([])
   }, 180_000)

@@ -4,10 +4,10 @@ import * as haproxy from '../../../lib/checks/balancers/haproxy/traffic.ts'
 import { parseNginxFile, readNginxConfig } from '../../../lib/checks/balancers/nginx/config.ts'
 import * as nginx from '../../../lib/checks/balancers/nginx/logs/traffic.ts'
 import { publishPool } from '../../../lib/checks/balancers/program.ts'
-import { findEntrances } from '../../../lib/checks/balancers/proxy/proxy.ts'
+import { findProxyListeners } from '../../../lib/checks/balancers/proxy/proxy.ts'
 import { limitSources, type SourceReport } from '../../../lib/checks/balancers/source.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
-import { Switch } from '../../../lib/plugin/run/signal.ts'
+import { AbortableSignal } from '../../../lib/plugin/run/signal.ts'
 import { makePool } from '../../checks/balancers/trees.ts'
 import { makeStore } from '../../support/probes.ts'
 import type { Request } from './generate.ts'
@@ -89,12 +89,12 @@ export class Director {
   async #read(noteSource: (report: SourceReport) => void): ReturnType<typeof nginx.addTraffic> {
     const probes = this.#makeProbes() as never
     const today = () => this.#epoch + this.now
-    const deadline = { signal: new Switch(), seconds: 30, elapsed: () => 0, today } as never
+    const deadline = { signal: new AbortableSignal(), seconds: 30, elapsed: () => 0, today } as never
     const config = this.#config
     const proxy = { name: 'proxy', worker: 7, started: 0, loaded: this.#epoch }
     const request = { proxy, services: [], noteSource }
     if (this.#isNginx) {
-      const entrances = findEntrances({ address: '192.0.2.10', port: 80 }, config)
+      const entrances = findProxyListeners({ address: '192.0.2.10', port: 80 }, config)
       const whole = { ...request, config, pools: config.pools, entrances } as never
       return nginx.addTraffic(whole, each => each.address, [], probes, deadline)
     }

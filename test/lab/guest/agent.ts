@@ -13,7 +13,7 @@ import { readFileSync, writeFileSync, writeSync } from 'node:fs'
 import { Socket } from 'node:net'
 import { createInterface } from 'node:readline'
 import { parts } from '../../../lib/checks/registry.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { runStatus } from '../../../lib/cluster/commands/status/command.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
 import { siteFolder } from '../../../lib/cluster/site/file/site-folder.ts'
@@ -57,7 +57,7 @@ async function askStatus(words: readonly string[]) {
   const { threadCpuUsage } = process
   process.threadCpuUsage = () => ({ user: process.uptime() * 1e6, system: 0 })
   try {
-    return await runStatus(words, never, { checks: parts, probes: world, siteFolder, colour: false })
+    return await runStatus(words, never, { checks: parts, probes: realProbes, siteFolder, colour: false })
   } finally {
     process.threadCpuUsage = threadCpuUsage
   }

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { success } from '../../../lib/checks/probe/outcome.ts'
 import type { CommandOutcome } from '../../../lib/checks/probe/programs/command.ts'
 import { parts } from '../../../lib/checks/registry.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { askReload } from '../../../lib/cluster/ask-reload.ts'
 import type { AgentContext } from '../../../lib/cluster/collect/agents.ts'
 import { findVerdict } from '../../../lib/cluster/commands/what-if/output/verdict.ts'
@@ -65,13 +65,13 @@ async function predictBoth(cluster: Cluster, observed: Observed, change: Change)
     for (const { host, file } of requests) writeFileSync(file, change(directorConfig(host)))
     const asking: AgentContext = {
       checks: parts,
-      probes: { ...world, runAsAdmin: (address, line) => runOnHost(cluster, address, line) },
+      probes: { ...realProbes, runAsAdmin: (address, line) => runOnHost(cluster, address, line) },
       deadline,
       site: { ...siteOf(siteYaml), transport: 'ssh' },
       options: defaultsOf({ ...commonOptions, ...clusterOptions }),
       once: (_, work) => work(),
     }
-    return await askReload(observed, requests, { probes: world, deadline, asking })
+    return await askReload(observed, requests, { probes: realProbes, deadline, asking })
   } finally {
     deadline.stop()
     rmSync(folder, { recursive: true })

@@ -2,7 +2,7 @@
 
 import { success } from '../../../lib/checks/probe/outcome.ts'
 import { parts } from '../../../lib/checks/registry.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { makeStatus } from '../../../lib/cluster/commands/status/output/status.ts'
 import { renderStatus } from '../../../lib/cluster/commands/status/output/text.ts'
 import { runWhatIf } from '../../../lib/cluster/commands/what-if/command.ts'
@@ -44,7 +44,7 @@ export function showStatus(snapshot: Snapshot): string {
 
 /** The output of `what-if --from` for the text of a saved look. */
 export async function askWhatIf(look: string, words: readonly string[]): Promise<string> {
-  const probes = { ...world, readFile: async () => success(Buffer.from(look)) }
+  const probes = { ...realProbes, readFile: async () => success(Buffer.from(look)) }
   const program = { checks: parts, probes, siteFolder: '/etc/lvs-checks', colour: false }
   return (await runWhatIf(['--from', 'look.json', ...words], new AbortController().signal, program)).stdout
 }

@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os'
-import { Turns } from '../../../lib/checks/probe/turns.ts'
+import { Semaphore } from '../../../lib/checks/probe/turns.ts'
 import { noteStall } from '../../../scripts/gate/stalls.ts'
 import type { Topology } from './topology.ts'
 import type { Shell } from './work.ts'
@@ -28,9 +28,9 @@ const stall: number = 1
 /** The clusters of many scenarios. Each topology has no more of them than it has lanes. */
 export class Pool implements AsyncDisposable {
   private readonly idle: Idle[] = []
-  private readonly turns = new Map<number, Turns>()
+  private readonly turns = new Map<number, Semaphore>()
   /** A start keeps a processor busy. */
-  private readonly starts = new Turns(availableParallelism())
+  private readonly starts = new Semaphore(availableParallelism())
 
   /**
    * Works on a healthy cluster. If there are problems and the machine has stalled, they prove nothing:
@@ -42,7 +42,10 @@ export class Pool implements AsyncDisposable {
     name: string,
     work: (hosts: Hosts) => Promise<Result>,
   ): Promise<Result> {
-    const turns: Turns = this.turns.getOrInsertComputed(countLanes(topology), lanes => new Turns(lanes))
+    const turns: Semaphore = this.turns.getOrInsertComputed(
+      countLanes(topology),
+      lanes => new Semaphore(lanes),
+    )
     return turns.run(async () => {
       let { end, slowest } = await this.attempt(topology, work)
       const [problem] = end.status === 'rejected' ? [String(end.reason)] : end.value.problems

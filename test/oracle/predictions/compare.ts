@@ -1,6 +1,6 @@
 /** Compares the course that the model has predicted with that which the kernels have seen. */
-import type { Seconds } from '../../../lib/checks/simulation/situation.ts'
-import type { VipCourse } from '../../../lib/checks/simulation/vrrp/course.ts'
+import type { SecondsRange } from '../../../lib/checks/simulation/situation.ts'
+import type { VipFailoverResult } from '../../../lib/checks/simulation/vrrp/course.ts'
 import type { Binding } from './testbed.ts'
 
 export interface Window {
@@ -53,7 +53,7 @@ export interface Comparison {
 
 /** @param quiet only a restless VIP moves later than so many seconds after the event */
 export function compare(
-  course: VipCourse,
+  course: VipFailoverResult,
   { before, changes }: Observed,
   interval: number,
   quiet: number,
@@ -77,7 +77,7 @@ export function compare(
             total + (isCounted(changes[at - 1]?.holders ?? before) ? time - (changes[at - 1]?.time ?? 0) : 0),
           0,
         )
-  const times: [string, number, Seconds | undefined][] = [
+  const times: [string, number, SecondsRange | undefined][] = [
     ['settled', last ?? 0, course.settled],
     ['vacant', sum(holders => holders.length === 0), course.vacant],
     ['shared', sum(holders => holders.length > 1), course.shared],

@@ -1,5 +1,5 @@
 /** Chooses what happens next. */
-import type { Event, Tracked } from '../../../lib/checks/simulation/situation.ts'
+import type { Event, TrackerRef } from '../../../lib/checks/simulation/situation.ts'
 import { keyOf, listTracked } from '../../../lib/checks/simulation/vrrp/trackers.ts'
 import type { Cluster, Setting } from './cluster.ts'
 import { edit } from './edits.ts'
@@ -89,11 +89,11 @@ function holdsVip({ testbed }: Stage, { name }: Actor, { id }: Cluster): boolean
   )
 }
 
-function isFailing(actor: Actor, tracker: Tracked): boolean {
+function isFailing(actor: Actor, tracker: TrackerRef): boolean {
   return listFailing(actor).some(each => keyOf(each) === keyOf(tracker))
 }
 
-function toggle(actor: Actor, tracker: Tracked): Event {
+function toggle(actor: Actor, tracker: TrackerRef): Event {
   return { kind: isFailing(actor, tracker) ? 'recovers' : 'fails', director: actor.name, tracker }
 }
 

@@ -1,8 +1,8 @@
 /** One event for each cluster of a stage: predict, let it happen, compare. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Event, Situation } from '../../../lib/checks/simulation/situation.ts'
-import type { VipCourse } from '../../../lib/checks/simulation/vrrp/course.ts'
-import { play } from '../../../lib/checks/simulation/vrrp/play.ts'
+import type { Event, SimulatedCluster } from '../../../lib/checks/simulation/situation.ts'
+import type { VipFailoverResult } from '../../../lib/checks/simulation/vrrp/course.ts'
+import { simulateEvent } from '../../../lib/checks/simulation/vrrp/play.ts'
 import type { Cluster } from './cluster.ts'
 import { compare, type Observed, observe } from './compare.ts'
 import type { Case } from './events.ts'
@@ -38,7 +38,7 @@ export async function playRound(
 ): Promise<Result[]> {
   const events = [...new Set(cases.map(({ event }) => event))]
   const situation = await readSituation(stage, random, events)
-  const courses = events.map(event => play(situation, event))
+  const courses = events.map(event => simulateEvent(situation, event))
   const reachBefore = findReach(stage)
   const times = await happen(stage, events)
   const reachAfter = findReach(stage)
@@ -127,7 +127,7 @@ function describeVip({
   observed,
 }: {
   vip: string
-  course: VipCourse
+  course: VipFailoverResult
   observed: Observed
 }): string {
   const { vips, obstacles, ...predicted } = course
@@ -139,7 +139,7 @@ function describeVip({
 
 function describeStart(
   { actors }: Stage,
-  { directors }: Situation,
+  { directors }: SimulatedCluster,
   loaded: Cluster,
   edited: Cluster,
 ): string[] {

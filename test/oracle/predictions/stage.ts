@@ -2,7 +2,12 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { DescribedModel } from '../../../lib/checks/parsers/keepalived/configuration.ts'
 import { readConfig } from '../../../lib/checks/parsers/keepalived/read.ts'
-import type { Director, Event, Situation, Tracked } from '../../../lib/checks/simulation/situation.ts'
+import type {
+  Director,
+  Event,
+  SimulatedCluster,
+  TrackerRef,
+} from '../../../lib/checks/simulation/situation.ts'
 import { findTrackers, keyOf } from '../../../lib/checks/simulation/vrrp/trackers.ts'
 import { sourcesOf } from '../../support/config-sources.ts'
 import type { Cluster } from './cluster.ts'
@@ -63,7 +68,7 @@ export async function createTrackers(actor: Actor, model: DescribedModel, random
 }
 
 /** Returns the line of bash that does it. */
-function setReading({ readings }: Actor, tracked: Tracked, reading: number): string {
+function setReading({ readings }: Actor, tracked: TrackerRef, reading: number): string {
   const { kind, name } = tracked
   readings.set(keyOf(tracked), reading)
   if (kind === 'interface') return `ip link set ${name} ${reading === 0 ? 'up' : 'down'}`
@@ -71,7 +76,7 @@ function setReading({ readings }: Actor, tracked: Tracked, reading: number): str
 }
 
 /** @param next the model of a reload, for its new trackers */
-export function listFailing({ model, readings }: Actor, next = model): Tracked[] {
+export function listFailing({ model, readings }: Actor, next = model): TrackerRef[] {
   const all = new Map([...findTrackers(next), ...findTrackers(model)])
   return [...all].flatMap(([key, { tracked, healthy }]) =>
     (readings.get(key) ?? healthy) === healthy ? [] : tracked,
@@ -83,7 +88,7 @@ export async function readSituation(
   { actors }: Stage,
   random: Random,
   events: readonly Event[],
-): Promise<Situation> {
+): Promise<SimulatedCluster> {
   const states = await Promise.all(
     actors.map(each => (each.keepalived === 'running' ? each.real.readStates() : {})),
   )

@@ -5,12 +5,12 @@ import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
-import type { Target } from '../../../lib/checks/lvs-realserver/facts.ts'
+import type { ForwardedService } from '../../../lib/checks/lvs-realserver/facts.ts'
 import { selectPacketFilter } from '../../../lib/checks/lvs-realserver/packet-filter/gather/gather.ts'
 import { judgePacketFilter } from '../../../lib/checks/lvs-realserver/packet-filter/judge.ts'
 import { success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import type { FirewallFacts } from '../../../lib/checks/shared/packet-filter/facts.ts'
 import { readPacketFilter } from '../../../lib/checks/shared/packet-filter/gather.ts'
 import { formatPhrase } from '../../../lib/plugin/result/phrase.ts'
@@ -94,16 +94,19 @@ type Verdict = 'passes' | 'blocked' | 'limited' | 'not checked'
 /** The answers of tc and ip do not change. */
 const unchanging = new Map<string, ReturnType<Probes['command']>>()
 const probes: Probes = {
-  ...world,
+  ...realProbes,
   command: (program, argv, ...rest) =>
     program === 'tc' || program === 'ip'
       ? unchanging.getOrInsertComputed([program, ...argv].join(' '), () =>
-          world.command(program, argv, ...rest),
+          realProbes.command(program, argv, ...rest),
         )
-      : world.command(program, argv, ...rest),
+      : realProbes.command(program, argv, ...rest),
 }
 
-async function judge(read: FirewallFacts, target: Target): Promise<{ verdict: Verdict; text: string }> {
+async function judge(
+  read: FirewallFacts,
+  target: ForwardedService,
+): Promise<{ verdict: Verdict; text: string }> {
   const gaps: string[] = []
   const noting: Probes = { ...probes, noteGap: ({ reason }) => void gaps.push(reason) }
   const about = { facing: { [target.vip ?? '']: ['eth0'] }, interfaces: success([]), directors: [] }

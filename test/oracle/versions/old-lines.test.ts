@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { findLogErrors } from '../../../lib/checks/parsers/log/errors.ts'
 import type { LogLine } from '../../../lib/checks/parsers/log/event.ts'
-import { followRoles } from '../../../lib/checks/parsers/log/role-history.ts'
+import { buildRoleHistories } from '../../../lib/checks/parsers/log/role-history.ts'
 import { findServerChanges } from '../../../lib/checks/parsers/log/server-changes.ts'
 
 /** Lines that no recording contains. Those of 1.3 are from the source of 1.3.5. */
@@ -31,7 +31,10 @@ test.each([
     line,
     `VRRP_Instance(VI_1) Entering ${role} STATE`,
   )
-  expect(followRoles(lines).get('VI_1')?.steps.at(-1)).toMatchObject({ to: role, cause: { text: cause } })
+  expect(buildRoleHistories(lines).get('VI_1')?.steps.at(-1)).toMatchObject({
+    to: role,
+    cause: { text: cause },
+  })
 })
 
 test.each([

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Kind } from '../../../lib/plugin/options/option.ts'
+import type { OptionValueType } from '../../../lib/plugin/options/option.ts'
 import {
   choice,
   file,
@@ -79,7 +79,7 @@ const cases: readonly KindCase[] = [
   ],
 ]
 
-test.each<[Kind<unknown>, string, string | undefined]>([
+test.each<[OptionValueType<unknown>, string, string | undefined]>([
   [port, '80,443', 'use one check for each port'],
   [port, 'http', undefined],
 ])('%o: advice about %j', (kind, given, expected) => {

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { counter, flag, many, maybe, single, withDefault } from '../../../lib/plugin/options/option.ts'
 import { choice, integer, port, range, text } from '../../../lib/plugin/options/option-types.ts'
-import { asksFor, parseOptions } from '../../../lib/plugin/options/parse.ts'
+import { containsFlag, parseOptions } from '../../../lib/plugin/options/parse.ts'
 import { anyCharacter } from '../../support/any-character.ts'
 
 const help = 'Help.'
@@ -203,5 +203,5 @@ test.each([
   [['--', '-h'], false],
   [['--help=yes'], false],
 ])('%j asks for help: %s', (argv, expected) => {
-  expect(asksFor(table, argv, 'help')).toBe(expected)
+  expect(containsFlag(table, argv, 'help')).toBe(expected)
 })

@@ -4,9 +4,9 @@ import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { connect, createServer } from 'node:net'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
-import { Turns } from '../../../lib/checks/probe/turns.ts'
+import { Semaphore } from '../../../lib/checks/probe/turns.ts'
 import { parts } from '../../../lib/checks/registry.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { explain } from '../../../lib/cluster/commands/explain/explain.ts'
 import { runObjects } from '../../../lib/cluster/commands/objects/objects.ts'
 import { runStatus } from '../../../lib/cluster/commands/status/command.ts'
@@ -24,7 +24,7 @@ interface Ended {
 
 const [folder = '', program] = process.argv.slice(2)
 /** Most runs only wait for ping. */
-const turns = new Turns(8)
+const turns = new Semaphore(8)
 
 /** Answers by question. The site files differ, but their hosts do not, and each new program costs more than a check. */
 const answers = new Map<string, Promise<unknown>>()
@@ -34,9 +34,9 @@ function askOnce<T>(question: unknown, ask: () => Promise<T>): Promise<T> {
 }
 
 const sharing: Probes = {
-  ...world,
-  ping: (request, deadline) => askOnce(request, () => world.ping(request, deadline)),
-  command: (name, argv, deadline) => askOnce([name, argv], () => world.command(name, argv, deadline)),
+  ...realProbes,
+  ping: (request, deadline) => askOnce(request, () => realProbes.ping(request, deadline)),
+  command: (name, argv, deadline) => askOnce([name, argv], () => realProbes.command(name, argv, deadline)),
 }
 
 /** Does what lib/cluster/program.ts does, which would end this process. */
@@ -44,7 +44,7 @@ async function runSources(words: readonly string[]): Promise<Ended> {
   const [first, ...rest] = words
   const { signal } = new AbortController()
   const checks = await Promise.all(Object.values(registry).map(load => load()))
-  const around = { probes: words.includes('--site') ? sharing : world, colour: false }
+  const around = { probes: words.includes('--site') ? sharing : realProbes, colour: false }
   const runOne = (argv: readonly string[]) => runCheck(argv, signal, around)
   if (first === 'objects') return runObjects(rest, signal, { ...around, checks, runCheck: runOne })
   if (first === 'status') return runStatus(rest, signal, { ...around, checks: parts, siteFolder })

@@ -1,7 +1,7 @@
 /** A cluster with IPVS and an old NRPE, in which one real server is slow. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { readerStore } from '../../../lib/checks/core/door.ts'
+import { helperWorkerStateDirectory } from '../../../lib/checks/core/door.ts'
 import { systemFolder } from '../../../lib/checks/probe/files/store.ts'
 import { bootGuest } from '../../lab/machine/guest.ts'
 import { perform } from '../../lab/runner/work.ts'
@@ -36,18 +36,24 @@ mount --bind /run/older ${pluginFolder}/check_nrpe`)
   for (const step of slowPages?.steps ?? []) await perform(cluster, step)
   const findSlow = async (): Promise<string | undefined> => {
     const text: string = await saveSnapshot(cluster, 'nrpe')
-    const counted: string = await host('lvs1').shell(`cat ${readerStore}/*/traffic-ipvs-[0-9]* || true`)
+    const counted: string = await host('lvs1').shell(
+      `cat ${helperWorkerStateDirectory}/*/traffic-ipvs-[0-9]* || true`,
+    )
     const hasLearnt: boolean = counted.match(/"usual"/g)?.length === 2
     return hasLearnt && text.includes('"lifetimes"') ? text : undefined
   }
   const look: string = await until('the slow server', findSlow, 300)
   await copyFiles(host('monitor'), [siteFile, systemFolder], join(folder, 'ipvs-monitor'))
   writeFileSync(join(folder, 'ipvs-monitor/look.json'), look)
-  await copyFiles(host('lvs1'), [readerStore], join(folder, 'ipvs-director'))
-  await copyFiles(host('web2'), [readerStore], join(folder, 'real-server'))
+  await copyFiles(host('lvs1'), [helperWorkerStateDirectory], join(folder, 'ipvs-director'))
+  await copyFiles(host('web2'), [helperWorkerStateDirectory], join(folder, 'real-server'))
 
   const { service, server } = undeclared
   await host('lvs1').shell(`ipvsadm -A -t ${service} -s rr; ipvsadm -a -t ${service} -r ${server} -g`)
   await saveSnapshot(cluster, 'nrpe')
-  await copyFiles(host('lvs1'), [`${readerStore}/*/ipvs-entries`], join(folder, 'ipvs-director'))
+  await copyFiles(
+    host('lvs1'),
+    [`${helperWorkerStateDirectory}/*/ipvs-entries`],
+    join(folder, 'ipvs-director'),
+  )
 }

@@ -1,7 +1,7 @@
 /** `lvs-checks setup` on booted hosts with Icinga 2. Then the cluster gets all that makes the checks store further kinds of files. */
 import { appendFileSync, copyFileSync, existsSync, globSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { doorSettings, readerStore } from '../../../lib/checks/core/door.ts'
+import { doorSettings, helperWorkerStateDirectory } from '../../../lib/checks/core/door.ts'
 import { missingProgramsFile } from '../../../lib/checks/core/missing-programs.ts'
 import { systemFolder } from '../../../lib/checks/probe/files/store.ts'
 import { setupFolder } from '../../../lib/cluster/site/file/ssh-login.ts'
@@ -53,7 +53,7 @@ export async function recordSetup(folder: string): Promise<void> {
   copyFileSync(monitor.path('/run/look.json'), join(monitorFolder, 'look.json'))
   await runWithSudo(master)
   await copyFiles(monitor, [systemFolder], monitorFolder)
-  await copyFiles(master, [readerStore, '/var/tmp/lvs-checks-*'], directorFolder)
+  await copyFiles(master, [helperWorkerStateDirectory, '/var/tmp/lvs-checks-*'], directorFolder)
 
   await interruptReplacement(pair)
   await copyFiles(monitor, [site, setupFolder], join(folder, 'replacing-monitor'))

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import { readAllowed } from '../../../lib/checks/runtime/door/settings.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { locateRecords, readStart, sharedRecords } from '../../../lib/cluster/commands/setup/record.ts'
 import { planServeUndo } from '../../../lib/cluster/commands/setup/serve.ts'
 import type { Session } from '../../../lib/cluster/commands/setup/session.ts'
@@ -64,7 +64,7 @@ describe.each(releasesWithHosts)('after the setup of %s', release => {
 
   test('the undo finds each host, although no director answers', async () => {
     const silent = { targets: [], isIncomplete: true, files: [] }
-    expect(await planUndo(site, silent, async () => silent, world)).toMatchObject({
+    expect(await planUndo(site, silent, async () => silent, realProbes)).toMatchObject({
       hosts: [{ address: 'shop0-lvs1' }, { address: 'shop0-lvs2' }],
       isIncomplete: false,
     })
@@ -86,14 +86,14 @@ describe.each(listReleasesSince('0.13.0'))('after %s has begun to replace the ke
   test('the checks offer both keys', async () => {
     const describeFile = async (path: string) =>
       existsSync(path) ? success({} as never) : failure('missing', 'it does not exist')
-    expect(await listSetupKeys('shop0-lvs2', { ...world, describeFile })).toEqual([
+    expect(await listSetupKeys('shop0-lvs2', { ...realProbes, describeFile })).toEqual([
       setupKey,
       `${setupKey}.old`,
     ])
   })
 
   test('the replacement continues with the host that has the old key', async () => {
-    expect(await planReplacement(site, world)).toMatchObject({
+    expect(await planReplacement(site, realProbes)).toMatchObject({
       hasBegun: true,
       holders: [{ address: 'shop0-lvs2' }],
     })

@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { describe, expect, test, vi } from 'vitest'
-import { nameMemory } from '../../../lib/checks/balancers/proxy/proxy.ts'
-import { type Counts, followCounters } from '../../../lib/checks/balancers/traffic/counters.ts'
+import { nameProxyStateFile } from '../../../lib/checks/balancers/proxy/proxy.ts'
+import { followCounters, type RequestCounts } from '../../../lib/checks/balancers/traffic/counters.ts'
 import { followRequests } from '../../../lib/checks/balancers/traffic/requests.ts'
 import { sumBuckets, type Traffic } from '../../../lib/checks/balancers/traffic/traffic.ts'
 import { loadVisits } from '../../../lib/checks/balancers/traffic/visitors/visits.ts'
@@ -17,9 +17,9 @@ import { addDeletedLines } from '../../../lib/checks/probe/host/log-memory.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { parts } from '../../../lib/checks/registry.ts'
-import { followEntries } from '../../../lib/checks/shared/other-servers/history.ts'
+import { trackIpvsEntries } from '../../../lib/checks/shared/other-servers/history.ts'
 import { version } from '../../../lib/checks/version.ts'
-import { excuseMissingProgram } from '../../../lib/checks/vip-conflict/requests/gather/excuse.ts'
+import { acceptKnownMissingProgram } from '../../../lib/checks/vip-conflict/requests/gather/excuse.ts'
 import { addLoaded, openOwnSettings } from '../../../lib/cluster/agent/settings/section.ts'
 import { followConnections } from '../../../lib/cluster/balancers/ipvs/traffic.ts'
 import { check } from '../../../lib/cluster/checks/lvs-cluster.ts'
@@ -90,7 +90,7 @@ function openHost(release: string, name: HostName) {
 
 function nameTraffic(proxy: 'HAProxy' | 'nginx', part: string): string {
   const ports: number[] = proxy === 'nginx' ? [8000] : [80, 443, 8080, 8090]
-  return nameMemory(
+  return nameProxyStateFile(
     { proxy: { name: proxy } as never, services: ports.map(port => `TCP 192.0.2.200:${port}`) },
     part,
   )
@@ -117,8 +117,8 @@ describe.each(releasesWithHosts)('the store of an agent of %s', release => {
     async name => {
       const { probes, deadline, parse } = openHost(release, 'director')
       const { run, counts } = parse(`traffic-${name}`).own
-      const [key, { requests, failures }]: [string, Counts] = counts[0]
-      const risen: Counts = {
+      const [key, { requests, failures }]: [string, RequestCounts] = counts[0]
+      const risen: RequestCounts = {
         requests: requests + 9,
         failures: { ...failures, timeout: (failures.timeout ?? 0) + 7 },
       }
@@ -236,7 +236,7 @@ describe.each(listReleasesSince('0.13.0'))('an agent of %s', release => {
 
   test('knows a real server that has left the IPVS table', async () => {
     const { probes, deadline } = openHost(release, 'ipvs-director')
-    const [entry] = await followEntries([], { now: deadline.today() }, probes)
+    const [entry] = await trackIpvsEntries([], { now: deadline.today() }, probes)
     expect(entry?.servers.map(({ address, port }) => formatEndpoint(address, port))).toEqual([
       undeclared.server,
     ])
@@ -246,7 +246,9 @@ describe.each(listReleasesSince('0.13.0'))('an agent of %s', release => {
     const { probes } = openHost(release, 'standby')
     const facts = { vip: '192.0.2.200', problem: failure('missing', 'arping is not installed') }
     const context = { options: { arping: 'arping' }, probes }
-    expect(await excuseMissingProgram(facts as never, context as never)).toMatchObject({ isExcused: true })
+    expect(await acceptKnownMissingProgram(facts as never, context as never)).toMatchObject({
+      isExcused: true,
+    })
   })
 })
 

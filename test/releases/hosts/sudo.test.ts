@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test, vi } from 'vitest'
 import { withTimeout } from '../../../lib/checks/core/sudoers-word.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { locateHosts, releasesWithHosts } from './scene.ts'
 
 const host = vi.hoisted(() => ({ root: '', uid: 65_534, times: [] as number[] }))
@@ -32,6 +32,6 @@ test.each(releasesWithHosts)(
     using _user = vi.spyOn(process, 'getuid').mockReturnValue(host.uid)
     using _groups = vi.spyOn(process, 'getgroups').mockReturnValue(groups)
     using _clock = vi.spyOn(Date, 'now').mockReturnValue(day * 86_400_000)
-    expect(await world.hasUsedSudo?.(['-n', ...withTimeout('/usr/sbin/iptables-save', [])])).toBe(true)
+    expect(await realProbes.hasUsedSudo?.(['-n', ...withTimeout('/usr/sbin/iptables-save', [])])).toBe(true)
   },
 )

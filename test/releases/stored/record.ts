@@ -6,7 +6,7 @@
 import { execFileSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
-import { doorSettings, readerStore } from '../../../lib/checks/core/door.ts'
+import { doorSettings, helperWorkerStateDirectory } from '../../../lib/checks/core/door.ts'
 import type { State } from '../../../lib/plugin/result/state.ts'
 import { quoteWord } from '../../../lib/plugin/text/shell-word.ts'
 import { readOptions } from '../../../scripts/options.ts'
@@ -116,7 +116,9 @@ async function listFilesOfDirector(host: Host): Promise<Record<string, string>> 
     sudoers: '/etc/sudoers.d/lvs-checks-lvs-checks',
     setup: '/var/lib/lvs-checks-setup',
     door: doorSettings,
-    store: existsSync(host.path(readerStore)) ? readerStore : `/var/tmp/lvs-checks-${uid}`,
+    store: existsSync(host.path(helperWorkerStateDirectory))
+      ? helperWorkerStateDirectory
+      : `/var/tmp/lvs-checks-${uid}`,
     // The stored settings come from these.
     'keepalived.conf': '/etc/keepalived/keepalived.conf',
     'haproxy.cfg': '/etc/haproxy/haproxy.cfg',

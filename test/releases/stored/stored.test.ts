@@ -8,7 +8,7 @@ import { findRises } from '../../../lib/checks/probe/host/counter-memory.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { parts } from '../../../lib/checks/registry.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { version } from '../../../lib/checks/version.ts'
 import { check } from '../../../lib/cluster/checks/lvs-cluster.ts'
 import { checkGenerated } from '../../../lib/cluster/collect/generated.ts'
@@ -83,7 +83,7 @@ function upgrade(release: string, store = 'store') {
   const probes: Probes = {
     ...probesThatAnswer(missing),
     readFile: async path => (files.has(path) ? success(Buffer.from(files.get(path) ?? '')) : missing),
-    store: world.store,
+    store: realProbes.store,
   }
   const program = { checks: parts, probes, colour: false, siteFolder: '/etc/lvs-checks' }
   return { ...folder, own, files, probes, status: (...words: string[]) => runStatus(words, signal, program) }
@@ -192,7 +192,7 @@ describe.each(takeSample(releasesWith('looks'), 4))('%s', release => {
   test.each(Object.entries(stages))(
     'its saved snapshot of the stage %s gives the same answer',
     async (stage, ports) => {
-      const program = { checks: parts, probes: world, colour: false, siteFolder: '' }
+      const program = { checks: parts, probes: realProbes, colour: false, siteFolder: '' }
       const words = ['--from', locateStored(release, `looks/${stage}.json`)]
       const { stdout, exitCode } = await runStatus(words, signal, program)
       expect(exitCode, stdout).toBe(ports.length === 0 ? 0 : 2)

@@ -3,7 +3,7 @@ import { parsePingOutput } from '../../../lib/checks/parsers/ping/output.ts'
 import { describeReply } from '../../../lib/checks/probe/net/ping.ts'
 import { failure, type Outcome, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
 import { writeAnswer } from '../../../lib/cluster/wire/write-answer.ts'
 import { recorded } from '../../cluster/support.ts'
@@ -133,8 +133,8 @@ function replay(read: Read): Probes {
       })),
     ping: request =>
       answer('ping', bytes => describeReply(request, parsePingOutput(bytes.toString(), request.packets))),
-    match: world.match,
-    http: (request, deadline) => connect(target => world.http({ ...request, target }, deadline)),
-    tcp: (request, deadline) => connect(target => world.tcp({ ...request, target }, deadline)),
+    match: realProbes.match,
+    http: (request, deadline) => connect(target => realProbes.http({ ...request, target }, deadline)),
+    tcp: (request, deadline) => connect(target => realProbes.tcp({ ...request, target }, deadline)),
   }
 }

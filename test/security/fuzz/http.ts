@@ -1,4 +1,4 @@
-import type { Flaw } from '../../../lib/checks/parsers/http/flaws.ts'
+import type { HttpViolation } from '../../../lib/checks/parsers/http/flaws.ts'
 import { FrameWatcher } from '../../../lib/checks/parsers/http/frames.ts'
 import { type Listener, ResponseParser } from '../../../lib/checks/parsers/http/response.ts'
 import { properAnswers, sloppyAnswers } from '../../support/http-answers.ts'
@@ -7,7 +7,7 @@ import type { Target } from './target.ts'
 /** Parses an answer that comes in parts of this size, and ends with the connection. */
 export function readAnswer(text: string, size = text.length) {
   const seen = { status: 0, body: '', isComplete: false, problem: '' }
-  const flaws = new Set<Flaw>()
+  const flaws = new Set<HttpViolation>()
   const listener: Listener = {
     onHead: ({ status }) => Object.assign(seen, { status }).status > 0,
     onBody: piece => Object.assign(seen, { body: seen.body + piece.toString('latin1') }).body !== '',

@@ -8,13 +8,13 @@ import { compileFormats, parseRequestLine } from '../../../lib/checks/balancers/
 import { listNameFiles } from '../../../lib/checks/balancers/haproxy/websites.ts'
 import { parseNginxFile, readNginxConfig } from '../../../lib/checks/balancers/nginx/config.ts'
 import {
-  admitCommand,
-  admitMessage,
-  admitStatus,
-  admitUrl,
+  redactCommandLine,
+  redactForeignUrl,
+  redactHttpStatus,
+  redactToolMessage,
 } from '../../../lib/checks/parsers/foreign/admit.ts'
 import { nameError } from '../../../lib/checks/parsers/foreign/errors.ts'
-import { admitOfKeepalived } from '../../../lib/checks/parsers/foreign/keepalived.ts'
+import { redactKeepalivedMessage } from '../../../lib/checks/parsers/foreign/keepalived.ts'
 import { findMismatch, formats } from '../../../lib/checks/parsers/host/formats.ts'
 import { findDroppingSetting, kernelCommandLine } from '../../../lib/checks/parsers/host/journald-config.ts'
 import { parseServices } from '../../../lib/checks/parsers/host/services.ts'
@@ -195,7 +195,14 @@ const foreignText: Target = {
   group: 'proxy',
   seeds: [...errors, ...keepalivedLines, ...readFixtures('proxy/*/{test,log}.txt')],
   run: text => [
-    [nameError, admitMessage, admitCommand, admitUrl, admitStatus, admitOfKeepalived].map(door => door(text)),
+    [
+      nameError,
+      redactToolMessage,
+      redactCommandLine,
+      redactForeignUrl,
+      redactHttpStatus,
+      redactKeepalivedMessage,
+    ].map(door => door(text)),
     admitOlder({ text }),
   ],
 }

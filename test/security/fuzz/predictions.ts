@@ -4,7 +4,7 @@ import { findTextFlaw } from '../../../lib/checks/parsers/host/script/script-fla
 import { parseShell } from '../../../lib/checks/parsers/host/script/shell.ts'
 import { parseConnections } from '../../../lib/checks/parsers/ipvs/connections.ts'
 import { parseTable } from '../../../lib/checks/parsers/ipvs/parse-table.ts'
-import { play } from '../../../lib/checks/simulation/vrrp/play.ts'
+import { simulateEvent } from '../../../lib/checks/simulation/vrrp/play.ts'
 import { countConnections } from '../../../lib/cluster/balancers/ipvs/counts.ts'
 import { sortEntries } from '../../../lib/cluster/balancers/ipvs/entries.ts'
 import { compareLifetimes, isSuspicious } from '../../../lib/cluster/balancers/ipvs/lifetimes.ts'
@@ -50,7 +50,7 @@ function predict(answer: string): void {
     const layout = describeCluster(makePlan(sources, emptySite), sources, emptySite)
     const cluster = assumeHealthyHosts(clusterOf(sources, { layout, reports: [], views: [] }))
     predictFailures(cluster)
-    play(cluster.situation, { kind: 'reloads', director: 'd1', model: sources[0].model })
+    simulateEvent(cluster.situation, { kind: 'reloads', director: 'd1', model: sources[0].model })
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
   }

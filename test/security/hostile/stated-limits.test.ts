@@ -1,7 +1,7 @@
 import { deflateSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { readConfigFiles } from '../../../lib/checks/probe/files/config-files.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { readSiteFile } from '../../../lib/cluster/site/file/read-cluster.ts'
 import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
 import { readAnswer } from '../../../lib/cluster/wire/read-answer.ts'
@@ -50,7 +50,7 @@ test.each<[string, number, (amount: number) => boolean | Promise<boolean>]>([
   [
     'bytes of a site file',
     4_000_000,
-    bytes => withFile('#'.repeat(bytes), path => readSiteFile(path, world).then(Boolean, () => false)),
+    bytes => withFile('#'.repeat(bytes), path => readSiteFile(path, realProbes).then(Boolean, () => false)),
   ],
   ['header lines', 400, withLines(1)],
   ['header bytes', 65_536, withBytes(1)],
@@ -62,7 +62,7 @@ test.each<[string, number, (amount: number) => boolean | Promise<boolean>]>([
     1_000_000,
     async bytes => {
       const run = await within(60, deadline =>
-        world.command('head', ['-c', `${bytes}`, '/dev/zero'], deadline),
+        realProbes.command('head', ['-c', `${bytes}`, '/dev/zero'], deadline),
       )
       return run.ok && !run.value.cut
     },

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { parts } from '../../../lib/checks/registry.ts'
-import { world } from '../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { runStatus } from '../../../lib/cluster/commands/status/command.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
 import { instance, probesOf, siteFile, vip } from '../../cluster/lvs-failover/cluster.ts'
@@ -59,7 +59,7 @@ async function watchCluster(
   const probes: Probes = {
     ...usual,
     store: makeStore(stored),
-    readFile: (path, limit) => (path.startsWith('/proc/') ? world : usual).readFile(path, limit),
+    readFile: (path, limit) => (path.startsWith('/proc/') ? realProbes : usual).readFile(path, limit),
     tcp: isServed
       ? usual.tcp
       : async () => ({ ok: false, kind: 'closed', text: 'the connection was closed' }),
@@ -73,7 +73,7 @@ async function watchCluster(
     (
       await runStatus(words, signal, {
         checks: parts,
-        probes: words[0] === '--from' ? world : probes,
+        probes: words[0] === '--from' ? realProbes : probes,
         siteFolder: '/none',
         colour: false,
       })
@@ -210,8 +210,8 @@ test.each([
   search([template], 5, async answer => {
     await using server = await startTcp(socket => socket.resume().end(answer))
     const call: string[] = ['check_vip_service', ...words, '-H', server.host, '-p', `${server.port}`]
-    const text: string = await run(world, ...call)
+    const text: string = await run(realProbes, ...call)
     expect(text).toContain(server.host)
-    return [text, await run(world, 'check_lvs_cluster', '--agent', '--call', call.join(' '))]
+    return [text, await run(realProbes, 'check_lvs_cluster', '--agent', '--call', call.join(' '))]
   }),
 )

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { parseNginxFile, readNginxConfig } from '../../../lib/checks/balancers/nginx/config.ts'
 import { listNginxSettings } from '../../../lib/checks/balancers/nginx/settings.ts'
 import { removeLogin } from '../../../lib/checks/core/url-login.ts'
-import { admitUrl } from '../../../lib/checks/parsers/foreign/admit.ts'
+import { redactForeignUrl } from '../../../lib/checks/parsers/foreign/admit.ts'
 import { maskSecrets } from '../../../lib/checks/parsers/keepalived/file/secrets.ts'
 import { hidePassword } from '../../../lib/plugin/text/password.ts'
 import { expectNoLeak } from './plant.ts'
@@ -17,7 +17,7 @@ test.each(['zqj/zqx', '/zqj', '//zqj', 'zqj@zqx', 'zqj@zqx/zqj', 'zqj$zqx', 'zqj
     const others = [JSON.stringify(listNginxSettings(file)), hidePassword(url), maskSecrets(`path ${url}`)]
     expectNoLeak(secret, [config, ...others])
     expect(config).toContain('shop.example.com')
-    expect(admitUrl(url)).toBe('http://shop.example.com/in')
+    expect(redactForeignUrl(url)).toBe('http://shop.example.com/in')
   },
 )
 
@@ -32,7 +32,13 @@ test.each([
   const url = `http://${login}`
   const file = parseNginxFile(`http { server { listen 80; location / { proxy_pass "${url}"; } } }`) ?? []
   const { entrances, pools } = readNginxConfig(file)
-  const shown = [entrances, [...pools], listNginxSettings(file), admitUrl(url), admitUrl(`//${login}`)]
+  const shown = [
+    entrances,
+    [...pools],
+    listNginxSettings(file),
+    redactForeignUrl(url),
+    redactForeignUrl(`//${login}`),
+  ]
   const typed = [hidePassword(url), hidePassword(login), maskSecrets(`path ${url}`)]
   expect(JSON.stringify([shown, typed])).not.toMatch(/48151|zq[jx]/)
 })

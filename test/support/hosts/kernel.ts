@@ -3,7 +3,7 @@
  * or QEMU, with the units in test/oracle/qemu/guest/.
  */
 import { realpathSync } from 'node:fs'
-import { Turns } from '../../../lib/checks/probe/turns.ts'
+import { Semaphore } from '../../../lib/checks/probe/turns.ts'
 import { type Guest, plugins } from '../../lab/machine/guest.ts'
 import { asUser, type Run, type RunOptions, usualPath } from '../binary.ts'
 import { type Host, takeOutput } from './host.ts'
@@ -30,7 +30,7 @@ export function kernel(guest: Guest | Qemu): Driver<Host, never> {
 
 /** The guest itself is the switch `lab`. */
 function driveUserMode(guest: Guest): Driver<GuestHost, never> {
-  const turns = new Turns(atOnce)
+  const turns = new Semaphore(atOnce)
   return {
     async makeSwitch() {
       const hub = new GuestHost(guest, 'lab', turns)
@@ -136,9 +136,9 @@ export class GuestHost extends RemoteHost implements Host {
   /** Runs checks as root. */
   readonly root: Checker
   private readonly guest: Guest
-  private readonly turns: Turns
+  private readonly turns: Semaphore
 
-  constructor(guest: Guest, name: string, turns: Turns) {
+  constructor(guest: Guest, name: string, turns: Semaphore) {
     super(name)
     this.guest = guest
     this.turns = turns

@@ -1,6 +1,6 @@
 /** What a bind line of haproxy.cfg expects from a client (configuration.txt of HAProxy, chapter 5.1). */
 import { type ListedWebsite, readHostName } from '../proxy/proxy.ts'
-import type { Access } from '../tree.ts'
+import type { WebsiteAccess } from '../tree.ts'
 import { inherit, type Line, listFollowing, type Section, select } from './sections.ts'
 
 /** One line of a crt-list. */
@@ -31,7 +31,7 @@ export function addAccess(
   options: Line,
   certificates: readonly ListedCertificate[],
 ): ListedWebsite[] {
-  const protocol: Access['protocol'] | undefined = findProtocol(section, options.includes('ssl'))
+  const protocol: WebsiteAccess['protocol'] | undefined = findProtocol(section, options.includes('ssl'))
   if (protocol === undefined) return websites.map(({ access: _, ...each }) => each)
   const demanding: ListedCertificate[] = certificates.filter(each => each.demandsCertificate)
   const guarded = new Set(demanding.flatMap(({ names }) => names))
@@ -54,13 +54,13 @@ export function addAccess(
   })
 }
 
-function findProtocol(section: Section, usesTls: boolean): Access['protocol'] | undefined {
+function findProtocol(section: Section, usesTls: boolean): WebsiteAccess['protocol'] | undefined {
   if (select(inherit(section), 'mode').at(-1)?.[0] === 'http') return usesTls ? 'https' : 'http'
   const readsSni: boolean = section.lines.some(line => line.some(word => /req[._]ssl_sni/.test(word)))
   return usesTls || readsSni ? 'tls' : undefined
 }
 
-function findObstacle({ lines }: Section, options: Line): Access['obstacle'] {
+function findObstacle({ lines }: Section, options: Line): WebsiteAccess['obstacle'] {
   const has = (key: string, value: string): boolean => options[options.lastIndexOf(key) + 1] === value
   if (has('verify', 'required')) return 'client certificate'
   if (has('proto', 'h2')) return 'HTTP/2'

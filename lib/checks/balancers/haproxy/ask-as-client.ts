@@ -3,17 +3,17 @@
 import { isDeepStrictEqual } from 'node:util'
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 import { parseEndpoint } from '#core/endpoint.ts'
-import { admitUrl } from '#parsers/foreign/admit.ts'
+import { redactForeignUrl } from '#parsers/foreign/admit.ts'
 import type { Probes } from '#probe/probes.ts'
-import type { Contrast } from '../defect.ts'
-import type { CheckRequest, ConfiguredPool, ListedServer, WatchRequest } from '../proxy/proxy.ts'
+import type { HealthCheckContrast } from '../defect.ts'
+import type { CheckRequest, ConfiguredPool, ListedServer, ProxyObservationRequest } from '../proxy/proxy.ts'
 
 const maxPools: number = 3
 const maxSeconds: number = 2
 
 /** Sends test requests to one failed server of each pool. One is enough, because the others have the same health check. */
-export function askAsClient(
-  { pools, entrances = [], isEdited }: WatchRequest,
+export function testAsClient(
+  { pools, entrances = [], isEdited }: ProxyObservationRequest,
   probes: Probes,
   deadline: Deadline,
 ): Promise<ConfiguredPool[]> {
@@ -59,7 +59,7 @@ async function findContrast(
   website: string | undefined,
   probes: Probes,
   deadline: Deadline,
-): Promise<Contrast | undefined> {
+): Promise<HealthCheckContrast | undefined> {
   const { host, port } = parseEndpoint(address) ?? {}
   if (host === undefined || port === undefined) return undefined
   const tls = link.usesTls && { serverName: host, verify: false }
@@ -91,13 +91,16 @@ function isGood(status: number): boolean {
   return status >= 200 && status < 300
 }
 
-function describeBoth(check: CheckRequest, client: CheckRequest): Pick<Contrast, 'check' | 'client'> {
+function describeBoth(
+  check: CheckRequest,
+  client: CheckRequest,
+): Pick<HealthCheckContrast, 'check' | 'client'> {
   return { check: describeDifference(check, client), client: describeDifference(client, check) }
 }
 
 /** Describes a request by what differs from the other one: `GET /health without Host`. */
 function describeDifference({ method, path, version, host }: CheckRequest, other: CheckRequest): string {
-  const words: string[] = [method, admitUrl(path).slice(0, 60)]
+  const words: string[] = [method, redactForeignUrl(path).slice(0, 60)]
   if (version !== other.version) words.push(`HTTP/${version}`)
   if (host !== other.host) words.push(host === undefined ? 'without Host' : `with Host ${host.slice(0, 100)}`)
   return words.join(' ')

@@ -1,8 +1,8 @@
 import { joinWords, plural } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
-import type { Balancer, Switch, SwitchRequest } from '../balancer.ts'
+import type { Balancer, ServerAdminState, SwitchRequest } from '../balancer.ts'
 
-const switches: Readonly<Record<Switch, { state: string; purpose: string; edit: string }>> = {
+const switches: Readonly<Record<ServerAdminState, { state: string; purpose: string; edit: string }>> = {
   drain: { state: 'drain', purpose: 'drain', edit: 'add weight 0 to' },
   maintenance: { state: 'maint', purpose: 'switch off', edit: 'add disabled to' },
   ready: { state: 'ready', purpose: 'bring back', edit: 'restore' },

@@ -1,9 +1,9 @@
 /** The conditions of rules in haproxy.cfg (configuration.txt of HAProxy, chapter 7), as far as they choose a website. */
-import { type Entrance, readHostName } from '../proxy/proxy.ts'
+import { type ProxyListener, readHostName } from '../proxy/proxy.ts'
 import { type Line, listFollowing, type Section, select } from './sections.ts'
 
 /** What all connections of a bind line have in common. */
-export interface Bind extends Pick<Entrance, 'ports'> {
+export interface Bind extends Pick<ProxyListener, 'ports'> {
   readonly usesTls: boolean
 }
 

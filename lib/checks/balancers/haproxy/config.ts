@@ -7,9 +7,9 @@ import { patroniPort } from '../proxy/patroni.ts'
 import {
   type CheckRequest,
   type ConfiguredPool,
-  type Entrance,
   type ListedServer,
   type ProxyConfig,
+  type ProxyListener,
   parseListening,
 } from '../proxy/proxy.ts'
 import type { Pool } from '../tree.ts'
@@ -91,7 +91,7 @@ const ownAnswers = /^(?:error(?:files?|loc\d*)|http-error|http-request|tcp-reque
 const maxNoticeSeconds: number = 86_400
 
 /** What all servers of a pool have in common. */
-interface Shared {
+interface PoolDefaults {
   readonly needs: Pool['needs']
   readonly triesOthers: boolean
   readonly isHttp: boolean
@@ -112,7 +112,7 @@ function readPool(section: Section, detours: Detours): ConfiguredPool | [] {
   }
   const redispatch: Line | undefined = findOption('redispatch')
   const isVault: boolean = asksVault(lines)
-  const shared: Shared = {
+  const shared: PoolDefaults = {
     needs: isVault ? 'leader' : findNeed(lines),
     isVault,
     check: findOption('httpchk') && readHttpCheck(lines),
@@ -188,7 +188,7 @@ function findNeed(lines: readonly Line[]): Pool['needs'] {
   return paths.some(path => /^\/(?:a?sync|quorum|read-only)/.test(path)) ? 'follower' : 'any'
 }
 
-function readServer([name = '', address = '', ...own]: Line, usual: Line, pool: Shared): ListedServer {
+function readServer([name = '', address = '', ...own]: Line, usual: Line, pool: PoolDefaults): ListedServer {
   const words: Line = [...usual, ...own]
   const has = (word: string, opposite = `no-${word}`): true | undefined =>
     words.lastIndexOf(word) > words.lastIndexOf(opposite) || undefined
@@ -236,7 +236,7 @@ function toTarget(written: string): string {
   return formatEndpoint(isAny ? '127.0.0.1' : (parseAddress(host)?.text ?? host), Number(port))
 }
 
-function readEntrances(section: Section, follow: Follow, lists: Targets['lists']): Entrance[] {
+function readEntrances(section: Section, follow: Follow, lists: Targets['lists']): ProxyListener[] {
   const paths = new Map<string, Routing>()
   const doubtful: Routing = {
     websites: [],

@@ -3,15 +3,15 @@
  * hrsp_5xx of a backend also has its deliberate errors, and the clients that gave up. So only three columns count as failures:
  * hrsp_5xx of its servers, econ and eresp. A request that a retry has saved is in none of them.
  */
-import type { Counts } from '../traffic/counters.ts'
+import type { RequestCounts } from '../traffic/counters.ts'
 
 export type Row = (column: string) => string
 
 export interface PoolCounts {
   /** In TCP mode, HAProxy only knows whether a server has accepted the connection. */
   readonly isHttp: boolean
-  readonly whole: Counts
-  readonly servers: ReadonlyMap<string, Counts>
+  readonly whole: RequestCounts
+  readonly servers: ReadonlyMap<string, RequestCounts>
 }
 
 /** The columns that count responses. A 1xx is followed by another response, unless it begins a tunnel. */
@@ -31,7 +31,7 @@ export function countPool(backend: Row, servers: ReadonlyMap<string, Row>): Pool
   // These have got no server: they have waited in the queue, or the pool was empty.
   const unplaced: number = Math.max(0, add(backend, 'econ') - refused)
   const failures = { 'no connection': refused, [addServers('slim') > 0 ? 'queue' : 'proxy']: unplaced }
-  const whole: Counts = isHttp
+  const whole: RequestCounts = isHttp
     ? {
         requests: add(backend, 'hrsp_1xx', ...answers),
         failures: { ...failures, status: addServers('hrsp_5xx'), 'broken off': add(backend, 'eresp') },
@@ -46,7 +46,7 @@ export function countPool(backend: Row, servers: ReadonlyMap<string, Row>): Pool
  * Counts the requests and failures of a server in HTTP mode. eresp does not distinguish a timeout from a closed connection.
  * A response that breaks off in its body counts as two requests.
  */
-function countRequests(row: Row): Counts {
+function countRequests(row: Row): RequestCounts {
   return {
     requests: add(row, ...answers, 'econ', 'eresp'),
     failures: {
@@ -59,7 +59,7 @@ function countRequests(row: Row): Counts {
 }
 
 /** Counts the connections and failures of a server in TCP mode. stot counts each attempt, so the retries are subtracted. */
-function countConnections(row: Row): Counts {
+function countConnections(row: Row): RequestCounts {
   return {
     requests: Math.max(0, add(row, 'stot') - add(row, 'wretr')),
     failures: { 'no connection': add(row, 'econ') },
@@ -70,7 +70,7 @@ function countConnections(row: Row): Counts {
  * Estimates the mean response time of the requests between two samples.
  * After a repair, rtime itself needs thousands of requests to fall.
  */
-export function measureBucket(after: Counts, before: Counts): number | undefined {
+export function measureBucket(after: RequestCounts, before: RequestCounts): number | undefined {
   const [now, earlier] = [after.ms, before.ms ?? 0]
   // rtime is rounded, and the formula would multiply that error.
   if (now === undefined || Math.abs(now - earlier) <= 1) return now

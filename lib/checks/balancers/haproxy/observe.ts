@@ -2,7 +2,7 @@
 
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 import { fix, type Hint, inspect } from '#core/action.ts'
-import { isOfLoopback } from '#core/address.ts'
+import { isLoopbackAddress } from '#core/address.ts'
 import { parseEndpoint } from '#core/endpoint.ts'
 import { limits } from '#core/limits.ts'
 import { advisePermissions } from '#probe/files/grant-access.ts'
@@ -16,14 +16,14 @@ import { askPatroni } from '../proxy/patroni.ts'
 import { joinPortGroups, type PortGroup } from '../proxy/port-groups.ts'
 import type {
   ConfiguredPool,
+  ConnectionUsage,
   ListedServer,
   PortsRequest,
   PortsTraffic,
   ProxyConfig,
+  ProxyObservation,
+  ProxyObservationRequest,
   RunningProxy,
-  Usage,
-  Watched,
-  WatchRequest,
 } from '../proxy/proxy.ts'
 import { explainUnloaded } from '../proxy/reload.ts'
 import { failRoleless } from '../proxy/roles.ts'
@@ -31,7 +31,7 @@ import { reportSource, type SourceReport } from '../source.ts'
 import { joinTraffic } from '../traffic/join.ts'
 import { listPoolNames } from '../tree.ts'
 import { applyStates, firstCheckSeconds, type Reported } from './apply-states.ts'
-import { askAsClient } from './ask-as-client.ts'
+import { testAsClient } from './ask-as-client.ts'
 import { logFiles } from './log.ts'
 import { parseRequestLine } from './log-format.ts'
 import {
@@ -53,13 +53,17 @@ const offerStatistics: Hint = [
 ]
 
 export async function observeHaproxy(
-  request: WatchRequest,
+  request: ProxyObservationRequest,
   probes: Probes,
   deadline: Deadline,
-): Promise<Watched> {
+): Promise<ProxyObservation> {
   const complete = async (pools: readonly ConfiguredPool[]): Promise<ConfiguredPool[]> => {
     const connected = failRoleless(await connectToUnknown({ ...request, pools }, probes, deadline))
-    return askPatroni(await askAsClient({ ...request, pools: connected }, probes, deadline), probes, deadline)
+    return askPatroni(
+      await testAsClient({ ...request, pools: connected }, probes, deadline),
+      probes,
+      deadline,
+    )
   }
   const { state: first, refusal, problem } = await readStatistics(request.config, probes, deadline)
   request.noteSource?.(reportStatistics(problem))
@@ -80,7 +84,7 @@ export async function observeHaproxy(
     if (later.problem !== undefined) noteGap(queuesGap, later.problem, probes)
     return later.state
   }
-  const watch = async (): Promise<Watched> => {
+  const watch = async (): Promise<ProxyObservation> => {
     const second = isBusy(first) ? await confirmQueues() : undefined
     const pools = await complete(applyStatistics(request, first, second, probes, deadline))
     return { pools, ...(second && compareLimits(first, second)) }
@@ -124,7 +128,7 @@ export async function readPortsTraffic(
 
 /** Applies the statistics to the configured pools. `second` is a later sample, which is only taken of a busy HAProxy. */
 function applyStatistics(
-  request: WatchRequest,
+  request: ProxyObservationRequest,
   first: HaproxyState,
   second: HaproxyState | undefined,
   probes: Probes,
@@ -180,7 +184,7 @@ async function readStatistics(
 }> {
   const places = [
     ...statistics.filter(({ address }) => address.startsWith('/')),
-    ...statistics.filter(({ address }) => isOfLoopback(parseEndpoint(address)?.host ?? '')),
+    ...statistics.filter(({ address }) => isLoopbackAddress(parseEndpoint(address)?.host ?? '')),
   ]
   let refusal: Failure | undefined
   let problem: Failure = failure('missing', 'its configuration has no stats socket', offerStatistics)
@@ -213,12 +217,12 @@ function isBusy(state: HaproxyState): boolean {
 export function compareLimits(
   first: HaproxyState,
   second: HaproxyState,
-): Pick<Watched, 'full' | 'nearlyFull'> {
+): Pick<ProxyObservation, 'full' | 'nearlyFull'> {
   const earlier = new Map(listTight(first).map(each => [`${each.scope} ${each.name}`, each]))
   const full = new Map<string, number>()
-  const nearlyFull: Usage[] = []
+  const nearlyFull: ConnectionUsage[] = []
   for (const each of listTight(second)) {
-    const before: Usage | undefined = earlier.get(`${each.scope} ${each.name}`)
+    const before: ConnectionUsage | undefined = earlier.get(`${each.scope} ${each.name}`)
     if (before === undefined) continue
     const isFull: boolean = [before, each].every(({ used, limit }) => used >= limit)
     // A pool is only full if it has a queue.
@@ -228,8 +232,8 @@ export function compareLimits(
   return { full, nearlyFull }
 }
 
-function listTight({ usage, pools }: HaproxyState): Usage[] {
-  const ofPools = [...pools].flatMap(([name, { servers }]): Usage | [] => {
+function listTight({ usage, pools }: HaproxyState): ConnectionUsage[] {
+  const ofPools = [...pools].flatMap(([name, { servers }]): ConnectionUsage | [] => {
     const able = [...servers.values()].filter(({ status }) => ['up', 'changing', 'no check'].includes(status))
     const chosen = able.some(({ isBackup }) => !isBackup) ? able.filter(({ isBackup }) => !isBackup) : able
     if (chosen.length === 0 || chosen.some(({ limit = 0 }) => limit < smallestLimit)) return []
@@ -246,7 +250,7 @@ function listTight({ usage, pools }: HaproxyState): Usage[] {
  * So only a log that reaches back to its start shows that a server without a line is in use.
  */
 async function readLoggedStates(
-  { proxy, config, pools }: WatchRequest,
+  { proxy, config, pools }: ProxyObservationRequest,
   refusal: Failure | undefined,
   probes: Probes,
   deadline: Deadline,

@@ -1,8 +1,8 @@
 /** Reads what HAProxy reports about its servers: in its statistics (management.txt, chapter 9), or in its log. */
 import { shorten } from '@lvs/plugin/text'
-import { admit, withheld } from '#parsers/foreign/admit.ts'
+import { redactText, withheld } from '#parsers/foreign/admit.ts'
 import type { Defect } from '../defect.ts'
-import type { Usage } from '../proxy/proxy.ts'
+import type { ConnectionUsage } from '../proxy/proxy.ts'
 import type { Server } from '../tree.ts'
 import { countPool, type PoolCounts, type Row } from './counts.ts'
 
@@ -28,7 +28,7 @@ interface PoolState {
 export interface HaproxyState {
   readonly pools: ReadonlyMap<string, PoolState>
   /** The use of the connection limits of the process, and of each frontend. */
-  readonly usage: readonly Usage[]
+  readonly usage: readonly ConnectionUsage[]
   /** The process id. The stats page does not show it. */
   readonly pid: number | undefined
 }
@@ -44,7 +44,7 @@ export function parseStatistics(text: string): HaproxyState | undefined {
   // A complete answer ends with a line break.
   if (start < 0 || !columns.has('status') || rows.pop() !== '') return undefined
   const pools = new Map<string, PoolState>()
-  const usage: Usage[] = []
+  const usage: ConnectionUsage[] = []
   const drained: ReadonlySet<string> = findDrained(text.slice(0, start))
   const serverRows = new Map<string, Map<string, Row>>()
   const open = Number(/^CurrConns: (\d+)/m.exec(text)?.[1])
@@ -131,7 +131,7 @@ function readServer(read: Row, isDrained: boolean): ServerState {
 function explainCheck(result: string, written: string, info: string): Defect {
   // It may quote the answer of the server, or what the health check sends.
   const words: string = info.replace(/ at (?:initial connection )?step .*/, '')
-  const detail: string | undefined = (admit(words) !== withheld && admit(words)) || undefined
+  const detail: string | undefined = (redactText(words) !== withheld && redactText(words)) || undefined
   const code = Number(written)
   if (result === 'Layer4 connection problem') {
     // Later versions write `ECONNREFUSED returned by OS (Connection refused)`.

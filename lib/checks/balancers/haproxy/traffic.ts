@@ -8,22 +8,21 @@ import type { Probes } from '#probe/probes.ts'
 import {
   type ConfiguredPool,
   measureConfig,
-  nameMemory,
-  type Watched,
-  type WatchRequest,
+  nameProxyStateFile,
+  type ProxyObservation,
+  type ProxyObservationRequest,
 } from '../proxy/proxy.ts'
 import { reportSource } from '../source.ts'
-import { type Counts, countFailed, followCounters, type Reading } from '../traffic/counters.ts'
+import { type CounterReading, countFailed, followCounters, type RequestCounts } from '../traffic/counters.ts'
 import { findHarm } from '../traffic/harm.ts'
 import type { LoggedRequest } from '../traffic/logged-request.ts'
 import { attachTraffic, keyOfAll, keyOfServer } from '../traffic/memory.ts'
 import { hasHarm, mayAlarm } from '../traffic/past.ts'
 import { followRequests } from '../traffic/requests.ts'
 import {
-  courseSeconds,
+  bucketRangeSeconds,
   maxRunIntervalSeconds,
   minFailures,
-  ownRequests,
   presentSeconds,
   shareOf,
   slowMs,
@@ -31,6 +30,7 @@ import {
   sumPresent,
   type TimeBucket,
   type Traffic,
+  testRequestsPerRun,
 } from '../traffic/traffic.ts'
 import { type EarlierVisits, loadVisits } from '../traffic/visitors/visits.ts'
 import { measureBucket } from './counts.ts'
@@ -47,7 +47,7 @@ const silentLog: Failure = failure('missing', 'it has none of the requests that 
 export function addTraffic(
   pools: readonly ConfiguredPool[],
   all: Traffics,
-): Pick<Watched, 'pools' | 'traffic'> {
+): Pick<ProxyObservation, 'pools' | 'traffic'> {
   const find = (key: string): Traffic[] | undefined => {
     const traffic: Traffic | undefined = all.get(key)
     return traffic?.stretches.length ? [traffic] : undefined
@@ -60,18 +60,19 @@ export function addTraffic(
  * `first` is the sample of the statistics that was just read.
  */
 export async function followStatistics(
-  request: WatchRequest,
+  request: ProxyObservationRequest,
   first: HaproxyState,
   readAgain: () => Promise<HaproxyState | undefined>,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Traffics> {
   const follow = async (isHttp: boolean): Promise<[string, Traffic][]> => {
-    const take = (state: HaproxyState): Reading => takeReading(request, state, isHttp, deadline.today())
-    const reading: Reading = take(first)
+    const take = (state: HaproxyState): CounterReading =>
+      takeReading(request, state, isHttp, deadline.today())
+    const reading: CounterReading = take(first)
     if (reading.counts.size === 0) return []
     const source = {
-      name: nameMemory(request, isHttp ? 'requests' : 'connections'),
+      name: nameProxyStateFile(request, isHttp ? 'requests' : 'connections'),
       source: isHttp ? 'counters' : 'connections',
       first: reading,
       readAgain: () => readAgain().then(state => state && take(state)),
@@ -93,7 +94,7 @@ export async function followStatistics(
   const log: Log = await readRequests(request, bytes, probes, deadline)
   const isSilent: boolean = log.byPool
     .values()
-    .every(([newest]) => deadline.today() - Number(newest?.time) > courseSeconds * 1000)
+    .every(([newest]) => deadline.today() - Number(newest?.time) > bucketRangeSeconds * 1000)
   if (isSilent && !request.config.requestLog?.isFiltered && counted.values().some(isBusy))
     request.noteSource?.({ ...reportSource(logName, silentLog), needsRequests: true })
   const logged: Traffics = await followLog(
@@ -123,7 +124,7 @@ export async function followStatistics(
 }
 
 /** Returns the traffic of the whole log, but only if its history has failures that belong to no pool. */
-function listUnplaced({ pools, config }: WatchRequest, logged: Traffics): [string, Traffic][] {
+function listUnplaced({ pools, config }: ProxyObservationRequest, logged: Traffics): [string, Traffic][] {
   const count = (key: string): number => sumBuckets(logged.get(key)?.past ?? []).failed
   const unplaced: number = pools.reduce((left, { name }) => left - count(name), count(keyOfAll))
   const whole: Traffic | undefined = logged.get(keyOfAll)
@@ -135,7 +136,7 @@ function listUnplaced({ pools, config }: WatchRequest, logged: Traffics): [strin
  * A filtered log is not used, because nothing shows what the filter has removed.
  */
 export async function followLogAlone(
-  request: WatchRequest,
+  request: ProxyObservationRequest,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Traffics> {
@@ -155,8 +156,13 @@ export async function followLogAlone(
   return new Map([...shown, ...listUnplaced(request, logged)])
 }
 
-function takeReading(request: WatchRequest, state: HaproxyState, isHttp: boolean, now: number): Reading {
-  const counts = new Map<string, Counts>()
+function takeReading(
+  request: ProxyObservationRequest,
+  state: HaproxyState,
+  isHttp: boolean,
+  now: number,
+): CounterReading {
+  const counts = new Map<string, RequestCounts>()
   for (const { name } of request.pools) {
     const own = state.pools.get(name)?.counts
     if (own?.isHttp !== isHttp) continue
@@ -191,7 +197,7 @@ function looksHarmed(traffic: Traffic | undefined): boolean {
  * True if the total counters have failures that the measured period lacks.
  * A first run only sees a few seconds, and the log shows whether the earlier failures are recent.
  */
-function hasUnseenFailures(whole: Counts | undefined, traffic: Traffic | undefined): boolean {
+function hasUnseenFailures(whole: RequestCounts | undefined, traffic: Traffic | undefined): boolean {
   const { seconds, failed } = sumBuckets(traffic?.stretches ?? [])
   const all: number = whole === undefined ? 0 : countFailed(whole)
   return seconds < presentSeconds / 2 && all >= minFailures && all > failed
@@ -205,7 +211,10 @@ function showsClients(traffic: Traffic | undefined): boolean {
   if (traffic === undefined) return false
   const { requests, failed } = sumPresent(traffic)
   return (
-    requests > ownRequests || failed > 0 || traffic.lone !== undefined || traffic.past?.some(hasHarm) === true
+    requests > testRequestsPerRun ||
+    failed > 0 ||
+    traffic.lone !== undefined ||
+    traffic.past?.some(hasHarm) === true
   )
 }
 
@@ -239,13 +248,16 @@ interface Log {
 }
 
 async function readRequests(
-  { proxy, services, config, pools, noteSource }: WatchRequest,
+  { proxy, services, config, pools, noteSource }: ProxyObservationRequest,
   bytes: number,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Log> {
   // The past of a filtered log must not outlast its filter.
-  const name: string = nameMemory({ proxy, services }, config.requestLog?.isFiltered ? 'filtered-log' : 'log')
+  const name: string = nameProxyStateFile(
+    { proxy, services },
+    config.requestLog?.isFiltered ? 'filtered-log' : 'log',
+  )
   const earlier: EarlierVisits = await loadVisits({ name }, probes, deadline)
   const patterns = compileFormats(config.requestLog?.formats ?? [])
   const messages =
@@ -283,7 +295,7 @@ async function readRequests(
 }
 
 async function followLog(
-  request: WatchRequest,
+  request: ProxyObservationRequest,
   pools: readonly Keys[],
   { name, earlier, byPool, since }: Log,
   probes: Probes,
@@ -305,7 +317,13 @@ async function followLog(
  * True if the log has all requests that the counters show for a pool.
  * A filter, a second log host or the rate limit of journald may have removed lines.
  */
-function agrees({ stretches }: Traffic, pool: string, log: Log, request: WatchRequest, now: number): boolean {
+function agrees(
+  { stretches }: Traffic,
+  pool: string,
+  log: Log,
+  request: ProxyObservationRequest,
+  now: number,
+): boolean {
   const reach: number = (now - log.since) / 1000
   const present: TimeBucket[] = stretches.filter(
     ({ age }, at) => at === 0 || age < Math.min(presentSeconds, reach),
@@ -319,7 +337,7 @@ function agreesWith(
   counted: TimeBucket,
   pool: string,
   { byPool, since }: Log,
-  { config }: WatchRequest,
+  { config }: ProxyObservationRequest,
   now: number,
 ): boolean {
   const reach: number = (now - since) / 1000

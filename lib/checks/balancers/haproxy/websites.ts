@@ -3,7 +3,7 @@
 import { formatCount } from '@lvs/plugin/text'
 import { groupAlike } from '#core/group-alike.ts'
 import { limits } from '#core/limits.ts'
-import { choosePages, type Entrance, isForAcme, type ListedWebsite, readPath } from '../proxy/proxy.ts'
+import { choosePages, isForAcme, type ListedWebsite, type ProxyListener, readPath } from '../proxy/proxy.ts'
 import { maxDetours, type Page, type Route } from '../tree.ts'
 import { listCertificateFiles } from './access.ts'
 import {
@@ -20,7 +20,7 @@ import {
 } from './conditions.ts'
 import { inherit, type Line, readSections, type Section, select } from './sections.ts'
 
-export type Routing = Pick<Entrance, 'websites' | 'namePatterns' | 'forAcme' | 'gaps'>
+export type Routing = Pick<ProxyListener, 'websites' | 'namePatterns' | 'forAcme' | 'gaps'>
 
 export interface Targets {
   /** The names of all backends, and of those that are pools. */

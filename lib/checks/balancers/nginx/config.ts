@@ -1,10 +1,10 @@
 /** Reads from nginx.conf which ports lead to which websites and pools. */
 
 import { groupAlike } from '#core/group-alike.ts'
-import { type ConfiguredPool, type Entrance, parseListening } from '../proxy/proxy.ts'
-import type { Access } from '../tree.ts'
+import { type ConfiguredPool, type ProxyListener, parseListening } from '../proxy/proxy.ts'
+import type { WebsiteAccess } from '../tree.ts'
 import { type Directive, flatten, select } from './directives.ts'
-import { findServerName, type NginxConfig, preparePlaces, type Site } from './logs/sites.ts'
+import { findServerName, type NginxConfig, type NginxSite, preparePlaces } from './logs/sites.ts'
 import { readMaps } from './maps.ts'
 import { listNeeds } from './needs.ts'
 import { listPasses, type Module, type Routing, readServerBlock } from './server-block.ts'
@@ -45,8 +45,8 @@ export function parseNginxFile(text: string, file?: string): Directive[] | undef
  */
 export function readNginxConfig(top: readonly Directive[], prefix?: string): NginxConfig {
   const pools = new Map<string, ConfiguredPool>()
-  const entrances: Entrance[] = []
-  let sites: Site[] = []
+  const entrances: ProxyListener[] = []
+  let sites: NginxSite[] = []
   const modules: Directive[] = [...select(top, 'http'), ...select(top, 'stream')]
   for (const module of modules) {
     const { block = [] } = module
@@ -99,7 +99,7 @@ function listErrorLogs(top: readonly Directive[], modules: readonly Directive[])
   return [...all].filter(path => /^\/(?!dev\/)/.test(path))
 }
 
-type Listening = Entrance & Routing & { readonly server: Directive; readonly options: readonly string[] }
+type Listening = ProxyListener & Routing & { readonly server: Directive; readonly options: readonly string[] }
 
 function listEntrances(server: Directive, module: Directive, path: Routing): Listening[] {
   const { block = [] } = server
@@ -126,7 +126,7 @@ function findDefault(same: readonly Listening[]): Directive | undefined {
   return (named ?? same[0])?.server
 }
 
-function listSites(all: readonly Listening[], listPlaces: ReturnType<typeof preparePlaces>): Site[] {
+function listSites(all: readonly Listening[], listPlaces: ReturnType<typeof preparePlaces>): NginxSite[] {
   const defaults = new Set(groupByPort(all).map(findDefault))
   return [...Map.groupBy(all, ({ server }) => server)].flatMap(([server, listens]) => {
     const { block = [] } = server
@@ -141,7 +141,7 @@ function listSites(all: readonly Listening[], listPlaces: ReturnType<typeof prep
   })
 }
 
-function joinByPort(all: readonly Listening[], module: Directive): Entrance[] {
+function joinByPort(all: readonly Listening[], module: Directive): ProxyListener[] {
   const settings: Directive = {
     ...module,
     block: module.block?.filter(({ words }) => words[0]?.startsWith('ssl')),
@@ -178,11 +178,11 @@ function findAccess(
   { block: server = [] }: Directive,
   { block: outer = [], words: [module] }: Directive,
   options: ReadonlySet<string>,
-): Omit<Access, 'service' | 'pages'> | undefined {
+): Omit<WebsiteAccess, 'service' | 'pages'> | undefined {
   const isOn = (key: string): boolean => (select(server, key)[0] ?? select(outer, key)[0])?.words[1] === 'on'
   const usesTls: boolean = options.has('ssl') || isOn('ssl')
   if (module !== 'http' && !usesTls && !isOn('ssl_preread')) return undefined
-  const findObstacle = (): Access['obstacle'] => {
+  const findObstacle = (): WebsiteAccess['obstacle'] => {
     if (usesTls && isOn('ssl_verify_client')) return 'client certificate'
     if ((usesTls && isOn('ssl_reject_handshake')) || dropsRequests(server)) return 'no answer'
     return !usesTls && options.has('http2') ? 'HTTP/2' : undefined

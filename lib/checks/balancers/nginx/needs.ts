@@ -1,6 +1,6 @@
 /** What nginx needs from its host, and what it logs if that runs out. */
 import { posix } from 'node:path'
-import type { Complaint, ProxyNeeds } from '../proxy/proxy.ts'
+import type { ProxyResources, ResourceError } from '../proxy/proxy.ts'
 import { type Directive, flatten, select } from './directives.ts'
 
 /** The default temporary directories of Debian, of Red Hat, and of the packages from nginx.org. */
@@ -11,7 +11,7 @@ const usualFolders = {
 const usualConnections: number = 512
 const maxFolders: number = 20
 
-export function listNeeds(top: readonly Directive[]): ProxyNeeds {
+export function listNeeds(top: readonly Directive[]): ProxyResources {
   const all: Directive[] = flatten(top)
   const listPaths = (key: RegExp): string[] =>
     all.flatMap(({ words: [name = '', path = ''] }) =>
@@ -36,17 +36,17 @@ export function listNeeds(top: readonly Directive[]): ProxyNeeds {
  * Each pattern is anchored at the start, because a client chooses the later words.
  * A failed `write() to` a log affects no client.
  */
-const signs: Readonly<Record<Complaint['lacks'], RegExp>> = {
+const signs: Readonly<Record<ResourceError['lacks'], RegExp>> = {
   disk: /^(?:open|mkdir|rename|p?writev?)\(\) "[^"]*"(?: to "[^"]*")? (?:failed \(28: |has written only )/,
   files: /^(?:(?:accept4?|socket)\(\)|open\(\) "[^"]*") failed \(24: /,
   connections: /^\d+ worker_connections are not enough(?!, reusing)/,
   ports: /^(?:connect\(\) to \S+|bind\(\S+\)) failed \(9[89]: /,
 }
 
-export function parseComplaints(text: string): Complaint[] {
+export function parseComplaints(text: string): ResourceError[] {
   const lines = text.matchAll(/^([\d/]{10}) ([\d:]{8}) \[(?:crit|alert)\] \d+#\d+: (?:\*\d+ )?(.{1,500})/gm)
-  return [...lines].flatMap(([, day = '', clock, message = '']): Complaint | [] => {
-    const lacks = (Object.keys(signs) as Complaint['lacks'][]).find(each => signs[each].test(message))
+  return [...lines].flatMap(([, day = '', clock, message = '']): ResourceError | [] => {
+    const lacks = (Object.keys(signs) as ResourceError['lacks'][]).find(each => signs[each].test(message))
     const time: number = Date.parse(`${day.replaceAll('/', '-')}T${clock}`)
     return lacks === undefined || Number.isNaN(time) ? [] : { lacks, time }
   })

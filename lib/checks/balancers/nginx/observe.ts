@@ -17,9 +17,9 @@ import { listDeclared } from '../proxy/declared.ts'
 import {
   type ConfiguredPool,
   type ListedServer,
+  type ProxyObservation,
+  type ProxyObservationRequest,
   recentMs,
-  type Watched,
-  type WatchRequest,
 } from '../proxy/proxy.ts'
 import { isPaused, isUsable, splitAddress } from '../tree.ts'
 import { addTraffic } from './logs/traffic.ts'
@@ -38,10 +38,10 @@ const ofConfiguration: RegExp =
 const ofApplication: RegExp = /^[^"]*FastCGI sent in stderr: /
 
 export async function observeNginx(
-  request: WatchRequest,
+  request: ProxyObservationRequest,
   probes: Probes,
   deadline: Deadline,
-): Promise<Watched> {
+): Promise<ProxyObservation> {
   const all: NginxError[] = await readErrors(request.config.errorLogs ?? [], probes)
   const now: number = deadline.today()
   const recent: NginxError[] = all.filter(({ time }) => time > now - recentMs)
@@ -73,7 +73,7 @@ export async function observeNginx(
 
 function findMainError(
   recent: readonly NginxError[],
-  { pools, config }: WatchRequest,
+  { pools, config }: ProxyObservationRequest,
   inLog: (server: ListedServer) => string,
   now: number,
 ): LoggedError | undefined {

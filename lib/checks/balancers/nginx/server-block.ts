@@ -6,10 +6,10 @@ import { removeLogin } from '#core/url-login.ts'
 import {
   type ConfiguredPool,
   choosePages,
-  type Entrance,
   isForAcme,
   type ListedServer,
   type ListedWebsite,
+  type ProxyListener,
   readHostName,
   readPath,
 } from '../proxy/proxy.ts'
@@ -45,7 +45,7 @@ export function listPasses(
   })
 }
 
-export type Routing = Pick<Entrance, 'websites' | 'namePatterns' | 'forAcme' | 'foreign' | 'gaps'> & {
+export type Routing = Pick<ProxyListener, 'websites' | 'namePatterns' | 'forAcme' | 'foreign' | 'gaps'> & {
   /** For each website: the pools of each location. */
   readonly byLocation: readonly ReadonlyMap<string, readonly string[]>[]
 }
@@ -99,7 +99,7 @@ export function readServerBlock(
   const keys: string[] = names.every(name => name.includes('*')) ? takeMappedNames(passes, module) : []
   const patterns: string[] = [...written, ...keys].filter(word => word.startsWith('~'))
   const groups: Group[] = groupByTargets(names, readNames(keys), passes, module.maps)
-  const found: Found[] = groups.map(group => readWebsite(group, connecting, pools))
+  const found: WebsiteWithPools[] = groups.map(group => readWebsite(group, connecting, pools))
   return {
     websites: found.map(({ website }) => website),
     byLocation: found.map(({ byLocation }) => byLocation),
@@ -163,7 +163,7 @@ function groupByTargets(
   }))
 }
 
-interface Found {
+interface WebsiteWithPools {
   readonly website: ListedWebsite
   readonly byLocation: ReadonlyMap<string, readonly string[]>
   readonly forAcme: readonly string[]
@@ -176,7 +176,7 @@ function readWebsite(
   { names, passes }: Group,
   connecting: Connecting,
   pools: Map<string, ConfiguredPool>,
-): Found {
+): WebsiteWithPools {
   const targets = new Map<string | undefined, ConfiguredPool | undefined>()
   const findPool = (target: string) =>
     targets.getOrInsertComputed(target, () => readTarget(target, connecting))

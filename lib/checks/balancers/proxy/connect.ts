@@ -8,7 +8,7 @@ import { type Failure, failure } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { Defect } from '../defect.ts'
 import { isPaused } from '../tree.ts'
-import type { ConfiguredPool, ListedServer, WatchRequest } from './proxy.ts'
+import type { ConfiguredPool, ListedServer, ProxyObservationRequest } from './proxy.ts'
 import { explainUnloaded } from './reload.ts'
 
 /** The time limit for a connection. The kernel repeats a lost packet after one second. */
@@ -16,15 +16,15 @@ const connectSeconds: number = 2.5
 /** The time limit for an HTTP server to react. A busy program may need a while to accept a connection. */
 const reactSeconds: number = 5
 
-type Tried = Defect | 'answers' | undefined
+type ConnectResult = Defect | 'answers' | undefined
 
 /** Connects once to each server that may be dead, and ends that as a client does. */
 export async function connectToUnknown(
-  { proxy, pools, isEdited }: WatchRequest,
+  { proxy, pools, isEdited }: ProxyObservationRequest,
   probes: Probes,
   deadline: Deadline,
 ): Promise<ConfiguredPool[]> {
-  const asked = new Map<string, Promise<Tried>>()
+  const asked = new Map<string, Promise<ConnectResult>>()
   const findObstacle = ({ address, link }: ListedServer): Failure | undefined => {
     if (link.isUntestable) return failure('missing', 'the check cannot connect to them in the same way')
     if (isEdited) return explainUnloaded(proxy)
@@ -52,7 +52,7 @@ export async function connectToUnknown(
   return shareRefusals(completed, refused)
 }
 
-function isRefusal(tried: Tried): boolean {
+function isRefusal(tried: ConnectResult): boolean {
   return tried !== 'answers' && tried?.kind === 'refused'
 }
 
@@ -75,7 +75,7 @@ function shareRefusals(pools: readonly ConfiguredPool[], refused: ReadonlySet<st
   return pools.map(pool => ({ ...pool, servers: pool.servers.map(correct) }))
 }
 
-function addResult(server: ListedServer, tried: Tried): ListedServer {
+function addResult(server: ListedServer, tried: ConnectResult): ListedServer {
   if (tried === undefined) return server
   if (tried === 'answers') return { ...server, alive: 'yes' }
   const dead: ListedServer = { ...server, alive: 'no', defect: tried, seconds: undefined }
@@ -89,7 +89,7 @@ async function tryServer(
   { address, ofName, link }: ListedServer,
   probes: Probes,
   deadline: Deadline,
-): Promise<Tried> {
+): Promise<ConnectResult> {
   const { usesTls, proxyProtocol, isRedis, isHttp } = link
   const soon: Deadline = withinSeconds(isHttp ? reactSeconds : connectSeconds, deadline)
   if (address.startsWith('/')) {

@@ -1,6 +1,6 @@
 import { explainLookalike, formatCount, formatSize, listPastedLines } from '@lvs/plugin/text'
 import { limits } from '#core/limits.ts'
-import { type Distrust, findDistrust, limitSight } from '#probe/distrust.ts'
+import { checkPathTrust, restrictProbes, type UntrustedSourceFailure } from '#probe/distrust.ts'
 import { matches } from '#probe/files/glob.ts'
 import { readTextFile } from '#probe/host/text-file.ts'
 import { type Failure, failure, success } from '#probe/outcome.ts'
@@ -21,7 +21,7 @@ export class ProxyFiles {
   /** The lines with a lookalike: `FILE:LINE contains …`. They may explain why the files are invalid. */
   readonly pasted: string[] = []
   /** See RunningProxy. It applies to all files after the first one that another user may change. */
-  distrust: Distrust | undefined
+  distrust: UntrustedSourceFailure | undefined
   runsCode: boolean = false
   readonly #own: Probes
   readonly #texts = new Map<string, string>()
@@ -33,7 +33,7 @@ export class ProxyFiles {
   }
 
   get #probes(): Probes {
-    return limitSight(this.#own, this.distrust)
+    return restrictProbes(this.#own, this.distrust)
   }
 
   /** Reads a file. It counts once for the limit of files, but each time for that of bytes. */
@@ -47,7 +47,7 @@ export class ProxyFiles {
       this.#texts.set(path, text.value)
       for (const { line, character } of listPastedLines(text.value))
         this.pasted.push(`${path}:${line} ${explainLookalike(character)}`)
-      this.distrust ??= await findDistrust(path, this.#own)
+      this.distrust ??= await checkPathTrust(path, this.#own)
     }
     this.runsCode ||= text.ok && code.test(text.value)
     if (text.ok) this.#spend(Math.max(leastBytes, text.value.length))
@@ -69,7 +69,7 @@ export class ProxyFiles {
       if (names.kind === 'denied') this.problem ??= names
       return undefined
     }
-    this.distrust ??= await findDistrust(folder || '/', this.#own)
+    this.distrust ??= await checkPathTrust(folder || '/', this.#own)
     this.#addPath(folder || '/')
     // A pattern in a snippet may list a folder again and again.
     this.#spend(leastBytes * (1 + names.value.length))

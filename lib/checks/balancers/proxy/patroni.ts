@@ -7,7 +7,12 @@ import { type Deadline, withinSeconds } from '@lvs/plugin'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { limits } from '#core/limits.ts'
 import type { Replication } from '#core/replication.ts'
-import { findReplication, type Member, type NamedMember, readMember } from '#parsers/exchange/patroni.ts'
+import {
+  findReplication,
+  type NamedMember,
+  type PatroniMember,
+  readMember,
+} from '#parsers/exchange/patroni.ts'
 import type { Probes } from '#probe/probes.ts'
 import { splitAddress } from '../tree.ts'
 import type { ConfiguredPool, ListedServer } from './proxy.ts'
@@ -30,7 +35,7 @@ export async function askPatroni(
     new Set(all.filter(test).flatMap(({ address }) => splitAddress(address).host ?? []))
   const doubtful: Set<string> = listHosts(isWaiting).difference(listHosts(({ inUse }) => inUse === 'yes'))
   const stopped = new Set<string | undefined>()
-  const members = new Map<string | undefined, Member | undefined>()
+  const members = new Map<string | undefined, PatroniMember | undefined>()
   await Promise.all(
     [...doubtful.union(listHosts(({ alive }) => alive === 'yes'))]
       .slice(0, limits.askedBackEnds)
@@ -63,13 +68,13 @@ export async function askPatroni(
 /** Returns the replication state of each server of a pool for writers, which has the members of one cluster. */
 function listReplications(
   { needs, servers }: ConfiguredPool,
-  members: ReadonlyMap<string | undefined, Member | undefined>,
+  members: ReadonlyMap<string | undefined, PatroniMember | undefined>,
   now: number,
 ): ReadonlyMap<ListedServer, Replication | undefined> {
   const named = new Map<ListedServer, NamedMember>()
   for (const server of needs === 'leader' ? servers : []) {
     const { host = '' } = splitAddress(server.address)
-    const member: Member | undefined = server.link.isPatroni && members.get(host)
+    const member: PatroniMember | undefined = server.link.isPatroni && members.get(host)
     if (member !== undefined) named.set(server, { ...member, names: [server.name, host] })
   }
   const all: NamedMember[] = [...named.values()]
@@ -88,7 +93,7 @@ async function askMember(
   host: string,
   probes: Probes,
   deadline: Deadline,
-): Promise<{ readonly status?: number; readonly member?: Member | undefined }> {
+): Promise<{ readonly status?: number; readonly member?: PatroniMember | undefined }> {
   const target = { host, port: patroniPort, isHttp: true } as const
   const headers = [['Host', formatEndpoint(host, patroniPort)]] as const
   const reply = await probes.http(

@@ -7,7 +7,7 @@ import type { Deadline } from '@lvs/plugin'
 import { clean, formatCount, shorten } from '@lvs/plugin/text'
 import { parseEndpoint } from '#core/endpoint.ts'
 import { limits } from '#core/limits.ts'
-import { limitSight } from '#probe/distrust.ts'
+import { restrictProbes } from '#probe/distrust.ts'
 import { noteGap } from '#probe/gaps.ts'
 import { listListeners } from '#probe/host/listeners.ts'
 import { findFrequentError, readUnitLog, selectErrors } from '#probe/host/unit-log.ts'
@@ -15,26 +15,26 @@ import { type Failure, failure } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { type ProgramFacts, publishPool, withoutTree } from '../program.ts'
 import { limitSources, reportSource, type SourceReport } from '../source.ts'
-import { type Access, listPoolNames, markBackups, type Pool, type Website } from '../tree.ts'
+import { listPoolNames, markBackups, type Pool, type Website, type WebsiteAccess } from '../tree.ts'
 import { examineCertificates } from './certificates.ts'
 import { findEdit, hasEditedList, testChange } from './change.ts'
 import {
   type ConfiguredPool,
-  type Entrance,
-  findEntrances,
+  findProxyListeners,
   type ListedServer,
   type LocatedConfig,
   type ProxyConfig,
+  type ProxyListener,
+  type ProxyObservationRequest,
   recentMs,
-  type WatchRequest,
 } from './proxy.ts'
 import { formatReload } from './reload.ts'
-import { findRivals } from './rivals.ts'
+import { findDuplicateProxies } from './rivals.ts'
 import { joinRoles } from './roles.ts'
 import type { FoundProxy } from './running.ts'
 
 /** A TCP service that this director serves itself. */
-export interface OwnPort {
+export interface LocallyServedPort {
   /** The name of the service, as formatService() writes it. */
   readonly key: string
   readonly vip: string
@@ -49,7 +49,7 @@ const maxPerWebsite: number = 20
 
 /** Returns the pids of all proxy processes, or undefined unless each port belongs to a proxy. */
 export function listProxyProcesses(
-  ports: readonly OwnPort[],
+  ports: readonly LocallyServedPort[],
   proxies: readonly FoundProxy[],
 ): number[] | undefined {
   if (ports.length === 0 || ports.some(port => findOwner(port, proxies) === undefined)) return undefined
@@ -57,7 +57,7 @@ export function listProxyProcesses(
 }
 
 export async function gatherPrograms(
-  ports: readonly OwnPort[],
+  ports: readonly LocallyServedPort[],
   proxies: readonly FoundProxy[],
   probes: Probes,
   deadline: Deadline,
@@ -65,17 +65,17 @@ export async function gatherPrograms(
   const owned = Map.groupBy(ports, port => findOwner(port, proxies))
   const found = [...owned].map(async ([proxy, own]) => {
     if (proxy?.config.ok)
-      return gatherProxy(proxy, proxy.config.value, own, limitSight(probes, proxy.distrust), deadline)
+      return gatherProxy(proxy, proxy.config.value, own, restrictProbes(probes, proxy.distrust), deadline)
     const others: ProgramFacts[] = await gatherOthers(own, probes, deadline)
-    return [...others, ...proxies.flatMap(each => describeUnread(each, own, others, probes))]
+    return [...others, ...proxies.flatMap(each => describeUnreadableProxy(each, own, others, probes))]
   })
   return (await Promise.all(found)).flat()
 }
 
 /** Describes a proxy whose files cannot be read. It may serve each port that no other program is known to have. */
-function describeUnread(
+function describeUnreadableProxy(
   { name, unit, config, distrust }: FoundProxy,
-  ports: readonly OwnPort[],
+  ports: readonly LocallyServedPort[],
   others: readonly ProgramFacts[],
   probes: Probes,
 ): ProgramFacts | [] {
@@ -92,13 +92,13 @@ function describeUnread(
   }
 }
 
-function listEntrances({ vip, port }: OwnPort, config: ProxyConfig): Entrance[] {
-  return findEntrances({ address: vip, port }, config)
+function listListenersOfPort({ vip, port }: LocallyServedPort, config: ProxyConfig): ProxyListener[] {
+  return findProxyListeners({ address: vip, port }, config)
 }
 
-function findOwner(port: OwnPort, proxies: readonly FoundProxy[]): FoundProxy | undefined {
+function findOwner(port: LocallyServedPort, proxies: readonly FoundProxy[]): FoundProxy | undefined {
   const findEntrance = ({ config }: FoundProxy) =>
-    config.ok ? listEntrances(port, config.value)[0] : undefined
+    config.ok ? listListenersOfPort(port, config.value)[0] : undefined
   const fitting: FoundProxy[] = proxies.filter(findEntrance)
   const best: FoundProxy[] = fitting.filter(({ isGenuine }) => isGenuine === fitting[0]?.isGenuine)
   return best.find(each => findEntrance(each)?.address) ?? best[0]
@@ -107,14 +107,14 @@ function findOwner(port: OwnPort, proxies: readonly FoundProxy[]): FoundProxy | 
 async function gatherProxy(
   proxy: FoundProxy,
   config: LocatedConfig,
-  ports: readonly OwnPort[],
+  ports: readonly LocallyServedPort[],
   probes: Probes,
   deadline: Deadline,
 ): Promise<ProgramFacts> {
   const { name, unit, distrust } = proxy
   if (distrust?.fault) probes.noteDistrust?.(distrust.fault)
-  const entrances = new Map(ports.map(each => [each.key, listEntrances(each, config)]))
-  const reached: Entrance[] = [...entrances.values()].flat()
+  const entrances = new Map(ports.map(each => [each.key, listListenersOfPort(each, config)]))
+  const reached: ProxyListener[] = [...entrances.values()].flat()
   for (const { subject, reason } of reached.flatMap(({ gaps }) => gaps))
     noteGap(subject, failure('missing', reason), probes)
   const websites: Website[] = listWebsites(entrances)
@@ -129,22 +129,22 @@ async function gatherProxy(
   const edit = await findEdit(proxy, config, probes)
   const services: string[] = ports.map(({ key }) => key)
   const sources: SourceReport[] = [reportSource(`the configuration of ${name}`)]
-  const request: WatchRequest = {
+  const request: ProxyObservationRequest = {
     noteSource: each => sources.push(each),
     proxy,
     config,
     services,
     entrances: reached,
-    pools: cutPools(used, name, probes),
+    pools: truncatePools(used, name, probes),
     isEdited: edit?.isOfConfig === true,
   }
   const [{ pools: watched, full = new Map(), nearlyFull, findTraffic, ...rest }, change, rivals] =
     await Promise.all([
       proxy.reader.observe(request, probes, deadline),
       edit && testChange(proxy, config, edit.time, probes, deadline),
-      findRivals(proxy.family, proxy.others, ports, probes, deadline),
+      findDuplicateProxies(proxy.family, proxy.others, ports, probes, deadline),
     ])
-  const pools: Pool[] = cutPools(watched, name, probes).map(pool => ({
+  const pools: Pool[] = truncatePools(watched, name, probes).map(pool => ({
     ...pool,
     services: ports.flatMap(({ key }) => (leading.get(pool.name)?.has(key) ? key : [])),
     servers: pool.servers.map(({ link: _, ...server }) => server),
@@ -159,7 +159,7 @@ async function gatherProxy(
   const listServices = (frontend: string): string[] =>
     services.filter(key => entrances.get(key)?.some(each => frontend === '' || each.name === frontend))
   const isCut: boolean = websites.length > limits.websites
-  if (isCut) noteGap(`some websites of ${name}`, exceed(limits.websites), probes)
+  if (isCut) noteGap(`some websites of ${name}`, failureForExceededLimit(limits.websites), probes)
   return {
     name,
     unit,
@@ -200,8 +200,8 @@ async function gatherProxy(
  * Lists the websites of all services. A website that several services reach in the same way is listed once.
  * @param entrances by service key
  */
-function listWebsites(entrances: ReadonlyMap<string, readonly Entrance[]>): Website[] {
-  const found = new Map<string, Website & { readonly services: string[]; access?: Access[] }>()
+function listWebsites(entrances: ReadonlyMap<string, readonly ProxyListener[]>): Website[] {
+  const found = new Map<string, Website & { readonly services: string[]; access?: WebsiteAccess[] }>()
   for (const [key, own] of entrances)
     for (const { access, ...whole } of own.flatMap(({ websites }) => websites)) {
       const routes = [...new Map(whole.routes.map(each => [`${each.path} ${each.pool}`, each])).values()]
@@ -227,24 +227,24 @@ function splitNames(names: readonly string[]): (readonly string[])[] {
 }
 
 /** Adds the port of the service to a server that has none. HAProxy then uses the port to which the client connected. */
-function addPort(server: ListedServer, { port }: OwnPort): ListedServer {
+function addPort(server: ListedServer, { port }: LocallyServedPort): ListedServer {
   const endpoint = server.address.startsWith('/') ? undefined : parseEndpoint(server.address)
   return endpoint === undefined || endpoint.port !== undefined || endpoint.host.includes(':')
     ? server
     : { ...server, address: `${endpoint.host}:${port}` }
 }
 
-function exceed(limit: number): Failure {
+function failureForExceededLimit(limit: number): Failure {
   return failure('malformed', `it has more than the limit of ${formatCount(limit)}`)
 }
 
-function cutPools(pools: readonly ConfiguredPool[], program: string, probes: Probes): ConfiguredPool[] {
+function truncatePools(pools: readonly ConfiguredPool[], program: string, probes: Probes): ConfiguredPool[] {
   let left: number = limits.backEnds
   const kept: ConfiguredPool[] = pools.filter(({ servers }) => {
     left -= Math.max(1, servers.length)
     return left >= 0
   })
-  if (left < 0) noteGap(`some backends of ${program}`, exceed(limits.backEnds), probes)
+  if (left < 0) noteGap(`some backends of ${program}`, failureForExceededLimit(limits.backEnds), probes)
   return kept
 }
 
@@ -263,7 +263,7 @@ function nameUniquely(pools: readonly Pool[]): Pool[] {
 
 /** Gathers the recent log errors of programs that are not known proxies. Only their logs show what is wrong inside them. */
 async function gatherOthers(
-  ports: readonly OwnPort[],
+  ports: readonly LocallyServedPort[],
   probes: Probes,
   deadline: Deadline,
 ): Promise<ProgramFacts[]> {

@@ -4,18 +4,18 @@
  */
 
 import type { Deadline, Gap } from '@lvs/plugin'
-import { isOfLoopback, parseAddress } from '#core/address.ts'
+import { isLoopbackAddress, parseAddress } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import type { Setting } from '#core/setting.ts'
 import type { Process } from '#parsers/host/processes.ts'
-import type { Distrust } from '#probe/distrust.ts'
+import type { UntrustedSourceFailure } from '#probe/distrust.ts'
 import type { LoggedError } from '#probe/host/unit-log.ts'
-import type { Statistics } from '#probe/net/statistics.ts'
+import type { HaproxyStatsEndpoint } from '#probe/net/statistics.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { NoteSource } from '../source.ts'
 import type { LoadedConfig } from '../traffic/pages/page.ts'
 import type { Traffic } from '../traffic/traffic.ts'
-import { type Access, maxPages, type Page, type Pool, type Server, type Website } from '../tree.ts'
+import { maxPages, type Page, type Pool, type Server, type Website, type WebsiteAccess } from '../tree.ts'
 import type { ProxyFiles } from './files.ts'
 
 /** The part of an adapter that runs on a director. */
@@ -34,17 +34,17 @@ export interface ProxyReader {
   /** Returns the arguments that test the configuration files. Only the check needs those in `own`. */
   spellTest(paths: readonly string[]): { readonly usual: readonly string[]; readonly own: readonly string[] }
   /** Parses the error log lines that show an exhausted resource. */
-  readonly parseComplaints?: (text: string) => Complaint[]
-  observe(request: WatchRequest, probes: Probes, deadline: Deadline): Promise<Watched>
+  readonly parseComplaints?: (text: string) => ResourceError[]
+  observe(request: ProxyObservationRequest, probes: Probes, deadline: Deadline): Promise<ProxyObservation>
   /** Reads the traffic on a real server. It reports nothing else, and connects to no backend. */
   readTraffic(request: PortsRequest, probes: Probes, deadline: Deadline): Promise<PortsTraffic[]>
 }
 
-export interface PortsRequest extends Pick<WatchRequest, 'proxy' | 'config' | 'noteSource'> {
+export interface PortsRequest extends Pick<ProxyObservationRequest, 'proxy' | 'config' | 'noteSource'> {
   readonly ports: readonly {
     readonly key: string
     readonly port: number
-    readonly entrances: readonly Entrance[]
+    readonly entrances: readonly ProxyListener[]
   }[]
 }
 
@@ -55,8 +55,8 @@ export interface PortsTraffic {
 }
 
 /** Returns a name for the saved state of a proxy. A host may have several proxies, and checks for different services of each. */
-export function nameMemory(
-  { proxy, services }: Pick<WatchRequest, 'proxy' | 'services'>,
+export function nameProxyStateFile(
+  { proxy, services }: Pick<ProxyObservationRequest, 'proxy' | 'services'>,
   part: string,
 ): string {
   return `${proxy.name}-${part}-${services.toSorted()[0]?.replace(/\W+/g, '-')}-${services.length}`
@@ -86,7 +86,7 @@ export interface RunningProxy {
    */
   readonly isGenuine: boolean
   /** Set if a user other than root may have chosen the proxy's sources. The privileged helper then does not open them. */
-  readonly distrust: Distrust | undefined
+  readonly distrust: UntrustedSourceFailure | undefined
   /** True if the configuration loads scripts. A configuration test would then run code that the check has not read. */
   readonly runsCode: boolean
   /** The process that serves the clients, or one of them. */
@@ -98,7 +98,7 @@ export interface RunningProxy {
 }
 
 export interface ProxyConfig {
-  readonly entrances: readonly Entrance[]
+  readonly entrances: readonly ProxyListener[]
   readonly pools: readonly ConfiguredPool[]
   /** Other files that the proxy needs for a start, such as certificates. */
   readonly needs: readonly string[]
@@ -109,10 +109,10 @@ export interface ProxyConfig {
   /** The maps and lists with names of websites. */
   readonly lists?: readonly string[] | undefined
   /** The statistics sockets and pages. `isAdmin`: the socket also accepts commands that change servers. */
-  readonly statistics: readonly (Statistics & { readonly isAdmin?: boolean })[]
+  readonly statistics: readonly (HaproxyStatsEndpoint & { readonly isAdmin?: boolean })[]
   /** The error log files. */
   readonly errorLogs?: readonly string[]
-  readonly resources?: ProxyNeeds
+  readonly resources?: ProxyResources
   /** Set if a configuration test needs the environment of the running process. */
   readonly usesEnvironment?: true | undefined
   /** Set if the log does not show each server that is down. */
@@ -135,12 +135,12 @@ export interface RequestLog {
 }
 
 /** The directories to which a proxy may write, and the maximum number of connections of each worker. */
-export interface ProxyNeeds extends Readonly<Record<'temporary' | 'logs' | 'caches', readonly string[]>> {
+export interface ProxyResources extends Readonly<Record<'temporary' | 'logs' | 'caches', readonly string[]>> {
   readonly connections: number
 }
 
 /** An error log line that says that the proxy has run out of a resource. */
-export interface Complaint {
+export interface ResourceError {
   readonly lacks: 'disk' | 'files' | 'connections' | 'ports'
   /** Milliseconds since the epoch. */
   readonly time: number
@@ -156,7 +156,7 @@ export interface LocatedConfig extends ProxyConfig {
 }
 
 /** An address with ports on which the proxy listens. */
-export interface Entrance {
+export interface ProxyListener {
   /** The name of the HAProxy frontend. */
   readonly name: string
   /** undefined means all addresses. */
@@ -178,18 +178,18 @@ export interface Entrance {
  * The kernel prefers a socket on the address itself to a wildcard socket.
  * Without an address, returns all that other hosts can reach.
  */
-export function findEntrances(
+export function findProxyListeners(
   { address, port }: { readonly address: string | undefined; readonly port: number },
   { entrances }: ProxyConfig,
-): Entrance[] {
-  const own: Entrance[] = entrances.filter(({ ports: [from, to] }) => from <= port && port <= to)
-  if (address === undefined) return own.filter(each => !isOfLoopback(each.address ?? ''))
-  const bound: Entrance[] = own.filter(each => each.address === address)
+): ProxyListener[] {
+  const own: ProxyListener[] = entrances.filter(({ ports: [from, to] }) => from <= port && port <= to)
+  if (address === undefined) return own.filter(each => !isLoopbackAddress(each.address ?? ''))
+  const bound: ProxyListener[] = own.filter(each => each.address === address)
   return bound.length > 0 ? bound : own.filter(each => each.address === undefined)
 }
 
 export interface ListedWebsite extends Omit<Website, 'services' | 'access'> {
-  readonly access?: Omit<Access, 'service'> | undefined
+  readonly access?: Omit<WebsiteAccess, 'service'> | undefined
 }
 
 export interface ConfiguredPool extends Omit<Pool, 'services' | 'servers'> {
@@ -233,7 +233,7 @@ export interface CheckRequest {
 }
 
 /** The input of `ProxyReader.observe`. */
-export interface WatchRequest {
+export interface ProxyObservationRequest {
   readonly proxy: RunningProxy
   readonly config: ProxyConfig
   /** The ports of the VIPs, as formatService() writes them. */
@@ -243,12 +243,12 @@ export interface WatchRequest {
   /** True if the configuration files have changed since the proxy loaded them. */
   readonly isEdited: boolean
   /** The listeners of the services. */
-  readonly entrances?: readonly Entrance[]
+  readonly entrances?: readonly ProxyListener[]
   readonly noteSource?: NoteSource | undefined
 }
 
 /** The connections that count against one connection limit. For a pool, they are the sum for its servers. */
-export interface Usage {
+export interface ConnectionUsage {
   readonly scope: 'process' | 'frontend' | 'pool'
   /** Empty for the process. */
   readonly name: string
@@ -257,11 +257,11 @@ export interface Usage {
 }
 
 /** The runtime state of a proxy: the result of `ProxyReader.observe`. */
-export interface Watched {
+export interface ProxyObservation {
   readonly pools: readonly ConfiguredPool[]
   /** The connection limit of each frontend that has reached it. The empty name stands for the whole process. */
   readonly full?: ReadonlyMap<string, number>
-  readonly nearlyFull?: readonly Usage[]
+  readonly nearlyFull?: readonly ConnectionUsage[]
   readonly error?: LoggedError | undefined
   readonly lacksStatistics?: true | undefined
   /** The traffic of the whole proxy. See Tree. */
@@ -307,7 +307,7 @@ export function choosePages(pages: readonly Page[]): Page[] {
  * Parses a listen address such as `*:80`, `:::80`, `[::1]:80` or `192.0.2.10:80-89`. A host name counts as all addresses.
  * Returns undefined without a port.
  */
-export function parseListening(text: string): Pick<Entrance, 'address' | 'ports'> | undefined {
+export function parseListening(text: string): Pick<ProxyListener, 'address' | 'ports'> | undefined {
   const [, host = '', from, to = from] = /^\[?(.{0,255}?)\]?:(\d{1,5})(?:-(\d{1,5}))?$/.exec(text) ?? []
   if (from === undefined) return undefined
   const address: string | undefined = parseAddress(host)?.text

@@ -12,10 +12,10 @@ import { noteGap } from '#probe/gaps.ts'
 import { listListeners } from '#probe/host/listeners.ts'
 import { failure } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
-import type { Rival } from '../program.ts'
+import type { DuplicateProxy } from '../program.ts'
 
 /** The master process of a proxy, with its workers. */
-export interface Family {
+export interface ProxyProcessGroup {
   readonly pid: number
   readonly members: readonly number[]
   /** In milliseconds since the epoch. */
@@ -32,14 +32,14 @@ interface Port {
 const handoverMs: number = 2_000
 
 /** Returns the other proxies that have a socket of their own at the same address and port. */
-export async function findRivals(
-  own: Family,
-  others: readonly Family[],
+export async function findDuplicateProxies(
+  own: ProxyProcessGroup,
+  others: readonly ProxyProcessGroup[],
   ports: readonly Port[],
   probes: Pick<Probes, 'command' | 'noteGap'>,
   deadline: Deadline,
-): Promise<Rival[]> {
-  const isSettled = ({ started }: Family): boolean => deadline.today() - started > handoverMs
+): Promise<DuplicateProxy[]> {
+  const isSettled = ({ started }: ProxyProcessGroup): boolean => deadline.today() - started > handoverMs
   if (!isSettled(own) || !others.some(isSettled)) return []
   const listeners: Listener[] = await listListeners(new Set(ports.map(({ port }) => port)), probes, deadline)
   const hidden: Listener[] = listeners.filter(({ processes }) => processes.length === 0)
@@ -52,7 +52,7 @@ export async function findRivals(
       probes,
     )
   }
-  const has = ({ members }: Family, { processes }: Listener): boolean =>
+  const has = ({ members }: ProxyProcessGroup, { processes }: Listener): boolean =>
     processes.some(({ pid }) => members.includes(pid))
   return others.filter(isSettled).flatMap(other => {
     const shared: Listener[] = listeners.filter(

@@ -5,13 +5,13 @@ import { fix } from '#core/action.ts'
 import { limits } from '#core/limits.ts'
 import { parseContainerName, parseStarter } from '#parsers/host/cgroup.ts'
 import { isAlive, type Process } from '#parsers/host/processes.ts'
-import { refuseSight } from '#probe/distrust.ts'
+import { denyPrivilegedAccess } from '#probe/distrust.ts'
 import { noteGap } from '#probe/gaps.ts'
 import {
+  compareNetworkNamespace,
   isStartedByRoot,
   listProcesses,
   readCommandLine,
-  readNetwork,
   readUptime,
 } from '#probe/host/processes.ts'
 import { readUnitProperties } from '#probe/host/systemd.ts'
@@ -23,15 +23,15 @@ import type { Balancer } from '../balancer.ts'
 import { balancers } from '../balancers.ts'
 import { ProxyFiles } from './files.ts'
 import type { LocatedConfig, ProxyConfig, ProxyReader, RunningProxy } from './proxy.ts'
-import type { Family } from './rivals.ts'
+import type { ProxyProcessGroup } from './rivals.ts'
 
 export interface FoundProxy extends RunningProxy {
   readonly config: Outcome<LocatedConfig>
   /** The name of the process, if that is not the usual one. */
   readonly alias: string | undefined
-  readonly family: Family
+  readonly family: ProxyProcessGroup
   /** All other proxies of this host, also older ones with the same files. */
-  readonly others: readonly Family[]
+  readonly others: readonly ProxyProcessGroup[]
 }
 
 const maxProxies: number = 10
@@ -72,7 +72,7 @@ async function readProxies(probes: Probes, deadline: Deadline): Promise<Outcome<
   masters.sort((one, other) => Number(other.isGenuine) - Number(one.isGenuine))
   const found = new Map<string, FoundProxy>()
   const listChildren = (master: Process): Process[] => own.filter(({ parent }) => parent === master.pid)
-  const toFamily = (master: Process): Family => ({
+  const toFamily = (master: Process): ProxyProcessGroup => ({
     pid: master.pid,
     members: [master, ...listChildren(master)].map(({ pid }) => pid),
     started: boot + master.started * 1000,
@@ -80,7 +80,7 @@ async function readProxies(probes: Probes, deadline: Deadline): Promise<Outcome<
   const chosen: Master[] = masters.slice(0, maxProxies)
   for (const master of chosen) {
     const proxy = await readProxy(known.get(master.pid), master, listChildren(master), boot, probes)
-    const others: Family[] = chosen.filter(each => each !== master).map(toFamily)
+    const others: ProxyProcessGroup[] = chosen.filter(each => each !== master).map(toFamily)
     // After a reload, an older HAProxy finishes its connections.
     if (proxy !== undefined)
       found.getOrInsert(proxy.paths.join(), { ...proxy, family: toFamily(master), others })
@@ -146,11 +146,14 @@ async function readProxy(
   const command = reader?.readCommand(await readCommandLine(pid, probes))
   if (balancer === undefined || reader === undefined || command === undefined) return undefined
   const { words, paths } = command
-  if ((await readNetwork(pid, probes)) === 'other' || !(isGenuine || (await belongToRoot(paths, probes))))
+  if (
+    (await compareNetworkNamespace(pid, probes)) === 'other' ||
+    !(isGenuine || (await belongToRoot(paths, probes)))
+  )
     return undefined
   const worker: Process = (await reader.findWorker(children, probes)) ?? master
   const reason: string = `process ${pid} is neither root nor the main process of ${master.name}.service`
-  const files = new ProxyFiles(probes, isGenuine ? undefined : refuseSight(reason))
+  const files = new ProxyFiles(probes, isGenuine ? undefined : denyPrivilegedAccess(reason))
   const config = master.isContained
     ? failure('missing', 'it runs in a container')
     : await readConfig(reader, paths, files)

@@ -1,5 +1,5 @@
 /** Measures the statistical evidence that a share of failed requests is not due to chance. */
-import { type Sample, shareOf } from './traffic.ts'
+import { type RequestSample, shareOf } from './traffic.ts'
 
 /**
  * The evidence that each decision requires. Chance produces the evidence n once in e^n trials.
@@ -13,18 +13,18 @@ export const evidence = { ofHarm: 6.5, ofVisitors: 8, ofEnd: 7, ofCritical: 2, o
 const faultShares = { min: 0.03, max: 0.76 }
 
 /** Returns the evidence that the true failure share is above `share`. */
-export function weighMore(sample: Sample, share: number): number {
-  return shareOf(sample) > share ? sample.requests * diverge(shareOf(sample), share) : 0
+export function evidenceAboveShare(sample: RequestSample, share: number): number {
+  return shareOf(sample) > share ? sample.requests * klDivergence(shareOf(sample), share) : 0
 }
 
 /** Returns the evidence that the true share is below that of a fault. */
-export function weighLess(sample: Sample, ofFault: number): number {
+export function evidenceBelowShare(sample: RequestSample, ofFault: number): number {
   const share: number = Math.min(faultShares.max, Math.max(faultShares.min, ofFault))
-  return shareOf(sample) < share ? sample.requests * diverge(shareOf(sample), share) : 0
+  return shareOf(sample) < share ? sample.requests * klDivergence(shareOf(sample), share) : 0
 }
 
 /** Returns the Kullback-Leibler divergence: the evidence that each request gives against the expected share. */
-export function diverge(share: number, expected: number): number {
+export function klDivergence(share: number, expected: number): number {
   const term = (seen: number, other: number): number => (seen <= 0 ? 0 : seen * Math.log(seen / other))
   return term(share, expected) + term(1 - share, 1 - expected)
 }

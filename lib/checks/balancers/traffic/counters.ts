@@ -5,7 +5,7 @@
 import { type Deadline, remaining } from '@lvs/plugin'
 import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
-import { continueTraffic, loadTraffic, type Memory } from './memory.ts'
+import { continueTraffic, loadTraffic, type SavedTraffic } from './memory.ts'
 import {
   failureKinds,
   maxRunIntervalSeconds,
@@ -20,7 +20,7 @@ import {
   type TrafficSource,
 } from './traffic.ts'
 
-export interface Counts {
+export interface RequestCounts {
   readonly requests: number
   /** The failed requests by kind. Each is counted in exactly one kind. */
   readonly failures: Readonly<Partial<Record<RequestFailure['kind'], number>>>
@@ -28,12 +28,12 @@ export interface Counts {
   readonly ms?: number | undefined
 }
 
-export interface Reading {
+export interface CounterReading {
   /** Identifies the period since the counters were last reset, as by a reload or a boot. */
   readonly run: string
   /** The seconds since the counters were last reset. undefined if that is unknown. */
   readonly seconds?: number | undefined
-  readonly counts: ReadonlyMap<string, Counts>
+  readonly counts: ReadonlyMap<string, RequestCounts>
 }
 
 export interface CounterSource {
@@ -41,24 +41,24 @@ export interface CounterSource {
   readonly name: string
   readonly source: TrafficSource
   /** A reading that was just taken. */
-  readonly first: Reading
+  readonly first: CounterReading
   /** A reading from a moment before. If no history is saved, it avoids the pause for a second reading. */
-  readonly earlier?: Taken | undefined
+  readonly earlier?: TimedCounterReading | undefined
   /** The minimum share of failures for which the counters are read again. */
   readonly leastShare?: number
-  readonly readAgain?: () => Promise<Reading | undefined>
+  readonly readAgain?: () => Promise<CounterReading | undefined>
   /** Computes the mean response time between two readings, if `ms` of the later one also contains older requests. */
-  readonly measure?: (after: Counts, before: Counts) => number | undefined
+  readonly measure?: (after: RequestCounts, before: RequestCounts) => number | undefined
 }
 
-interface Taken extends Reading {
+interface TimedCounterReading extends CounterReading {
   /** Milliseconds since the epoch. */
   readonly time: number
 }
 
 interface StoredReading {
   readonly run: string
-  readonly counts: readonly (readonly [string, Counts])[]
+  readonly counts: readonly (readonly [string, RequestCounts])[]
 }
 
 /** Milliseconds before each further reading. */
@@ -70,7 +70,7 @@ const reserve: number = 3_000
  * A healthy website may have this share, and must not slow down the snapshot.
  */
 const assumedShare: number = 0.015
-const nothing: Counts = { requests: 0, failures: {} }
+const nothing: RequestCounts = { requests: 0, failures: {} }
 
 /** Returns the traffic of each key from the rise of its counters, and saves the last reading for the next run. */
 export async function followCounters(
@@ -78,14 +78,14 @@ export async function followCounters(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Map<string, Traffic>> {
-  let last: Taken = { ...first, time: deadline.today() }
+  let last: TimedCounterReading = { ...first, time: deadline.today() }
   const memory = await loadTraffic<StoredReading>(name, probes, deadline)
-  const start: Taken | undefined = findStart(memory, last) ?? earlier
-  const taken: Taken[] = start === undefined ? [last] : [last, start]
+  const start: TimedCounterReading | undefined = findStart(memory, last) ?? earlier
+  const taken: TimedCounterReading[] = start === undefined ? [last] : [last, start]
   for (const milliseconds of readAgain === undefined ? [] : pauses) {
-    if (!needsMore(taken, memory, leastShare) || remaining(deadline) < milliseconds + reserve) break
+    if (!needsAnotherReading(taken, memory, leastShare) || remaining(deadline) < milliseconds + reserve) break
     await pause(milliseconds, deadline)
-    const next: Reading | undefined = await readAgain?.()
+    const next: CounterReading | undefined = await readAgain?.()
     // A failed reading loses no request, because the next run counts from the last good one.
     if (next?.run !== first.run) break
     last = { ...next, time: deadline.today() }
@@ -97,7 +97,10 @@ export async function followCounters(
 }
 
 /** Returns the baseline: the reading of the last run, or else the moment at which all counters were zero. */
-function findStart({ time = 0, own }: Memory<StoredReading>, now: Taken): Taken | undefined {
+function findStart(
+  { time = 0, own }: SavedTraffic<StoredReading>,
+  now: TimedCounterReading,
+): TimedCounterReading | undefined {
   if (own?.run === now.run && now.time - time <= maxRunIntervalSeconds * 1000 && Array.isArray(own.counts))
     return { run: own.run, counts: new Map(own.counts), time }
   if (now.seconds === undefined) return undefined
@@ -108,7 +111,7 @@ function findStart({ time = 0, own }: Memory<StoredReading>, now: Taken): Taken 
   return { run: now.run, counts, time: now.time - now.seconds * 1000 }
 }
 
-export function countFailed({ failures }: Counts): number {
+export function countFailed({ failures }: RequestCounts): number {
   return failureKinds.reduce((sum, kind) => sum + (failures[kind] ?? 0), 0)
 }
 
@@ -116,9 +119,9 @@ export function countFailed({ failures }: Counts): number {
  * True if another reading is needed: there is only one, or unusually many requests fail.
  * @param taken the newest first
  */
-function needsMore(
-  taken: readonly Taken[],
-  { subjects, time = 0 }: Memory<StoredReading>,
+function needsAnotherReading(
+  taken: readonly TimedCounterReading[],
+  { subjects, time = 0 }: SavedTraffic<StoredReading>,
   leastShare: number,
 ): boolean {
   const [last] = taken
@@ -133,10 +136,14 @@ function needsMore(
   })
 }
 
-function listBuckets(key: string, taken: readonly Taken[], measure?: CounterSource['measure']): TimeBucket[] {
+function listBuckets(
+  key: string,
+  taken: readonly TimedCounterReading[],
+  measure?: CounterSource['measure'],
+): TimeBucket[] {
   const now: number = taken[0]?.time ?? 0
   return taken.flatMap((later, at): TimeBucket | [] => {
-    const earlier: Taken | undefined = taken[at + 1]
+    const earlier: TimedCounterReading | undefined = taken[at + 1]
     const [before, after] = [earlier, later].map(each => each?.counts.get(key))
     if (earlier === undefined || before === undefined || after === undefined) return []
     const age: number = roundSeconds((now - later.time) / 1000)
@@ -153,7 +160,11 @@ function listBuckets(key: string, taken: readonly Taken[], measure?: CounterSour
  * Returns the difference of two readings as a time bucket.
  * Returns none if the counters have fallen: they were cleared at an unknown time.
  */
-function subtract(after: Counts, before: Counts, time: Pick<TimeBucket, 'age' | 'seconds'>): TimeBucket | [] {
+function subtract(
+  after: RequestCounts,
+  before: RequestCounts,
+  time: Pick<TimeBucket, 'age' | 'seconds'>,
+): TimeBucket | [] {
   const rises = failureKinds.map(kind => ({
     kind,
     by: (after.failures[kind] ?? 0) - (before.failures?.[kind] ?? 0),

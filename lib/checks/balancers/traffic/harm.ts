@@ -3,28 +3,35 @@
  * The time window grows until the requests prove that clients are affected.
  */
 
-import { evidence, weighMore } from './chance.ts'
+import { evidence, evidenceAboveShare } from './chance.ts'
 import { hasEnded, type OpenFault } from './repair.ts'
 import {
+  defaultFailureThreshold,
+  type HistoryBucket,
   maxHarmAge,
   medianShare,
   minFailures,
-  type PastBucket,
   presentSeconds,
-  type Sample,
+  type RequestSample,
   shareOf,
   slowMs,
   sumBuckets,
   type TimeBucket,
   type Traffic,
-  usualLimit,
 } from './traffic.ts'
-import { countsWaits, listWindows, measureCourse, selectHarm, selectPast, type Window } from './windows.ts'
+import {
+  countsSlowResponses,
+  listWindows,
+  measureFaultDuration,
+  selectHarm,
+  selectPast,
+  type TrafficWindow,
+} from './windows.ts'
 
 /** A proven impact on clients, with the newest window that shows it best. */
-export type Harm = Window & OpenFault
+export type Harm = TrafficWindow & OpenFault
 
-export interface Expectation {
+export interface TrafficExpectation {
   /** The threshold for the share of affected requests. */
   readonly limit: number
   /** A baseline share that the failures must clearly exceed, such as that of the other servers of the pool. */
@@ -43,45 +50,49 @@ const maxWindowSeconds: number = 10 * 3_600
 const minHarmSeconds: number = 5
 
 /** Returns the current impact on clients, or undefined if the requests prove none or show that it has ended. */
-export function findHarm(traffic: Traffic, expectation: Expectation): Harm | undefined {
+export function findHarm(traffic: Traffic, expectation: TrafficExpectation): Harm | undefined {
   const { since = Number.POSITIVE_INFINITY, slow } = expectation
-  const past: readonly PastBucket[] = selectPast(traffic)
-  const whole: readonly Window[] = selectHarm(past, slow?.minMs)
-  const all: Window[] = whole.filter(({ age, seconds }) => age + seconds <= since && age < maxWindowSeconds)
-  const newest: Window | undefined = all.find(({ failed }) => failed > 0)
+  const past: readonly HistoryBucket[] = selectPast(traffic)
+  const whole: readonly TrafficWindow[] = selectHarm(past, slow?.minMs)
+  const all: TrafficWindow[] = whole.filter(
+    ({ age, seconds }) => age + seconds <= since && age < maxWindowSeconds,
+  )
+  const newest: TrafficWindow | undefined = all.find(({ failed }) => failed > 0)
   if (newest === undefined || newest.age >= (newest.visitors ? maxHarmAge : presentSeconds)) return undefined
-  const isOfMedian: boolean = slow !== undefined && !countsWaits(past, slow.minMs)
+  const isOfMedian: boolean = slow !== undefined && !countsSlowResponses(past, slow.minMs)
   const limit: number = isOfMedian ? medianShare : expectation.limit
   const minFailed: number = slow && isOfMedian ? slow.minRequests : minFailures
   const healthy: number = expectation.limit * healthyPart
   const usual: number = slow ? 0 : 1.25 * (traffic.usual?.share ?? 0)
   const expected: number = Math.min(0.9, Math.max(expectation.share ?? 0, healthy, usual))
-  const weigh = (window: Window): number =>
+  const weigh = (window: TrafficWindow): number =>
     Math.max(
       0,
-      ...listSamples(window, healthy).map(each => (shareOf(each) >= limit ? weighMore(each, expected) : 0)),
+      ...listSamples(window, healthy).map(each =>
+        shareOf(each) >= limit ? evidenceAboveShare(each, expected) : 0,
+      ),
     )
-  const windows: Window[] = listWindows(all)
-  const proving: Window[] = windows.filter(
+  const windows: TrafficWindow[] = listWindows(all)
+  const proving: TrafficWindow[] = windows.filter(
     (window, at) =>
       (window.seconds >= minHarmSeconds || at === windows.length - 1 || hasGap(all, at)) &&
       window.failed >= minFailed &&
       weigh(window) >= evidence.ofHarm,
   )
-  const ranked: Window[] = proving.toSorted((one, other) => weigh(other) - weigh(one))
+  const ranked: TrafficWindow[] = proving.toSorted((one, other) => weigh(other) - weigh(one))
   const shown = ranked.find(each => Number(all[windows.indexOf(each)]?.age) < presentSeconds) ?? proving[0]
   if (shown === undefined) return undefined
-  const proof: Window = ranked[0] ?? shown
+  const proof: TrafficWindow = ranked[0] ?? shown
   if (hasEnded(all, proof, limit)) return undefined
   // The history of a busy log may end before the last run, but its buckets do not.
   const buckets = traffic.stretches.map(each =>
     slow ? { ...each, failed: isOfMedian ? 0 : (each.late ?? 0) } : each,
   )
   // A repair that has not helped must not shorten the duration, so `since` does not count here.
-  const courses: number[] = [whole, buckets].map(each => measureCourse(each, shown).lasted)
+  const courses: number[] = [whole, buckets].map(each => measureFaultDuration(each, shown).lasted)
   // Below a second, an agent merges the buckets. Only the user sets such a threshold.
   const lasted: number = Math.max(...courses, Number(slow?.minMs) < slowMs ? Math.round(proof.seconds) : 0)
-  const harmed: Window[] = all.slice(0, windows.indexOf(shown) + 1).filter(({ failed }) => failed > 0)
+  const harmed: TrafficWindow[] = all.slice(0, windows.indexOf(shown) + 1).filter(({ failed }) => failed > 0)
   // One fault may follow another.
   const enough: number = listWindows(harmed).findIndex(({ failed }) => failed >= 2 * minFailures)
   const { failure } = sumBuckets(enough < 0 ? harmed : harmed.slice(0, enough + 1))
@@ -99,26 +110,26 @@ export function findHarm(traffic: Traffic, expectation: Expectation): Harm | und
  * Returns the samples that may prove an impact.
  * A few affected visitors among many prove nothing, however many requests they have sent.
  */
-function listSamples(window: Window, healthy: number): Sample[] {
+function listSamples(window: TrafficWindow, healthy: number): RequestSample[] {
   if (window.visitors === undefined) return [window]
   const { count, hurt, rejected = 0, equal, main } = window.visitors
   const isWide: boolean =
-    weighMore({ requests: count + rejected, failed: hurt }, healthy) >= evidence.ofVisitors
+    evidenceAboveShare({ requests: count + rejected, failed: hurt }, healthy) >= evidence.ofVisitors
   return [isWide ? equal : undefined, main].filter(each => each !== undefined)
 }
 
 /** Returns the evidence that the failures have reached a threshold, and not only half of it. */
-export function weighLimit(window: Window, limit: number): number {
+export function evidenceForThreshold(window: TrafficWindow, limit: number): number {
   return Math.max(
     0,
-    ...listSamples(window, usualLimit * healthyPart).map(each =>
-      shareOf(each) >= limit ? weighMore(each, limit / 2) : 0,
+    ...listSamples(window, defaultFailureThreshold * healthyPart).map(each =>
+      shareOf(each) >= limit ? evidenceAboveShare(each, limit / 2) : 0,
     ),
   )
 }
 
-export function hasReached(window: Window, limit: number): boolean {
-  return window.failed >= minFailures && weighLimit(window, limit) >= evidence.ofCritical
+export function hasReached(window: TrafficWindow, limit: number): boolean {
+  return window.failed >= minFailures && evidenceForThreshold(window, limit) >= evidence.ofCritical
 }
 
 /**
@@ -129,7 +140,7 @@ export function findPeak(
   traffic: Traffic,
   limit: number,
   since: number = Number.POSITIVE_INFINITY,
-): Window | undefined {
+): TrafficWindow | undefined {
   const present = selectPast(traffic).filter(
     ({ age, seconds }) => age < presentSeconds && age + seconds <= since,
   )

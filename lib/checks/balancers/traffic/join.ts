@@ -1,17 +1,17 @@
 /** Adds up the traffic of servers that each have their own source, to get the traffic of their pool. */
 import { shortenPast, sumPast } from './past.ts'
 import {
-  borders,
+  bucketBorders,
   cutBucket,
+  type HistoryBucket,
   maxPastBuckets,
-  type PastBucket,
-  type Sample,
+  type RequestSample,
   sumBuckets,
   type TimeBucket,
   type Traffic,
+  type TrafficBaseline,
   type TrafficSource,
-  type Usual,
-  type Visitors,
+  type VisitorCounts,
 } from './traffic.ts'
 
 /**
@@ -19,13 +19,13 @@ import {
  * It assumes that the requests of a bucket are spread evenly, so the counts have fractions.
  */
 export function joinTraffic(source: TrafficSource, all: readonly Traffic[]): Traffic {
-  const buckets = borders.slice(1).flatMap((begin, at): TimeBucket | [] => {
+  const buckets = bucketBorders.slice(1).flatMap((begin, at): TimeBucket | [] => {
     const parts = all
       .flatMap(each => each.stretches)
-      .flatMap(each => cutBucket(each, borders[at] ?? 0, begin))
+      .flatMap(each => cutBucket(each, bucketBorders[at] ?? 0, begin))
     return parts.length === 0 ? [] : sumBuckets(parts)
   })
-  const findMost = (key: keyof Usual): number | undefined => {
+  const findMost = (key: keyof TrafficBaseline): number | undefined => {
     const known: number[] = all.flatMap(({ usual }) => usual?.[key] ?? [])
     return known.length === 0 ? undefined : Math.max(...known)
   }
@@ -40,15 +40,15 @@ export function joinTraffic(source: TrafficSource, all: readonly Traffic[]): Tra
   }
 }
 
-function joinPasts(pasts: readonly (readonly PastBucket[])[]): PastBucket[] {
-  const findBorder = ({ age }: PastBucket): number =>
-    borders.find(each => each > age) ?? 1.5 ** Math.ceil(Math.log(age) / Math.log(1.5))
-  const sorted: PastBucket[] = pasts.flat().sort((one, other) => one.age - other.age)
-  const joined = [...Map.groupBy(sorted, findBorder)].map(([border, own]): PastBucket => {
-    const join = (key: 'visitors' | 'waiting'): Visitors | undefined =>
+function joinPasts(pasts: readonly (readonly HistoryBucket[])[]): HistoryBucket[] {
+  const findBorder = ({ age }: HistoryBucket): number =>
+    bucketBorders.find(each => each > age) ?? 1.5 ** Math.ceil(Math.log(age) / Math.log(1.5))
+  const sorted: HistoryBucket[] = pasts.flat().sort((one, other) => one.age - other.age)
+  const joined = [...Map.groupBy(sorted, findBorder)].map(([border, own]): HistoryBucket => {
+    const join = (key: 'visitors' | 'waiting'): VisitorCounts | undefined =>
       joinVisitors(
         pasts.flatMap(past => {
-          const known: Visitors | undefined = past.findLast(each => findBorder(each) <= border)?.[key]
+          const known: VisitorCounts | undefined = past.findLast(each => findBorder(each) <= border)?.[key]
           // A server with failures, but without requests since, shows no repair.
           return known ?? (past[0]?.[key]?.returned ? { count: 0, hurt: 0, returned: sumSamples([]) } : [])
         }),
@@ -59,17 +59,17 @@ function joinPasts(pasts: readonly (readonly PastBucket[])[]): PastBucket[] {
 }
 
 /** Merges the visitor counts of several servers. One visitor may reach all servers, so only the highest count is certain. */
-function joinVisitors(all: readonly Visitors[]): Visitors | undefined {
+function joinVisitors(all: readonly VisitorCounts[]): VisitorCounts | undefined {
   if (all.length === 0) return undefined
-  const joinShares = (key: 'equal' | 'main'): Sample | undefined => {
-    const known: Visitors[] = all.filter(each => each[key])
+  const joinShares = (key: 'equal' | 'main'): RequestSample | undefined => {
+    const known: VisitorCounts[] = all.filter(each => each[key])
     if (known.length === 0) return undefined
-    const count = (some: readonly Visitors[]): number => some.reduce((sum, each) => sum + each.count, 0)
+    const count = (some: readonly VisitorCounts[]): number => some.reduce((sum, each) => sum + each.count, 0)
     const { requests, failed } = sumSamples(known.flatMap(each => each[key] ?? []))
     return { requests: (requests * count(all)) / Math.max(1, count(known)), failed }
   }
-  const returned: Sample[] = all.flatMap(each => each.returned ?? [])
-  const ofPages: Sample[] = all.flatMap(each => each.brokenPages ?? [])
+  const returned: RequestSample[] = all.flatMap(each => each.returned ?? [])
+  const ofPages: RequestSample[] = all.flatMap(each => each.brokenPages ?? [])
   const isBack: boolean = returned.filter(({ requests }) => requests > 0).length > returned.length / 2
   return {
     count: Math.max(...all.map(({ count }) => count)),
@@ -82,7 +82,7 @@ function joinVisitors(all: readonly Visitors[]): Visitors | undefined {
   }
 }
 
-function sumSamples(all: readonly Sample[]): Sample {
+function sumSamples(all: readonly RequestSample[]): RequestSample {
   return {
     requests: all.reduce((sum, each) => sum + each.requests, 0),
     failed: all.reduce((sum, each) => sum + each.failed, 0),

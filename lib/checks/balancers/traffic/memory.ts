@@ -10,12 +10,13 @@ import type { Probes } from '#probe/probes.ts'
 import type { Pool } from '../tree.ts'
 import { calmBuckets, continuePast, mayAlarm, shortenPast, sumPast } from './past.ts'
 import {
+  bucketRangeSeconds,
   countIdle,
-  courseSeconds,
+  defaultFailureThreshold,
+  type HistoryBucket,
   maxBuckets,
   maxPastBuckets,
   minFailures,
-  type PastBucket,
   roundSeconds,
   shareOf,
   slowMs,
@@ -23,9 +24,8 @@ import {
   sumPresent,
   type TimeBucket,
   type Traffic,
+  type TrafficBaseline,
   type TrafficSource,
-  type Usual,
-  usualLimit,
 } from './traffic.ts'
 
 /** The key for the traffic of a whole program. It cannot collide with a pool, because the name of a pool has no space. */
@@ -43,26 +43,26 @@ export function poolOf(key: string): string {
 }
 
 /** The saved traffic of one subject. */
-interface Kept {
+interface SavedSubjectTraffic {
   /** The time buckets. Their ages count from the time of the file. */
   readonly stretches: readonly TimeBucket[]
-  readonly past?: readonly PastBucket[] | undefined
-  readonly usual?: Usual | undefined
+  readonly past?: readonly HistoryBucket[] | undefined
+  readonly usual?: TrafficBaseline | undefined
 }
 
-interface Saved<Own> {
+interface TrafficFileContent<Own> {
   readonly time: number
-  readonly subjects: readonly (readonly [key: string, Kept])[]
+  readonly subjects: readonly (readonly [key: string, SavedSubjectTraffic])[]
   readonly own?: Own | undefined
 }
 
 /** The traffic that the last run has saved, and the file to save it in again. */
-export interface Memory<Own> {
+export interface SavedTraffic<Own> {
   /** undefined if the network namespace is unknown. */
-  readonly file: StoredFile<Saved<Own>> | undefined
+  readonly file: StoredFile<TrafficFileContent<Own>> | undefined
   /** The time of the last run, in milliseconds since the epoch. undefined without one. */
   readonly time?: number
-  readonly subjects: ReadonlyMap<string, Kept>
+  readonly subjects: ReadonlyMap<string, SavedSubjectTraffic>
   /** Extra data that the source itself has saved. */
   readonly own?: Own | undefined
 }
@@ -93,40 +93,44 @@ export async function loadTraffic<Own = never>(
   name: string,
   probes: Probes,
   deadline: Deadline,
-): Promise<Memory<Own>> {
-  const file = await openOfNamespace<Saved<Own>>(storedFiles.traffic, name, probes)
-  const saved: Saved<Own> | undefined = await file?.load()
+): Promise<SavedTraffic<Own>> {
+  const file = await openOfNamespace<TrafficFileContent<Own>>(storedFiles.traffic, name, probes)
+  const saved: TrafficFileContent<Own> | undefined = await file?.load()
   if (saved === undefined || !file?.isFresh(saved.time, deadline.today()))
     return { file, subjects: new Map() }
   return { file, time: saved.time, subjects: new Map(saved.subjects), own: saved.own }
 }
 
 /** The traffic that one run has observed. */
-export interface News<Own> {
+export interface TrafficUpdate<Own> {
   readonly source: TrafficSource
   /** The time from which the ages of the buckets count, in milliseconds since the epoch. */
   readonly time: number
   /** The time buckets of each subject, the newest first. A subject without any is dropped. */
   readonly stretches: ReadonlyMap<string, readonly TimeBucket[]>
   /** The long-term history of each subject. A log derives it from its visits. */
-  readonly pasts?: ReadonlyMap<string, readonly PastBucket[]>
+  readonly pasts?: ReadonlyMap<string, readonly HistoryBucket[]>
   readonly own?: Own | undefined
 }
 
 /** Merges new traffic with the saved traffic, saves the result for the next run, and returns it. */
 export async function continueTraffic<Own>(
-  memory: Memory<Own>,
-  { source, time, stretches, pasts, own }: News<Own>,
+  memory: SavedTraffic<Own>,
+  { source, time, stretches, pasts, own }: TrafficUpdate<Own>,
 ): Promise<Map<string, Traffic>> {
   const pause: number = (time - (memory.time ?? time)) / 1000
   const all = [...stretches].map(([key, fresh]) => {
-    const earlier: Kept | undefined = memory.subjects.get(key)
+    const earlier: SavedSubjectTraffic | undefined = memory.subjects.get(key)
     const past = pasts?.get(key) ?? followPast(source, fresh, earlier, pause)
     return { key, stretches: addEarlier(fresh, earlier?.stretches ?? [], pause), past, usual: earlier?.usual }
   })
-  const subjects = all.map(({ key, ...each }): [string, Kept] => [
+  const subjects = all.map(({ key, ...each }): [string, SavedSubjectTraffic] => [
     key,
-    { stretches: joinCalm(each.stretches), past: pasts ? undefined : each.past, usual: learn(each, pause) },
+    {
+      stretches: joinCalm(each.stretches),
+      past: pasts ? undefined : each.past,
+      usual: learnUsualValues(each, pause),
+    },
   ])
   await memory.file?.save({ time, subjects, own })
   // The judge compares the servers of a pool within the same seconds.
@@ -152,7 +156,7 @@ export async function continueTraffic<Own>(
 function followPast(
   source: TrafficSource,
   fresh: readonly TimeBucket[],
-  earlier: Kept | undefined,
+  earlier: SavedSubjectTraffic | undefined,
   pause: number,
 ): TimeBucket[] | undefined {
   if (source !== 'counters' && source !== 'connections') return undefined
@@ -168,19 +172,19 @@ function addEarlier(
   const { age, seconds } = sumBuckets(fresh)
   const older: TimeBucket[] = earlier
     .map(each => ({ ...each, age: roundSeconds(each.age + pause) }))
-    .filter(each => each.age > age + seconds - 0.5 && each.age < courseSeconds)
+    .filter(each => each.age > age + seconds - 0.5 && each.age < bucketRangeSeconds)
   return shortenPast([...fresh, ...older], maxBuckets)
 }
 
 /** True if no threshold could turn this traffic into a fault. */
-function isCalm({ stretches }: Kept): boolean {
+function isCalm({ stretches }: SavedSubjectTraffic): boolean {
   const { failed, denied = 0 } = sumBuckets(stretches)
   const hasFailures: boolean = failed >= minFailures && stretches.some(each => shareOf(each) >= 0.005)
   return !hasFailures && denied < minFailures && stretches.every(({ ms = 0 }) => ms < slowMs)
 }
 
 /** Reduces about the last minute to one or two buckets. They still show whether the clients have stopped coming. */
-function condense({ stretches }: Kept): TimeBucket[] {
+function condense({ stretches }: SavedSubjectTraffic): TimeBucket[] {
   const end: number = countIdle({ stretches })
   return (end > 0 ? [stretches.slice(0, end), stretches.slice(end)] : [stretches]).map(part =>
     sumPresent({ stretches: part }),
@@ -204,9 +208,12 @@ function joinCalm(all: readonly TimeBucket[]): TimeBucket[] {
  * Updates the usual failure share and response time from healthy traffic.
  * @param pause seconds since the last run
  */
-function learn({ stretches, past = [], usual }: Kept, pause: number): Usual | undefined {
+function learnUsualValues(
+  { stretches, past = [], usual }: SavedSubjectTraffic,
+  pause: number,
+): TrafficBaseline | undefined {
   const present: TimeBucket = sumPresent({ stretches })
-  if (shareOf(present) >= usualLimit) return usual
+  if (shareOf(present) >= defaultFailureThreshold) return usual
   if (present.requests < minToLearn) {
     // Thin traffic never has enough requests in one minute.
     const { timed = 0, ms } = sumPast(usual?.ms === undefined ? past : [])

@@ -1,12 +1,12 @@
 /** Extends and compacts the long-term traffic history of a subject, such as a pool or a server. */
 import {
-  courseSeconds,
+  bucketRangeSeconds,
   cutBucket,
+  type HistoryBucket,
   maxBuckets,
   maxHarmAge,
   maxPastSeconds,
   minFailures,
-  type PastBucket,
   roundSeconds,
   slowMs,
   sumBuckets,
@@ -18,7 +18,7 @@ export const calmBuckets: number = 3
 /** The number of requests that is enough to prove any share that a threshold can have. */
 const enoughRequests: number = 5_000
 
-export function hasHarm({ failed, late = 0, ms = 0 }: PastBucket): boolean {
+export function hasHarm({ failed, late = 0, ms = 0 }: HistoryBucket): boolean {
   return failed + late > 0 || ms >= slowMs
 }
 
@@ -26,7 +26,7 @@ export function hasHarm({ failed, late = 0, ms = 0 }: PastBucket): boolean {
  * Sums history buckets.
  * @param all consecutive buckets, the newest first
  */
-export function sumPast(all: readonly PastBucket[]): PastBucket {
+export function sumPast(all: readonly HistoryBucket[]): HistoryBucket {
   const { visitors, waiting } = all.at(-1) ?? {}
   const waits = all.map(({ late = 0, lateMs }) => ({
     age: 0,
@@ -48,19 +48,19 @@ export function sumPast(all: readonly PastBucket[]): PastBucket {
  * Reduces a history to `maxCount` buckets, by merging the neighbours that are shortest for their age.
  * The border at the last impact stays, because a repair begins there.
  */
-export function shortenPast(past: readonly PastBucket[], maxCount: number): PastBucket[] {
-  const all: PastBucket[][] = past.map(each => [each])
-  const lastHarm: PastBucket | undefined = past.find(hasHarm)
+export function shortenPast(past: readonly HistoryBucket[], maxCount: number): HistoryBucket[] {
+  const all: HistoryBucket[][] = past.map(each => [each])
+  const lastHarm: HistoryBucket | undefined = past.find(hasHarm)
   while (all.length > maxCount) {
     const costs: number[] = all.slice(1).map((older, at) => {
       const end: number = Number(all[at]?.[0]?.age)
-      const { age, seconds } = older.at(-1) as PastBucket
+      const { age, seconds } = older.at(-1) as HistoryBucket
       return older[0] === lastHarm ? Number.MAX_VALUE : (age + seconds - end) / (end + 10)
     })
     const at: number = costs.indexOf(Math.min(...costs))
     all[at]?.push(...(all.splice(at + 1, 1)[0] ?? []))
   }
-  return all.map(own => (own.length === 1 ? (own[0] as PastBucket) : sumPast(own)))
+  return all.map(own => (own.length === 1 ? (own[0] as HistoryBucket) : sumPast(own)))
 }
 
 /**
@@ -80,7 +80,7 @@ export function continuePast(
   const all: TimeBucket[] = []
   let requests: number = 0
   for (const each of [...added, ...older]) {
-    if (each.age > (requests < enoughRequests ? maxPastSeconds : courseSeconds)) break
+    if (each.age > (requests < enoughRequests ? maxPastSeconds : bucketRangeSeconds)) break
     if (each.requests > 0) all.push(each)
     requests += each.requests
   }
@@ -88,7 +88,7 @@ export function continuePast(
 }
 
 /** True if some threshold could open an alarm for this history. Otherwise a few buckets are enough, to end one. */
-export function mayAlarm(past: readonly PastBucket[] = []): boolean {
+export function mayAlarm(past: readonly HistoryBucket[] = []): boolean {
   const { failed, late = 0 } = sumBuckets(past)
   const hasEnough: boolean = failed + late >= minFailures || past.some(({ ms = 0 }) => ms >= slowMs)
   return hasEnough && past.some(each => hasHarm(each) && each.age < maxHarmAge)

@@ -2,23 +2,23 @@
  * Decides whether the requests since a fault prove that it has ended. Often they prove nothing.
  * This is the second half of the sequential test that `findHarm` begins.
  */
-import { evidence, weighLess } from './chance.ts'
+import { evidence, evidenceBelowShare } from './chance.ts'
 import {
-  courseSeconds,
+  bucketRangeSeconds,
   maxHarmAge,
   minFailures,
-  ownRequests,
-  type Sample,
+  type RequestSample,
   shareOf,
   type Traffic,
-  type Visitors,
+  testRequestsPerRun,
+  type VisitorCounts,
 } from './traffic.ts'
-import { listWindows, measureCourse, rateHarm, selectHarm, type Window } from './windows.ts'
+import { listWindows, measureFaultDuration, rateHarm, selectHarm, type TrafficWindow } from './windows.ts'
 
 /** What is known about the fault of an open alarm. Its times are seconds. */
 export interface OpenFault {
   /** The window with the most evidence. A repair must differ from it. */
-  readonly proof: Window
+  readonly proof: TrafficWindow
   /** The proven duration of the fault. */
   readonly lasted: number
   /** The time since the last affected request. */
@@ -46,8 +46,8 @@ const manyVisitors: number = 100
  * True if the newest requests of a proof show that the fault has ended.
  * That needs little evidence, because isRepaired() guards an open alarm.
  */
-export function hasEnded(all: readonly Window[], proof: Window, limit: number): boolean {
-  const weighEnd = (window: Window): number => {
+export function hasEnded(all: readonly TrafficWindow[], proof: TrafficWindow, limit: number): boolean {
+  const weighEnd = (window: TrafficWindow): number => {
     const before = { requests: proof.requests - window.requests, failed: proof.failed - window.failed }
     const share: number = (rateFault(proof) * shareOf(before)) / shareOf(proof)
     return before.failed >= proof.failed / 2 && coversPages(window, proof) && rateHarm(window) < limit
@@ -64,27 +64,27 @@ export function isRepaired(
   limit: number,
   minMs?: number,
 ): boolean {
-  const all: readonly Window[] = selectHarm(traffic.past ?? traffic.stretches, minMs)
+  const all: readonly TrafficWindow[] = selectHarm(traffic.past ?? traffic.stretches, minMs)
   const usual: number = minMs === undefined ? 1.25 * (traffic.usual?.share ?? 0) : 0
   const maxShare: number = Math.max(limit * repairedPart, Math.min(limit, usual))
   // A fault has few pauses of hours, so it has few chances to pass for a repair.
   const needed: number = lastSeen > 2 * maxHarmAge ? evidence.ofEnd : evidence.ofOpenAlarm
-  const weigh = (window: Window): number => {
+  const weigh = (window: TrafficWindow): number => {
     // A calm history has long buckets, which may begin before the impact.
     const newPart: number = Math.min(1, (lastSeen - window.age) / Math.max(1, window.seconds))
     if (newPart < 1 && window.failed >= Math.min(minFailures, proof.failed / 2)) return 0
     return newPart * weighRepair(window, proof, rateFault(proof), countUntouched(window, proof))
   }
-  const isLongEnough = ({ age, seconds, requests }: Window): boolean => {
+  const isLongEnough = ({ age, seconds, requests }: TrafficWindow): boolean => {
     const { part, ifThin, ifBusy, busyRequests } = afterLongFault
     const isBusy: boolean = requests >= busyRequests
-    const ofLong: number = Math.min(part * (lasted - courseSeconds), isBusy ? ifBusy : ifThin)
-    const older: Window | undefined = all.find(each => each.age + each.seconds > age + seconds + 0.05)
+    const ofLong: number = Math.min(part * (lasted - bucketRangeSeconds), isBusy ? ifBusy : ifThin)
+    const older: TrafficWindow | undefined = all.find(each => each.age + each.seconds > age + seconds + 0.05)
     const isMoment: boolean = isBusy && requests > ofMoments.minPerSecond * seconds
     return (older?.age ?? lastSeen) >= ofLong && (!isMoment || lastSeen >= ofMoments.minRepairSeconds)
   }
   // A rollback may remove the broken pages, so nobody waits for them longer than an hour.
-  const hasPages = (window: Window): boolean => lastSeen > maxHarmAge || coversPages(window, proof)
+  const hasPages = (window: TrafficWindow): boolean => lastSeen > maxHarmAge || coversPages(window, proof)
   return listEnds(all, proof).some(
     each => rateHarm(each) <= maxShare && hasPages(each) && isLongEnough(each) && weigh(each) >= needed,
   )
@@ -94,9 +94,9 @@ export function isRepaired(
  * True if the broken pages were served again, or if the fault was not limited to a few pages.
  * The success of other pages shows nothing.
  */
-function coversPages({ visitors }: Window, fault: Window): boolean {
+function coversPages({ visitors }: TrafficWindow, fault: TrafficWindow): boolean {
   const isOfFewPages: boolean = Number(fault.visitors?.brokenPages?.failed) > fault.failed / 2
-  const pages: Sample | undefined = isOfFewPages ? visitors?.brokenPages : undefined
+  const pages: RequestSample | undefined = isOfFewPages ? visitors?.brokenPages : undefined
   return pages === undefined || pages.requests - pages.failed >= 2
 }
 
@@ -104,23 +104,26 @@ function coversPages({ visitors }: Window, fault: Window): boolean {
  * Estimates the requests of a window that the fault would not have affected.
  * Test requests and those of other monitors may have succeeded during the fault too, so as many prove nothing afterwards.
  */
-function countUntouched({ seconds }: Window, { requests, failed, visitors, ...fault }: Window): number {
+function countUntouched(
+  { seconds }: TrafficWindow,
+  { requests, failed, visitors, ...fault }: TrafficWindow,
+): number {
   const ofHurt: number = visitors?.returned?.requests ?? 0
   const perSecond: number = (requests - Math.max(ofHurt, failed)) / Math.max(1, fault.seconds)
   // Their rate varies.
-  return seconds * (ofHurt > 0 ? 1.5 * perSecond : Math.min(ownRequests / 60, perSecond))
+  return seconds * (ofHurt > 0 ? 1.5 * perSecond : Math.min(testRequestsPerRun / 60, perSecond))
 }
 
 /** Returns the windows that are longer than the pauses of a fault that comes and goes. */
-function listEnds(all: readonly Window[], fault: Window): Window[] {
+function listEnds(all: readonly TrafficWindow[], fault: TrafficWindow): TrafficWindow[] {
   const least: number = all.some(({ failure }) => failure)
     ? minRepairSeconds.ofFailures
     : minRepairSeconds.ofWaits
-  const minSeconds: number = Math.max(least, 2 * measureCourse(all, fault).pause)
+  const minSeconds: number = Math.max(least, 2 * measureFaultDuration(all, fault).pause)
   return listWindows(all).filter((_, at) => (all[at + 1]?.age ?? minSeconds) >= minSeconds)
 }
 
-function rateFault(fault: Window): number {
+function rateFault(fault: TrafficWindow): number {
   return Math.max(rateHarm(fault), shareOf(fault))
 }
 
@@ -128,24 +131,31 @@ function rateFault(fault: Window): number {
  * Returns the evidence that a fault has ended.
  * It needs the visitors that were affected, or enough others: one poller or one burst is not enough.
  */
-function weighRepair(window: Window, fault: Window, share: number, untouched: number = 0): number {
+function weighRepair(
+  window: TrafficWindow,
+  fault: TrafficWindow,
+  share: number,
+  untouched: number = 0,
+): number {
   const { requests, visitors } = window
   const weighRequests = (count: number): number =>
-    weighLess({ requests: count, failed: count * rateHarm(window) }, share)
+    evidenceBelowShare({ requests: count, failed: count * rateHarm(window) }, share)
   if (visitors === undefined || fault.visitors === undefined) return weighRequests(requests - untouched)
   const { returned, main, brokenPages = window } = visitors
-  const before: Sample = toSample(fault.visitors)
-  const after: Sample = toSample(visitors)
+  const before: RequestSample = toSample(fault.visitors)
+  const after: RequestSample = toSample(visitors)
   const isCalm: boolean = shareOf(after) <= shareOf(before) / 4
   const ofOthers: number =
-    isCalm && after.requests >= manyVisitors ? Number.POSITIVE_INFINITY : weighLess(after, shareOf(before))
+    isCalm && after.requests >= manyVisitors
+      ? Number.POSITIVE_INFINITY
+      : evidenceBelowShare(after, shareOf(before))
   const ofVisitors: number = Math.max(
     Math.min(ofOthers, weighRequests(requests)),
-    returned ? weighLess(returned, share) : 0,
+    returned ? evidenceBelowShare(returned, share) : 0,
   )
   // A main address may have changed, and after a failover nobody knows it. Then its requests must be back.
   if (fault.visitors.main !== undefined && shareOf(fault.visitors.main) >= share / 2) {
-    const ofMain: number = main ? weighLess(main, share) : 0
+    const ofMain: number = main ? evidenceBelowShare(main, share) : 0
     if (shareOf(window) >= shareOf(fault) / 2) return ofMain
     const back: number = Math.min(brokenPages.requests, requests - untouched)
     return Math.max(ofVisitors, ofMain, weighRequests(back))
@@ -155,6 +165,6 @@ function weighRepair(window: Window, fault: Window, share: number, untouched: nu
   return Math.max(ofVisitors, areAll ? weighRequests(requests - untouched) : 0)
 }
 
-function toSample({ count, hurt }: Visitors): Sample {
+function toSample({ count, hurt }: VisitorCounts): RequestSample {
   return { requests: count, failed: hurt }
 }

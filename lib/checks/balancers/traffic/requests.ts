@@ -5,24 +5,24 @@ import { groupAlike } from '#core/group-alike.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { LoggedRequest } from './logged-request.ts'
 import { continueTraffic, keyOfAll, loadTraffic } from './memory.ts'
-import { findLosses, type Loss, markFailed } from './pages/lost.ts'
+import { findLostPageRequests, type LostPageRequest, markFailed } from './pages/lost.ts'
 import {
   collectClients,
-  type KnownPage,
   type LoadedConfig,
   listPages,
   type Page,
+  type SavedPage,
   scopeOf,
-  selectKnown,
   selectPagesToSave,
+  selectValidSavedPages,
 } from './pages/page.ts'
-import { rateWaits } from './pages/slow.ts'
+import { findSlowResponses } from './pages/slow.ts'
 import { summarizeSubjects } from './subjects.ts'
-import { courseSeconds, slowMs, type Traffic, usualLimit } from './traffic.ts'
+import { bucketRangeSeconds, defaultFailureThreshold, slowMs, type Traffic } from './traffic.ts'
 import { followVisitors } from './visitors/follow.ts'
 import { type EarlierVisits, minSlotMs } from './visitors/visits.ts'
 
-export interface ReadLog {
+export interface ParsedAccessLog {
   /** A part of the name of the state file. */
   readonly name: string
   /** The logged requests, without test requests and health checks. */
@@ -42,15 +42,15 @@ const flood = { requests: 1_000, ms: 2_000 }
 
 /** Returns the traffic of each subject of an access log, and saves what the next run needs. */
 export async function followRequests(
-  { name, requests: logged, since: shown, earlier, config, hasOwn = false, isOfRealServer }: ReadLog,
+  { name, requests: logged, since: shown, earlier, config, hasOwn = false, isOfRealServer }: ParsedAccessLog,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Map<string, Traffic>> {
   const time: number = deadline.today()
-  const memory = await loadTraffic<readonly KnownPage[]>(name, probes, deadline)
-  const known: KnownPage[] = selectKnown(memory.own, time)
+  const memory = await loadTraffic<readonly SavedPage[]>(name, probes, deadline)
+  const known: SavedPage[] = selectValidSavedPages(memory.own, time)
   const pages: Page[] = listPages(withoutOldDenials(sampleFloods(logged, hasUsualAnswers)), known, config)
-  const losses: Loss[] = findLosses(pages, time)
+  const losses: LostPageRequest[] = findLostPageRequests(pages, time)
   const failed = new Map(losses.map(each => [each.request, markFailed(each)]))
   // The log has no line for a pool that has lost its route.
   const since = new Map(shown)
@@ -59,7 +59,7 @@ export async function followRequests(
   const requests = logged
     .filter(each => each.keys.length > 0 || failed.has(each))
     .map(each => failed.get(each) ?? each)
-  const { slow, slowed, isQuick } = rateWaits(
+  const { slow, slowed, isQuick } = findSlowResponses(
     pages,
     known.some(each => each.isQuick),
   )
@@ -73,7 +73,7 @@ export async function followRequests(
   const slowPages: Page[] =
     slowed.size === 0 ? [] : pages.filter(({ served }) => served.some(each => slowed.has(each)))
   const harmed = new Set([...losses.map(({ page }) => page), ...slowPages])
-  const own: KnownPage[] = selectPagesToSave(pages, harmed, isQuick, known, time, config)
+  const own: SavedPage[] = selectPagesToSave(pages, harmed, isQuick, known, time, config)
   const all = await continueTraffic(memory, { source: 'log', time, stretches: buckets, pasts, own })
   return new Map([...all].map(([key, traffic]) => [key, { ...traffic, ...summaries.get(key)?.details }]))
 }
@@ -103,7 +103,7 @@ function hasUsualAnswers(requests: readonly LoggedRequest[]): boolean {
   const unusual = requests.filter(
     ({ failure, status = 0, ms = 0 }) => !failure && (ms >= slowMs || (status > 300 && status !== 304)),
   )
-  return unusual.length < usualLimit * requests.length
+  return unusual.length < defaultFailureThreshold * requests.length
 }
 
 /**
@@ -113,6 +113,6 @@ function hasUsualAnswers(requests: readonly LoggedRequest[]): boolean {
 function withoutOldDenials(requests: readonly LoggedRequest[]): LoggedRequest[] {
   const newest: number = requests.reduce((max, { time }) => Math.max(max, time), 0)
   return requests.filter(
-    ({ status = 0, time }) => status < 400 || newest - time <= courseSeconds * 1000 + minSlotMs,
+    ({ status = 0, time }) => status < 400 || newest - time <= bucketRangeSeconds * 1000 + minSlotMs,
   )
 }

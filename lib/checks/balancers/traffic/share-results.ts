@@ -2,7 +2,7 @@
 const minLength: number = 100
 
 /** Returns a function that computes the result for equal arguments only once. A program, its website and its pool often have the same requests. */
-export function shareResults<Item, Rest extends readonly unknown[], Result>(
+export function memoizeByItems<Item, Rest extends readonly unknown[], Result>(
   compute: (items: readonly Item[], ...rest: Rest) => Result,
 ): (items: readonly Item[], ...rest: Rest) => Result {
   const known: { readonly items: readonly Item[]; readonly rest: Rest; readonly result: Result }[] = []

@@ -4,25 +4,25 @@ import { groupAlike } from '#core/group-alike.ts'
 import type { LoggedRequest } from './logged-request.ts'
 import { keyOfAll } from './memory.ts'
 import { sumPast } from './past.ts'
-import { shareResults } from './share-results.ts'
+import { memoizeByItems } from './share-results.ts'
 import {
-  borders,
-  courseSeconds,
-  findFrequent,
+  bucketBorders,
+  bucketRangeSeconds,
+  defaultFailureThreshold,
+  findMostFrequentFailure,
+  type HistoryBucket,
   minFailures,
-  type PastBucket,
   presentSeconds,
   roundSeconds,
   slowMs,
   type TimeBucket,
   type Traffic,
-  usualLimit,
 } from './traffic.ts'
 
 export interface LogContext {
   /** For each subject, the time since which none of its requests is missing. */
   readonly since: ReadonlyMap<string, number>
-  readonly pasts: ReadonlyMap<string, readonly PastBucket[]>
+  readonly pasts: ReadonlyMap<string, readonly HistoryBucket[]>
   /** `slow`: the slow responses that are not slow by design. `slowed`: those of them whose pages were fast before. */
   readonly slow: ReadonlySet<LoggedRequest>
   readonly slowed: ReadonlySet<LoggedRequest>
@@ -42,7 +42,7 @@ export function summarizeSubjects(
 ): Map<string, SubjectSummary> {
   const { since, pasts, now } = context
   const summaries = new Map<string, SubjectSummary>()
-  const summarize = shareResults((own: readonly LoggedRequest[], reach: number, isLone: boolean) =>
+  const summarize = memoizeByItems((own: readonly LoggedRequest[], reach: number, isLone: boolean) =>
     summarizeSubject(own, reach, isLone, context),
   )
   for (const [key, own] of groupBySubject(requests, context))
@@ -57,7 +57,7 @@ function groupBySubject(
   requests: readonly LoggedRequest[],
   { since, now }: LogContext,
 ): Map<string, LoggedRequest[]> {
-  const recent: LoggedRequest[] = requests.filter(({ time }) => now - time < courseSeconds * 1000)
+  const recent: LoggedRequest[] = requests.filter(({ time }) => now - time < bucketRangeSeconds * 1000)
   const byKey = new Map<string, LoggedRequest[]>(since.keys().map(key => [key, []]))
   for (const each of recent) for (const key of each.keys) byKey.get(key)?.push(each)
   // A lost page may have no pool left.
@@ -93,8 +93,8 @@ function summarizeSubject(
 }
 
 /** True if all failures of the last minutes belong to one or two visitors, such as a crawler. */
-function hasLoneFailures(past: readonly PastBucket[] = []): boolean {
-  const { failed, visitors } = sumPast(past.filter(({ age }) => age < courseSeconds))
+function hasLoneFailures(past: readonly HistoryBucket[] = []): boolean {
+  const { failed, visitors } = sumPast(past.filter(({ age }) => age < bucketRangeSeconds))
   return failed >= minFailures && !visitors?.main?.failed && !visitors?.equal
 }
 
@@ -107,18 +107,18 @@ function measureSlowShare(
   if (late.length < minFailures) return undefined
   const since: number = late.reduce((least, { time }) => Math.min(least, time), Number.POSITIVE_INFINITY)
   const share: number = late.length / requests.filter(({ time }) => time >= since).length
-  return share >= usualLimit ? share : undefined
+  return share >= defaultFailureThreshold ? share : undefined
 }
 
 function listBuckets(requests: readonly LoggedRequest[], reach: number, context: LogContext): TimeBucket[] {
-  const groups: LoggedRequest[][] = borders.map(() => [])
+  const groups: LoggedRequest[][] = bucketBorders.map(() => [])
   for (const [time, own] of Map.groupBy(requests, each => each.time)) {
     const age: number = Math.max(0, Math.min((context.now - time) / 1000, reach - 0.01))
-    const group: LoggedRequest[] | undefined = groups[borders.findIndex(each => each > age)]
+    const group: LoggedRequest[] | undefined = groups[bucketBorders.findIndex(each => each > age)]
     for (const each of own) group?.push(each)
   }
-  return borders.slice(1).flatMap((begin, at): TimeBucket | [] => {
-    const age: number = borders[at] ?? 0
+  return bucketBorders.slice(1).flatMap((begin, at): TimeBucket | [] => {
+    const age: number = bucketBorders[at] ?? 0
     if (age >= reach) return []
     return {
       age,
@@ -139,7 +139,7 @@ function sumRequests(
   for (const each of own) {
     const { failure, ms } = each
     if (failure) failures.push({ failure, failed: 1 })
-    if (regulars.size > 0 && isUncounted(each) && regulars.has(each.client)) denied++
+    if (regulars.size > 0 && isUncountedClientError(each) && regulars.has(each.client)) denied++
     if (ms === undefined || (ms >= slowMs && !slow.has(each))) continue
     times.push(ms)
     if (ms >= slowMs) late++
@@ -147,7 +147,7 @@ function sumRequests(
   return {
     requests: own.length,
     failed: failures.length,
-    failure: findFrequent(failures),
+    failure: findMostFrequentFailure(failures),
     denied: denied || undefined,
     late: late || undefined,
     ms: new Float64Array(times).sort()[Math.floor((times.length - 1) / 2)],
@@ -161,14 +161,14 @@ function sumRequests(
 const wide = { clients: 8, mostOfOne: 1 / 3 }
 
 /** True for a 4xx that no lost page explains. Only a comparison with another real server can make a fault of it. */
-function isUncounted({ failure, status = 0 }: LoggedRequest): boolean {
+function isUncountedClientError({ failure, status = 0 }: LoggedRequest): boolean {
   return !failure && status >= 400 && status < 500
 }
 
 function summarizeRejected(requests: readonly LoggedRequest[]): Traffic['rejected'] {
-  const [own = []] = listGroups(requests.filter(isUncounted), 'status')
+  const [own = []] = listGroups(requests.filter(isUncountedClientError), 'status')
   const share: number = own.length / requests.length
-  if (own.length < minFailures || share < usualLimit / 2) return undefined
+  if (own.length < minFailures || share < defaultFailureThreshold / 2) return undefined
   const clients: LoggedRequest[][] = listGroups(own, 'client')
   const isWide: boolean =
     clients.length >= wide.clients && Number(clients[0]?.length) < own.length * wide.mostOfOne

@@ -55,41 +55,41 @@ export interface TimeBucket {
   readonly denied?: number | undefined
 }
 
-export type Sample = Pick<TimeBucket, 'requests' | 'failed'>
+export type RequestSample = Pick<TimeBucket, 'requests' | 'failed'>
 
 /** Counts the client addresses in a bucket and in all newer ones, for one kind of impact: failures or slow responses. */
-export interface Visitors {
+export interface VisitorCounts {
   readonly count: number
   /** The number of affected visitors. */
   readonly hurt: number
   /** The further visitors that have only got 4xx, as scanners do. They show no repair. */
   readonly rejected?: number | undefined
   /** The impact if each visitor has the same weight. Absent if fewer than three are affected. */
-  readonly equal?: Sample | undefined
+  readonly equal?: RequestSample | undefined
   /** The impact on the addresses that usually bring most requests, such as those of a CDN. Absent if they were never affected. */
-  readonly main?: Sample | undefined
+  readonly main?: RequestSample | undefined
   /** The requests of the visitors that were affected last, once enough of them are back. Absent if the history shows no impact. */
-  readonly returned?: Sample | undefined
+  readonly returned?: RequestSample | undefined
   /** The requests for the pages that failed or were slow repeatedly. Absent if the host knows no impact. */
-  readonly brokenPages?: Sample | undefined
+  readonly brokenPages?: RequestSample | undefined
 }
 
 /**
  * A bucket of the long-term history. Only a log fills the extra fields.
  * Its response times then omit the pages that are slow by design.
  */
-export interface PastBucket extends TimeBucket {
+export interface HistoryBucket extends TimeBucket {
   /** The number of requests with a known response time. */
   readonly timed?: number | undefined
   /** The response time of the slowest 5 % of the timed requests. */
   readonly lateMs?: number | undefined
   /** `visitors` counts the visitors with failures, and `waiting` those with slow responses. */
-  readonly visitors?: Visitors | undefined
-  readonly waiting?: Visitors | undefined
+  readonly visitors?: VisitorCounts | undefined
+  readonly waiting?: VisitorCounts | undefined
 }
 
 /** The failure share and response time of healthy traffic. A fault does not change them. */
-export interface Usual {
+export interface TrafficBaseline {
   readonly share?: number | undefined
   readonly ms?: number | undefined
 }
@@ -99,8 +99,8 @@ export interface Traffic {
   /** The time buckets of the last minutes, the newest first. They may have gaps. A healthy subject has only one or two. */
   readonly stretches: readonly TimeBucket[]
   /** The long-term history, the newest bucket first. With thin traffic, it reaches back for days. Agents up to 0.12.0 send none. */
-  readonly past?: readonly PastBucket[] | undefined
-  readonly usual?: Usual | undefined
+  readonly past?: readonly HistoryBucket[] | undefined
+  readonly usual?: TrafficBaseline | undefined
   /** The failures of one or two visitors among others. The buckets do not contain them. */
   readonly lone?: number | undefined
   /** The most frequent 4xx that has not counted as a failure, if it is frequent. `isWide`: many clients get it. */
@@ -118,7 +118,7 @@ export const presentSeconds: number = 55
 /** Traffic shows what clients get now if its last requests have ended within so many seconds. */
 export const freshSeconds: number = 10
 /** The seconds that the time buckets reach back. */
-export const courseSeconds: number = 300
+export const bucketRangeSeconds: number = 300
 /** The maximum age of a usable earlier run. An older one says little about the present. */
 export const maxRunIntervalSeconds: number = 660
 export const maxBuckets: number = 24
@@ -129,15 +129,15 @@ export const maxHarmAge: number = 3_600
 /** The minimum number of failures that can prove anything. */
 export const minFailures: number = 5
 /** The default threshold for the share of failed requests. */
-export const usualLimit: number = 0.05
+export const defaultFailureThreshold: number = 0.05
 /** The threshold for the share of slow responses, if only the median time is known. */
 export const medianShare: number = 0.5
 /** The approximate number of test requests that one run sends to a proxy. */
-export const ownRequests: number = 10
+export const testRequestsPerRun: number = 10
 /** The minimum time of a slow response. */
 export const slowMs: number = 1_000
 
-export function shareOf({ requests, failed }: Sample): number {
+export function shareOf({ requests, failed }: RequestSample): number {
   return requests === 0 ? 0 : failed / requests
 }
 
@@ -150,8 +150,8 @@ export function sumBuckets(all: readonly TimeBucket[]): TimeBucket {
     seconds: roundSeconds(begin - age),
     requests: all.reduce((sum, each) => sum + each.requests, 0),
     failed: all.reduce((sum, each) => sum + each.failed, 0),
-    failure: findFrequent(all),
-    ms: findMiddle(all),
+    failure: findMostFrequentFailure(all),
+    ms: findMedianMs(all),
     denied: all.reduce((sum, each) => sum + (each.denied ?? 0), 0) || undefined,
     late: all.reduce((sum, each) => sum + (each.late ?? 0), 0) || undefined,
   }
@@ -161,7 +161,7 @@ export function roundSeconds(seconds: number): number {
   return Math.round(seconds * 10) / 10
 }
 
-export function findFrequent(
+export function findMostFrequentFailure(
   all: readonly Pick<TimeBucket, 'failure' | 'failed'>[],
 ): RequestFailure | undefined {
   const counts: { readonly failure: RequestFailure; failed: number }[] = []
@@ -174,7 +174,7 @@ export function findFrequent(
   return counts.sort((one, other) => other.failed - one.failed)[0]?.failure
 }
 
-function findMiddle(all: readonly TimeBucket[]): number | undefined {
+function findMedianMs(all: readonly TimeBucket[]): number | undefined {
   const timed: TimeBucket[] = all.filter(({ ms, requests }) => ms !== undefined && requests > 0)
   let left: number = timed.reduce((sum, each) => sum + each.requests, 0) / 2
   for (const { ms, requests } of timed.toSorted((one, other) => Number(one.ms) - Number(other.ms))) {
@@ -201,9 +201,9 @@ export function countIdle({ stretches }: Pick<Traffic, 'stretches'>): number {
 }
 
 /** The ages at which the buckets of a log end. The newest ones are short, so that a repair shows soon. */
-export const borders: readonly number[] = [
+export const bucketBorders: readonly number[] = [
   ...[0, 2, 4, 6, 8, 10, 15, 20, 25, 30, 35, 40, 45, 50, 60],
-  ...[90, 120, 150, 180, 210, 240, 270, courseSeconds],
+  ...[90, 120, 150, 180, 210, 240, 270, bucketRangeSeconds],
 ]
 
 /** Returns the part of a bucket between two ages. Its counts have fractions. */

@@ -1,19 +1,19 @@
 /** Converts failures and slow responses to the same form, so that one test judges both. */
 import {
-  courseSeconds,
-  type PastBucket,
+  bucketRangeSeconds,
+  type HistoryBucket,
+  type RequestSample,
   roundSeconds,
-  type Sample,
   shareOf,
   slowMs,
   type TimeBucket,
   type Traffic,
-  type Visitors,
+  type VisitorCounts,
 } from './traffic.ts'
 
 /** A time window from the newest request backwards. `failed` counts the affected requests, also if they were only slow. */
-export interface Window extends TimeBucket {
-  readonly visitors?: Visitors | undefined
+export interface TrafficWindow extends TimeBucket {
+  readonly visitors?: VisitorCounts | undefined
 }
 
 /** The longest pause within one fault. After a longer pause with so many requests, a new fault begins. */
@@ -23,14 +23,17 @@ const maxPause = { seconds: 30, requests: 10 }
  * Returns the buckets with the affected requests in `failed`.
  * @param minMs if given, a request is affected if it takes so long, and not if it fails
  */
-export function selectHarm(all: readonly PastBucket[], minMs: number | undefined): readonly Window[] {
+export function selectHarm(
+  all: readonly HistoryBucket[],
+  minMs: number | undefined,
+): readonly TrafficWindow[] {
   if (minMs === undefined) return all
-  if (!countsWaits(all, minMs))
+  if (!countsSlowResponses(all, minMs))
     return all.flatMap(({ age, seconds, requests, ms }) =>
       ms === undefined ? [] : { age, seconds, requests, ms, failed: ms >= minMs ? requests : 0 },
     )
   const total = { requests: 0, failed: 0 }
-  return all.flatMap(({ age, seconds, timed, late = 0, lateMs = 0, ms = 0, waiting }): Window | [] => {
+  return all.flatMap(({ age, seconds, timed, late = 0, lateMs = 0, ms = 0, waiting }): TrafficWindow | [] => {
     // If the median is slow, but below the threshold, only a part of the slow responses has reached the threshold.
     const failed: number =
       lateMs < minMs ? 0 : Math.min(late, ms >= minMs || ms < slowMs ? late : (timed ?? 0) / 3)
@@ -42,12 +45,15 @@ export function selectHarm(all: readonly PastBucket[], minMs: number | undefined
 }
 
 /** True if the buckets count slow responses, which only a log does. Other sources have one time for all requests of a bucket. */
-export function countsWaits(all: readonly PastBucket[], minMs: number): boolean {
+export function countsSlowResponses(all: readonly HistoryBucket[], minMs: number): boolean {
   return minMs >= slowMs && all.some(({ waiting }) => waiting)
 }
 
-function scaleHarm({ count, hurt, equal, main, returned, brokenPages }: Visitors, factor: number): Visitors {
-  const scale = (sample: Sample | undefined): Sample | undefined =>
+function scaleHarm(
+  { count, hurt, equal, main, returned, brokenPages }: VisitorCounts,
+  factor: number,
+): VisitorCounts {
+  const scale = (sample: RequestSample | undefined): RequestSample | undefined =>
     sample && { requests: sample.requests, failed: sample.failed * factor }
   return {
     count,
@@ -60,7 +66,7 @@ function scaleHarm({ count, hurt, equal, main, returned, brokenPages }: Visitors
 }
 
 /** Returns the windows of the first bucket, of the first two, and so on. They only have counts. */
-export function listWindows(all: readonly Window[]): Window[] {
+export function listWindows(all: readonly TrafficWindow[]): TrafficWindow[] {
   const age: number = all[0]?.age ?? 0
   let requests: number = 0
   let failed: number = 0
@@ -78,7 +84,7 @@ export function listWindows(all: readonly Window[]): Window[] {
 }
 
 /** Returns the share of affected requests of the typical visitor. Without addresses, each request is a visitor. */
-export function rateHarm(window: Window): number {
+export function rateHarm(window: TrafficWindow): number {
   const { visitors } = window
   const samples = visitors ? [visitors.equal, visitors.main] : [window]
   return Math.max(...samples.map(each => (each ? shareOf(each) : 0)))
@@ -88,19 +94,19 @@ export function rateHarm(window: Window): number {
  * Returns the buckets that may open an alarm.
  * Over hours, scanners leave many failed connections, so the history of connections only ends an alarm.
  */
-export function selectPast({ source, past, stretches }: Traffic): readonly PastBucket[] {
+export function selectPast({ source, past, stretches }: Traffic): readonly HistoryBucket[] {
   return source === 'connections' ? stretches : (past ?? stretches)
 }
 
 /** Returns how long the newest fault has lasted, and its longest pause. */
-export function measureCourse(
+export function measureFaultDuration(
   all: readonly TimeBucket[],
-  fault: Sample,
+  fault: RequestSample,
 ): { readonly lasted: number; readonly pause: number } {
   const harmed: number[] = all.flatMap((each, at) => (shareOf(each) > shareOf(fault) / 3 ? at : []))
   // One failure long before or after a burst does not make it last.
   const isStray = (at: number = -1, neighbour: number = -1): boolean =>
-    all[at]?.failed === 1 && Math.abs(Number(all[at]?.age) - Number(all[neighbour]?.age)) > courseSeconds
+    all[at]?.failed === 1 && Math.abs(Number(all[at]?.age) - Number(all[neighbour]?.age)) > bucketRangeSeconds
   const places: number[] = harmed.slice(
     isStray(harmed[0], harmed[1]) ? 1 : 0,
     isStray(harmed.at(-1), harmed.at(-2)) ? -1 : undefined,

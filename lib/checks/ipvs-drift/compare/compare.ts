@@ -39,7 +39,7 @@ export interface ServiceDrift {
   readonly sorry: TableServer | undefined
   readonly sorryDifferences: readonly Difference[]
   /** Only if the kernel has an entry that the sorry server shares with a real server. */
-  readonly twin?: TwinRole
+  readonly twin?: SharedEntryRole
   /** Differences of the virtual server itself. */
   readonly differences: readonly Difference[]
 }
@@ -205,7 +205,7 @@ function pairServers(
     left.delete(name)
     return server
   }
-  const twin = findTwinRole(expected, left, verdicts)
+  const twin = findSharedEntryRole(expected, left, verdicts)
   const isShared = expected.servers.some(({ name }) => name === expected.sorry?.name)
   const sorry =
     expected.sorry && (!isShared || twin === 'sorry server') ? take(expected.sorry.name) : undefined
@@ -270,7 +270,7 @@ type Verdicts = ReadonlyMap<string, Verdict>
  * Whose entry the kernel has, if a real server is also the sorry server.
  * `either`: only the health check of the real server can decide.
  */
-type TwinRole = 'real server' | 'sorry server' | 'either'
+type SharedEntryRole = 'real server' | 'sorry server' | 'either'
 
 /**
  * Decides whose entry the kernel has for a real server that is also the sorry server. When keepalived loses its quorum, it
@@ -279,11 +279,11 @@ type TwinRole = 'real server' | 'sorry server' | 'either'
  * @param entries the real servers of the kernel, by their names
  * @returns undefined if the kernel has no such entry
  */
-function findTwinRole(
+function findSharedEntryRole(
   { service, block: { quorum, hysteresis }, servers, sorry }: ExpectedService,
   entries: ReadonlyMap<string, TableServer>,
   verdicts: Verdicts,
-): TwinRole | undefined {
+): SharedEntryRole | undefined {
   const twin = servers.find(({ name }) => name === sorry?.name)
   const found = twin && entries.get(twin.name)
   if (twin === undefined || found === undefined) return undefined

@@ -2,13 +2,13 @@ import type { Deadline } from '@lvs/plugin'
 import { fix } from '#core/action.ts'
 import { formatService, type Service } from '#core/service.ts'
 import type { Interface } from '#parsers/host/interface.ts'
-import type { Forwarded } from '#parsers/ipvs/statistics.ts'
+import type { IpvsTrafficCounters } from '#parsers/ipvs/statistics.ts'
 import type { VrrpInstance } from '#parsers/keepalived/model.ts'
 import { noteGap } from '#probe/gaps.ts'
-import { mayAdminister } from '#probe/host/capabilities.ts'
-import { readWhole } from '#probe/host/config-model.ts'
+import { hasNetAdmin } from '#probe/host/capabilities.ts'
+import { parseCompleteConfig } from '#probe/host/config-model.ts'
 import { readInterfaces } from '#probe/host/iproute.ts'
-import { askCounters, readStatistics } from '#probe/host/ipvs.ts'
+import { readServiceCounters, readStatistics } from '#probe/host/ipvs.ts'
 import { locateByOptions, readLocated } from '#probe/host/keepalived-config.ts'
 import { readLocalAddresses, selectLocal } from '#probe/host/local-addresses.ts'
 import { netFolder } from '#probe/host/sources.ts'
@@ -54,13 +54,15 @@ async function readCounters(
   deadline: Deadline,
 ): Promise<Pick<LoadFacts, 'total' | 'counters'>> {
   const isWhole: boolean = isWholeTable(options) && options.ignore.length === 0 && table.source === 'proc'
-  const whole: Outcome<Forwarded> | undefined = isWhole ? await readStatistics(table.pid, probes) : undefined
+  const whole: Outcome<IpvsTrafficCounters> | undefined = isWhole
+    ? await readStatistics(table.pid, probes)
+    : undefined
   if (whole?.ok === false) noteGap('the counters of IPVS', whole, probes)
-  const total: Forwarded | undefined = valueIfOk(whole)
+  const total: IpvsTrafficCounters | undefined = valueIfOk(whole)
   if (isWhole && !options['per-service'] && !options['per-real-server']) return { total }
-  const mayAsk: boolean = options.ipvsadm || (await mayAdminister({ ...probes, noteGap: undefined }))
+  const mayAsk: boolean = options.ipvsadm || (await hasNetAdmin({ ...probes, noteGap: undefined }))
   const all = mayAsk
-    ? await askCounters(table.enter ?? [], probes, deadline)
+    ? await readServiceCounters(table.enter ?? [], probes, deadline)
     : failure('denied', 'only root may read them', [fix('Run check_ipvs_drift as root, or use --ipvsadm')])
   if (!all.ok) {
     noteGap('the counters of each server', all, probes)
@@ -123,6 +125,6 @@ async function readInstances(
 ): Promise<readonly VrrpInstance[]> {
   const located = await locateByOptions(options, probes)
   const files = located.ok ? await readLocated(located.value, probes, deadline) : located
-  const read = files.ok ? await readWhole(files.value) : files
+  const read = files.ok ? await parseCompleteConfig(files.value) : files
   return read.ok ? read.value.model.instances : []
 }

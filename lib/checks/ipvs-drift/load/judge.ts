@@ -12,12 +12,12 @@ import { aboutServices, describeUp, nameService } from '../names.ts'
 import type { DriftOptions } from '../options.ts'
 import { findOutages } from '../outages/judge/outages.ts'
 import { report } from '../rules.ts'
-import type { Reading } from './readings.ts'
+import type { LoadMeasurement } from './readings.ts'
 import { hasLowerLimit, listConnectionRanges } from './thresholds.ts'
 
 export function judgeLoad(
   services: readonly ServiceDrift[],
-  readings: readonly Reading[],
+  readings: readonly LoadMeasurement[],
   table: TableFacts,
   load: LoadFacts | undefined,
   options: DriftOptions,
@@ -40,7 +40,7 @@ export function judgeLoad(
   ]
 }
 
-function reportReading({ kind, drift, server, metric }: Reading): Finding {
+function reportReading({ kind, drift, server, metric }: LoadMeasurement): Finding {
   const { service } = drift.expected
   const name: string = nameService(service)
   const about = aboutServices([drift], server && [server.address])

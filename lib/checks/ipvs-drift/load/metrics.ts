@@ -1,12 +1,12 @@
 import { countMetric, type Metric } from '@lvs/plugin'
 import { sumOf } from '#core/lists.ts'
 import { formatService } from '#core/service.ts'
-import type { Forwarded } from '#parsers/ipvs/statistics.ts'
+import type { IpvsTrafficCounters } from '#parsers/ipvs/statistics.ts'
 import { nameOf, type ServiceDrift } from '../compare/compare.ts'
 import type { LoadFacts, TableFacts } from '../facts.ts'
 import { nameService } from '../names.ts'
 import type { DriftOptions } from '../options.ts'
-import { type ListedServer, listAllServers, type Reading } from './readings.ts'
+import { type ListedServer, type LoadMeasurement, listAllServers } from './readings.ts'
 
 const counterLabels = [
   ['packetsIn', 'packets_in'],
@@ -20,7 +20,7 @@ type Counter = (typeof counterLabels)[number][0]
 /** Returns the load metrics, the most important first, because the output omits the last ones if they do not fit. */
 export function measureLoad(
   services: readonly ServiceDrift[],
-  readings: readonly Reading[],
+  readings: readonly LoadMeasurement[],
   table: TableFacts,
   { total, counters }: LoadFacts = {},
   options: DriftOptions,
@@ -38,7 +38,7 @@ export function measureLoad(
   const ofServers = (options['per-real-server'] ? services : []).flatMap(drift =>
     listAllServers(drift).flatMap(server => {
       const prefix = `${nameService(drift.expected.service)} ${server.name} `
-      const traffic: Forwarded | undefined =
+      const traffic: IpvsTrafficCounters | undefined =
         server.found && findCounters(drift)?.servers[nameOf(server.found)]
       return [...measureServer(prefix, server, table), ...listCounters(prefix, key => traffic?.[key])]
     }),

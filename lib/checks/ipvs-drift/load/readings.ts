@@ -6,11 +6,16 @@ import { countUp, nameOf, type ServiceDrift } from '../compare/compare.ts'
 import type { LoadFacts, TableFacts } from '../facts.ts'
 import { nameService } from '../names.ts'
 import type { DriftOptions } from '../options.ts'
-import { type LimitKind, type Limits, limitsOf, removeLowerLimits } from './thresholds.ts'
+import {
+  type LoadThresholdKind,
+  type LoadThresholds,
+  loadThresholdsOf,
+  removeLowerLimits,
+} from './thresholds.ts'
 
 /** A number for which the options set a threshold. Its metric has the thresholds that apply on this host. */
-export interface Reading {
-  readonly kind: LimitKind
+export interface LoadMeasurement {
+  readonly kind: LoadThresholdKind
   readonly drift: ServiceDrift
   readonly server?: ListedServer
   readonly metric: Metric
@@ -43,17 +48,17 @@ export function listAllServers({ expected, pairs, strays, sorry }: ServiceDrift)
   return [...byName.values()]
 }
 
-export function listReadings(
+export function listLoadMeasurements(
   services: readonly ServiceDrift[],
   { source }: TableFacts,
   load: LoadFacts | undefined,
   options: DriftOptions,
-): Reading[] {
-  const up = limitsOf('up', options)
-  const ofService = limitsOf('connections', options)
-  const ofServer = limitsOf('server-connections', options)
+): LoadMeasurement[] {
+  const up = loadThresholdsOf('up', options)
+  const ofService = loadThresholdsOf('connections', options)
+  const ofServer = loadThresholdsOf('server-connections', options)
   const standby = load?.standby?.ok ? new Set(load.standby.value) : undefined
-  const measure = (label: string, value: number | undefined, limits: Partial<Limits>): Metric => ({
+  const measure = (label: string, value: number | undefined, limits: Partial<LoadThresholds>): Metric => ({
     ...countMetric(label, value),
     ...limits,
   })
@@ -63,21 +68,21 @@ export function listReadings(
     const isActive: boolean = standby?.has(formatService(service)) === false
     const count = (servers: readonly TableServer[]) =>
       source === 'save' ? undefined : countConnections(service, servers)
-    const readings: Reading[] = []
+    const readings: LoadMeasurement[] = []
     if (up !== undefined) {
       const isWaiting: boolean = drift.pairs.some(({ status }) => status === 'suspended')
       const metric = measure(`${name} real_servers_up`, countUp(drift), isWaiting ? {} : up)
       readings.push({ kind: 'up', drift, metric })
     }
     if (ofService !== undefined) {
-      const limits: Limits = isActive ? ofService : removeLowerLimits(ofService)
+      const limits: LoadThresholds = isActive ? ofService : removeLowerLimits(ofService)
       const metric = measure(`${name} connections`, count(drift.found?.servers ?? []), limits)
       readings.push({ kind: 'connections', drift, metric })
     }
     if (ofServer === undefined) return readings
     for (const server of listAllServers(drift)) {
       const { found } = server
-      const limits: Limits = isActive && found?.weight ? ofServer : removeLowerLimits(ofServer)
+      const limits: LoadThresholds = isActive && found?.weight ? ofServer : removeLowerLimits(ofServer)
       const metric = measure(`${name} ${server.name} connections`, count(found ? [found] : []), limits)
       readings.push({ kind: 'server-connections', drift, server, metric })
     }

@@ -1,4 +1,4 @@
-import { cannotTell, type Rules } from '#core/rule.ts'
+import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 
 /** The rules for the numbers of real servers and connections. Only options turn them on. */
 export const loadRules = {
@@ -15,7 +15,7 @@ export const loadRules = {
     when: 'the number of connections of a virtual server or a real server is outside its threshold',
   },
   'connections-unknown': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     traits: ['of monitoring'],
     when: 'the connections have a threshold, but the check cannot count them, or cannot tell whether this host is a standby',
   },

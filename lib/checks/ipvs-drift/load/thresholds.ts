@@ -2,15 +2,15 @@ import { alerts, type Range } from '@lvs/plugin'
 import type { DriftOptions } from '../options.ts'
 
 /** The prefix of a pair of threshold options, such as `up` for --up-warning and --up-critical. */
-export type LimitKind = 'up' | 'connections' | 'server-connections'
+export type LoadThresholdKind = 'up' | 'connections' | 'server-connections'
 
-export interface Limits {
+export interface LoadThresholds {
   readonly warning: Range | undefined
   readonly critical: Range | undefined
 }
 
 /** Returns a pair of thresholds, or undefined if neither option is given. */
-export function limitsOf(kind: LimitKind, options: DriftOptions): Limits | undefined {
+export function loadThresholdsOf(kind: LoadThresholdKind, options: DriftOptions): LoadThresholds | undefined {
   const [warning, critical] = [options[`${kind}-warning`], options[`${kind}-critical`]]
   return (warning ?? critical) === undefined ? undefined : { warning, critical }
 }
@@ -27,7 +27,7 @@ export function hasLowerLimit(options: DriftOptions): boolean {
 }
 
 /** Removes the lower thresholds, for a server that should get no clients. */
-export function removeLowerLimits({ warning, critical }: Limits): Limits {
+export function removeLowerLimits({ warning, critical }: LoadThresholds): LoadThresholds {
   const keepUpper = (range: Range | undefined): Range | undefined => {
     if (range === undefined || !alerts(range, 0)) return range
     return range.inside || range.end === Number.POSITIVE_INFINITY ? undefined : { ...range, start: 0 }

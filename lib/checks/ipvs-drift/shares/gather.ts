@@ -5,7 +5,7 @@ import { formatEndpoint } from '#core/endpoint.ts'
 import { sumOf } from '#core/lists.ts'
 import { formatService } from '#core/service.ts'
 import { networkOf } from '#core/subnet.ts'
-import { type Connection, formatPlace, selectNew } from '#parsers/ipvs/connections.ts'
+import { type Connection, formatHexEndpoint, selectNewConnections } from '#parsers/ipvs/connections.ts'
 import { readConnections } from '#probe/host/ipvs.ts'
 import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
@@ -79,7 +79,7 @@ async function observe(
   const serving = unknown.filter(skew => selectOwn(skew, before).length > 0)
   if (serving.length === 0 || remaining(deadline) < 2 * watching) return grouped
   await pause(watching, deadline)
-  const fresh = selectNew([...copies, ...before], await list())
+  const fresh = selectNewConnections([...copies, ...before], await list())
   const later = new Map((await read()).map(drift => [formatService(drift.expected.service), drift]))
   const lasting = serving.filter(skew => isUnchanged(skew, later.get(keyOf(skew))))
   return [...grouped, ...lasting.map(skew => countFresh(skew, selectOwn(skew, fresh)))]
@@ -94,7 +94,7 @@ function selectOwn({ drift: { expected } }: Skew, connections: readonly Connecti
   if (service.kind !== 'address' || service.protocol !== 'TCP') return []
   const own = formatEndpoint(service.address, service.port)
   const groups = Map.groupBy(connections, ({ virtual }) => virtual)
-  return [...groups].flatMap(([virtual, same]) => (formatPlace(virtual) === own ? same : []))
+  return [...groups].flatMap(([virtual, same]) => (formatHexEndpoint(virtual) === own ? same : []))
 }
 
 /** True if the same real servers are still idle, and have not gained a connection. */
@@ -106,13 +106,13 @@ function isUnchanged(skew: Skew, later: ServiceDrift | undefined): boolean {
 }
 
 function countFresh(skew: Skew, fresh: readonly Connection[]): ShareFact {
-  const toBusy = fresh.filter(({ server }) => formatPlace(server) === skew.busy.found.address).length
+  const toBusy = fresh.filter(({ server }) => formatHexEndpoint(server) === skew.busy.found.address).length
   return { service: keyOf(skew), fresh: { toBusy, toOthers: fresh.length - toBusy } }
 }
 
 function countClients(skew: Skew, connections: readonly Connection[]): ShareFact {
   const { granularity = 0 } = skew.drift.found?.persistence ?? {}
-  const clients = [...new Set(connections.map(({ client }) => client))].map(formatPlace)
+  const clients = [...new Set(connections.map(({ client }) => client))].map(formatHexEndpoint)
   const networks = new Set(clients.map(client => networkOf(client, granularity)))
   return { service: keyOf(skew), clients: { addresses: clients.length, networks: networks.size } }
 }

@@ -2,7 +2,7 @@ import { count, type Phrase, plural, say } from '@lvs/plugin/text'
 import { fix, type Hint, inspect } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
 import { groupAlike } from '#core/group-alike.ts'
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import { listPhrases } from '#core/phrase.ts'
 import { formatService } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
@@ -24,7 +24,7 @@ import { restoreServer, undo } from '../undo.ts'
 import { countConnections, findSkew, type Skew } from './skew.ts'
 
 /** The seconds after which weight 0 is reported. Maintenance may take a weekend. */
-const long = 3 * 86_400
+const maxDrainedSeconds = 3 * 86_400
 /** So many new connections in a row cannot reach one real server by chance. */
 const leastFresh = 20
 /** The minimum number of clients that proves a too wide persistence netmask. A few clients may be neighbours. */
@@ -65,7 +65,7 @@ function explainSkew(
   const { block } = drift.expected
   const others = nameServers(idle)
   const heaviest = Math.max(...idle.map(({ found }) => found.weight))
-  const correct = (mark: Mark) => [fix(`If that is not intended, correct ${cause} at ${placeOf(mark)}`)]
+  const correct = (mark: LineMark) => [fix(`If that is not intended, correct ${cause} at ${placeOf(mark)}`)]
   switch (cause) {
     case 'weight':
       return {
@@ -103,7 +103,9 @@ function explainSkew(
  * The check keeps no state, but the file has contained this weight at least since its last change.
  */
 function judgeDrained(services: readonly ServiceDrift[], fileAges: ShareFacts['fileAges']): Finding[] {
-  const old = new Map(fileAges.flatMap(({ path, seconds }) => (seconds >= long ? [[path, seconds]] : [])))
+  const old = new Map(
+    fileAges.flatMap(({ path, seconds }) => (seconds >= maxDrainedSeconds ? [[path, seconds]] : [])),
+  )
   if (old.size === 0) return []
   const drained = listServers(services).filter(({ pair: { status, expected } }) => {
     const { dynamicWeight, mark } = expected.real

@@ -1,5 +1,5 @@
 import { makeReporter } from '#core/finding.ts'
-import { cannotTell, type Rules } from '#core/rule.ts'
+import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 
 /** The rules for a backup that does not match the files in use. */
 export const backupRules = {
@@ -11,7 +11,7 @@ export const backupRules = {
     reads: ['keepalived.conf', 'peer and backups'],
   },
   'backup-unreadable': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'a backup cannot be read',
     reads: ['peer and backups'],
   },

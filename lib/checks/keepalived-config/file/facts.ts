@@ -6,14 +6,14 @@ import type { ConfigRuleId } from '../rules.ts'
 export type ConfigDiagnostic = Diagnostic<ConfigRuleId, Phrase>
 
 /** A problem in a configuration, with the lines it is about. Contains no secrets. */
-export interface Remark
+export interface ConfigRemark
   extends Pick<ConfigDiagnostic, 'rule' | 'text' | 'mark' | 'hint' | 'about' | 'values'> {
   /** The line with a caret, and the other places that belong to it. */
   readonly details: readonly string[]
 }
 
 /** What the check found in a keepalived.conf. */
-export interface ConfigReading {
+export interface ConfigAnalysis {
   readonly configId: string
   /** Words after `@` and `@^`, and whether keepalived reads a line with them. */
   readonly conditions: Readonly<Record<string, boolean>>
@@ -27,7 +27,7 @@ export interface ConfigReading {
   readonly instances: number
   readonly virtualServers: number
   readonly realServers: number
-  readonly remarks: readonly Remark[]
+  readonly remarks: readonly ConfigRemark[]
   /** How many more remarks each rule has. */
   readonly omitted: Readonly<Partial<Record<ConfigRuleId, number>>>
 }

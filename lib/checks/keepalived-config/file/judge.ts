@@ -5,7 +5,7 @@ import type { Finding } from '#findings.ts'
 import type { Failure } from '#probe/outcome.ts'
 import type { ConfigGiven } from '../options.ts'
 import { type ConfigRuleId, report, rules } from '../rules.ts'
-import { type ConfigReading, listIds, type Remark } from './facts.ts'
+import { type ConfigAnalysis, type ConfigRemark, listIds } from './facts.ts'
 
 export function judgeUnreadable({ kind, text, hint }: Failure, path: string): Finding {
   return report(kind === 'missing' ? 'config-missing' : 'config-unreadable', text, {
@@ -15,13 +15,13 @@ export function judgeUnreadable({ kind, text, hint }: Failure, path: string): Fi
 }
 
 /** Converts a problem that was found in the configuration to a finding. */
-export function toFinding({ rule, text, mark, hint, ...facts }: Remark): Finding {
+export function toFinding({ rule, text, mark, hint, ...facts }: ConfigRemark): Finding {
   const span = mark && { file: mark.file, line: mark.line, column: mark.column }
   return report(rule, text, { ...facts, span, actions: hint })
 }
 
 /** Returns one finding for all omitted remarks of each rule. */
-export function judgeOmitted({ omitted }: ConfigReading): Finding[] {
+export function judgeOmitted({ omitted }: ConfigAnalysis): Finding[] {
   return (Object.entries(omitted) as [ConfigRuleId, number][]).map(([rule, places]) =>
     report(rule, `${count(places, 'more place')} with the same problem: ${rules[rule].when}`, {
       values: { places },
@@ -35,7 +35,7 @@ export function judgeOmitted({ omitted }: ConfigReading): Finding[] {
  * Without an id that the file mentions, everything else that it seems to lack may be in them.
  */
 export function judgeUnnamedCopy(
-  { configId, conditions }: ConfigReading,
+  { configId, conditions }: ConfigAnalysis,
   { copy, 'config-id': given }: ConfigGiven,
   path: string,
 ): Finding | undefined {
@@ -47,7 +47,7 @@ export function judgeUnnamedCopy(
 
 /** Reports an id for which the file has no line. It is mistyped, or that of another director. */
 export function judgeId(
-  { configId, conditions, lines }: ConfigReading,
+  { configId, conditions, lines }: ConfigAnalysis,
   given: string | undefined,
   path: string,
 ): Finding[] {

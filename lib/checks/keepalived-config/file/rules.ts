@@ -1,19 +1,19 @@
-import { cannotTell, type Rules } from '#core/rule.ts'
+import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 
 /** The rules for a configuration that the check cannot read. The parser has the rules for the mistakes in it. */
 export const readingRules = {
   'config-missing': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     traits: ['hides configuration'],
     when: 'keepalived.conf does not exist on this host',
   },
   'config-unreadable': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     traits: ['hides configuration'],
     when: 'this user may not read keepalived.conf, or it is not a regular file, or it is too long',
   },
   'include-not-copied': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'a copy of another host includes a file that was not copied',
   },
   'include-not-seen': {
@@ -22,7 +22,7 @@ export const readingRules = {
     when: 'no file matches the pattern of an include in a copy of another host, which may have such files',
   },
   'config-id': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'no @ line has the id of --config-id or --peer-id, or several ids could be that of the other director',
   },
 } as const satisfies Rules

@@ -5,7 +5,7 @@ import { fix, inspect } from '#core/action.ts'
 import { parseAddress } from '#core/address.ts'
 import { listLimit } from '#core/finding.ts'
 import { outputLimits } from '#core/limits.ts'
-import { admitOfKeepalived } from '#parsers/foreign/keepalived.ts'
+import { redactKeepalivedMessage } from '#parsers/foreign/keepalived.ts'
 import { messagePlace } from '#parsers/keepalived/file/message-place.ts'
 import type { ReadConfig } from '#parsers/keepalived/read.ts'
 import type { Statement } from '#parsers/keepalived/tree.ts'
@@ -170,7 +170,7 @@ function namesIn(text: string, known: ReadonlySet<string>): string[] {
 }
 
 function toDiagnostic({ line, file, text }: TestMessage, path: string): ConfigDiagnostic {
-  const shown = shorten(clean(admitOfKeepalived(text.slice(0, 2000))), 200)
+  const shown = shorten(clean(redactKeepalivedMessage(text.slice(0, 2000))), 200)
   return {
     rule: 'keepalived-says',
     text: `keepalived -t reports: ${shown}`,

@@ -1,5 +1,5 @@
 import type { Level } from '@lvs/plugin'
-import { cannotTell, type Links, type Rules } from '#core/rule.ts'
+import { type CausalLinks, type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 
 interface DifferenceValues {
@@ -13,7 +13,7 @@ interface DifferenceValues {
   readonly vip?: string
 }
 
-const differing = <S extends Level>(state: S, when: string, links: Links = { breaks: [] }) =>
+const differing = <S extends Level>(state: S, when: string, links: CausalLinks = { breaks: [] }) =>
   ({
     state,
     basis: 'risk',
@@ -24,7 +24,7 @@ const differing = <S extends Level>(state: S, when: string, links: Links = { bre
     reads: ['keepalived.conf', 'peer and backups'],
   }) as const
 
-const otherServers: Links = {
+const otherServers: CausalLinks = {
   breaks: [],
   explains: ['fewer-servers-would-remain', 'drained-server-would-be-used'],
 }
@@ -135,12 +135,12 @@ export const differenceRules = {
 /** The rules for an unusable configuration of the other director. */
 export const peerRules = {
   'peer-unreadable': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'the file of --peer does not exist or cannot be read',
     reads: ['peer and backups'],
   },
   'peer-same': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: '--peer is the same file, read with the same id',
     reads: ['keepalived.conf', 'peer and backups'],
   },

@@ -1,12 +1,12 @@
 import type { Deadline } from '@lvs/plugin'
-import { holdingsOf } from '#parsers/host/interface.ts'
+import { findAddressAssignments } from '#parsers/host/interface.ts'
 import type { Model, VrrpInstance } from '#parsers/keepalived/model.ts'
 import { readInterfaces } from '#probe/host/iproute.ts'
 import type { ConfigLocation } from '#probe/host/keepalived-config.ts'
 import { readUptime } from '#probe/host/processes.ts'
 import type { Probes } from '#probe/probes.ts'
 import { forFirstReading } from '#probe/share.ts'
-import type { Remark } from '../file/facts.ts'
+import type { ConfigRemark } from '../file/facts.ts'
 import { claims } from './claims.ts'
 import type { RunningFacts } from './facts.ts'
 
@@ -20,7 +20,7 @@ const startUp: number = 2
 export async function gatherRunning(
   { running, other }: ConfigLocation,
   { instances }: Model,
-  remarks: readonly Remark[],
+  remarks: readonly ConfigRemark[],
   probes: Probes,
   deadline: Deadline,
 ): Promise<RunningFacts | undefined> {
@@ -43,7 +43,7 @@ export async function gatherRunning(
   return { hasVrrp, masters: masters.map(({ name }) => name), passingScripts, isUnchanged }
 }
 
-async function areOlder(remarks: readonly Remark[], time: number, probes: Probes): Promise<boolean> {
+async function areOlder(remarks: readonly ConfigRemark[], time: number, probes: Probes): Promise<boolean> {
   const paths = new Set(remarks.flatMap(({ mark }) => mark?.file ?? []))
   const files = await Promise.all([...paths].map(path => probes.describeFile(path)))
   return files.every(each => each.ok && each.value.modified <= time)
@@ -61,7 +61,7 @@ async function selectMasters(
   const interfaces = await readInterfaces(forFirstReading(probes), deadline)
   if (!interfaces.ok) return []
   const isHeld = ({ address, device }: VrrpInstance['vips'][number]): boolean =>
-    holdingsOf(address, interfaces.value).some(
+    findAddressAssignments(address, interfaces.value).some(
       ({ interface: { name, below } }) => name === device || below !== undefined,
     )
   return instances.filter(({ vips }) => vips.length > 0 && vips.every(isHeld))

@@ -8,7 +8,7 @@ import type { RunningFacts } from './facts.ts'
  * Rewords a configuration mistake as a risk for the next start, if the running keepalived contradicts it.
  * The mistake keeps its state, because a script may check the file before a reload.
  */
-export function believeKeepalived(finding: Finding, running: RunningFacts | undefined): Finding {
+export function reconcileWithRunningKeepalived(finding: Finding, running: RunningFacts | undefined): Finding {
   const opposite: string | undefined = running && findOpposite(finding, running)
   if (opposite === undefined) return finding
   // The next start would change nothing, so the conclusion of the check is wrong.

@@ -6,7 +6,7 @@ import type { LogFacts } from '../log/facts.ts'
  * Whether keepalived has loaded its configuration files. `soon`: they were changed so recently that a reload is not due yet.
  * `unknown`: they were changed after keepalived was started, and nothing shows whether it has loaded them since.
  */
-export type Loaded = 'yes' | 'soon' | 'no' | 'unknown'
+export type ConfigLoadState = 'yes' | 'soon' | 'no' | 'unknown'
 
 /** The facts that show whether keepalived has loaded its files. */
 type LoadFacts = Pick<LocalFacts, 'now' | 'uptime' | 'keepalived' | 'manager' | 'reloaded'> & {
@@ -24,7 +24,7 @@ const tolerance = 2_000
  * Decides whether keepalived has loaded the last change of its files.
  * @param patience seconds that a change may wait for a reload
  */
-export function findLoaded(facts: LoadFacts, patience: number): Loaded {
+export function findLoaded(facts: LoadFacts, patience: number): ConfigLoadState {
   const started = findStartTime(facts)
   const newest = valueIfOk(facts.expected)?.newest
   if (started === undefined || newest === undefined) return 'unknown'

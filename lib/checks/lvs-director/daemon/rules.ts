@@ -1,5 +1,5 @@
 import { makeReporter } from '#core/finding.ts'
-import { cannotTell, type Rules } from '#core/rule.ts'
+import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import { softerCases } from '../softer-cases.ts'
 
@@ -19,7 +19,7 @@ export const daemonRules = {
     reads: ['processes'],
   },
   'keepalived-unknown': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'the check cannot see the processes of this host, so it cannot tell whether keepalived is running',
     reads: ['processes'],
   },
@@ -66,7 +66,7 @@ export const daemonRules = {
     reads: ['processes', 'journal', 'log file'],
   },
   'config-unreadable': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     shows: 'file',
     breaks: [],
     traits: ['hides configuration'],
@@ -74,7 +74,7 @@ export const daemonRules = {
     reads: ['keepalived.conf'],
   },
   'nothing-configured': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     shows: 'file',
     breaks: [],
     traits: ['hides configuration'],

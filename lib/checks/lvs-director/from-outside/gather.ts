@@ -1,13 +1,13 @@
 import { chosenFamily, type Deadline, remaining, withinSeconds } from '@lvs/plugin'
-import { findAskedVip } from '#probe/host/own-address.ts'
+import { findCheckedLocalVip } from '#probe/host/own-address.ts'
 import { prepareFirstHop } from '#probe/host/prepare-first-hop.ts'
 import type { ConnectionFacts } from '#probe/net/connection-facts.ts'
-import { askNrpeVersion } from '#probe/net/nrpe.ts'
+import { buildNrpeVersionRequest } from '#probe/net/nrpe.ts'
 import type { TcpReply } from '#probe/net/tcp.ts'
 import { type Outcome, success } from '#probe/outcome.ts'
 import { waitUntilIdle } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
-import { type DirectorOptions, usual } from '../options.ts'
+import { type DirectorOptions, directorDefaults } from '../options.ts'
 import type { RemoteFacts } from './facts.ts'
 
 const packets = 3
@@ -33,13 +33,13 @@ export async function gatherRemote(
   deadline: Deadline,
 ): Promise<RemoteFacts> {
   const { hostname: target = '', timeout } = options
-  const port = options.port ?? usual.port
+  const port = options.port ?? directorDefaults.port
   const family = chosenFamily(options)
   const endpoint = { host: target, port, family }
   const seconds = Math.max(1, Math.min(patience, Math.floor(timeout - 0.5)))
   const connect = (until = deadline) => {
-    if (!options.nrpe && port !== usual.nrpePort) return probes.tcp({ target: endpoint }, until)
-    return probes.tcp(askNrpeVersion(endpoint), withinSeconds(seconds, until))
+    if (!options.nrpe && port !== directorDefaults.nrpePort) return probes.tcp({ target: endpoint }, until)
+    return probes.tcp(buildNrpeVersionRequest(endpoint), withinSeconds(seconds, until))
   }
   const pinged = probes.ping({ target, family, packets, interval, seconds, size: 56 }, deadline)
   const connectUnlessUp = async () => {
@@ -50,7 +50,7 @@ export async function gatherRemote(
   const answers = Promise.all([pinged, options['ping-first'] ? connectUnlessUp() : connect()])
   const look = prepareFirstHop(target, answers, probes, deadline)
   const [ping, tcp] = await answers
-  const own = await findAskedVip(ping.ok ? ping.value.address : undefined, probes, deadline)
+  const own = await findCheckedLocalVip(ping.ok ? ping.value.address : undefined, probes, deadline)
   if (tcp === undefined) return { ping, port, own }
   const facts = { ping, port, own, connection: connectionOf(tcp) }
   const address = ping.ok && ping.value.received === 0 ? (ping.value.address ?? target) : undefined

@@ -2,18 +2,18 @@ import { group, type Metric, state } from '@lvs/plugin'
 import { formatNumber, type Phrase, quoteWord, say } from '@lvs/plugin/text'
 import { elsewhere, fix, inspect } from '#core/action.ts'
 import { parseAddress } from '#core/address.ts'
-import type { About } from '#core/finding.ts'
+import type { ProblemSubjects } from '#core/finding.ts'
 import { hostAt } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import { type Failure, isPeersFault, valueIfOk } from '#probe/outcome.ts'
-import { blameOwnHost, judgeAskedVip } from '#vip-ping/judge-own-host.ts'
+import { findOwnHostFault, judgeProbeOfOwnVip } from '#vip-ping/judge-own-host.ts'
 import type { DirectorOptions } from '../options.ts'
 import type { RemoteFacts } from './facts.ts'
 import { report } from './rules.ts'
 
 /** Judges a host check. Any response shows that the host is up, even a refused connection. */
 export function judgeRemote(facts: RemoteFacts, { hostname = 'the director' }: DirectorOptions): Finding {
-  const finding: Finding = judgeAskedVip(judgeHost(facts, hostname), facts.own, 'check_lvs_director')
+  const finding: Finding = judgeProbeOfOwnVip(judgeHost(facts, hostname), facts.own, 'check_lvs_director')
   const answersPing = facts.ping.ok ? facts.ping.value.received > 0 : undefined
   const isUnresolved: boolean = [facts.ping, facts.connection].every(
     each => each === undefined || (!each.ok && each.kind === 'unresolved'),
@@ -43,7 +43,7 @@ function judgeHost(facts: RemoteFacts, host: string): Finding {
     const blame =
       !ping.ok && ping.kind === 'unreachable'
         ? { text: say`${name} could not be pinged: ${ping.text}`, hint: ping.hint }
-        : blameOwnHost(firstHop)
+        : findOwnHostFault(firstHop)
     if (blame !== undefined)
       return report('cannot-ask', blame.text, { variant: 'own-network', about, actions: blame.hint })
     const silence = { about, values: { port, reason: connection.kind } }
@@ -78,14 +78,19 @@ function judgeHost(facts: RemoteFacts, host: string): Finding {
 
 const checkFilter = elsewhere(inspect('On the director, check the firewall', 'nft list ruleset'))
 
-function reportSilence(name: Phrase, about: About, { ping, port }: RemoteFacts, refuses: boolean): Finding {
+function reportSilence(
+  name: Phrase,
+  about: ProblemSubjects,
+  { ping, port }: RemoteFacts,
+  refuses: boolean,
+): Finding {
   const answer = refuses ? `refuses connections to port ${port}, so it is up` : `port ${port} is open`
   const text = say`${name} does not answer ping${ping.ok ? '' : ` (${ping.text})`}, but ${answer}`
   const actions = [checkFilter, inspect('Check the kernel', 'sysctl net.ipv4.icmp_echo_ignore_all')]
   return report('no-ping-reply', text, { about, values: { port }, actions })
 }
 
-function reportPort(name: Phrase, about: About, port: number, { kind, text }: Failure): Finding {
+function reportPort(name: Phrase, about: ProblemSubjects, port: number, { kind, text }: Failure): Finding {
   const checkListeners = elsewhere(inspect('On the director, check what listens', `ss -ltn sport = :${port}`))
   return report('port-closed', say`${name} is up, but port ${port} is not open: ${text}`, {
     about,

@@ -1,5 +1,5 @@
 import { makeReporter } from '#core/finding.ts'
-import { cannotTell, type Rules } from '#core/rule.ts'
+import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { askedItselfAsHost } from '#vip-ping/rules.ts'
 
 const reads = ['ping', 'connections'] as const
@@ -40,7 +40,7 @@ export const fromOutsideRules = {
   },
   'asked-itself': { ...askedItselfAsHost, when: `with -H: ${askedItselfAsHost.when}` },
   'cannot-ask': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     variants: { 'own-network': { breaks: ['reach'] } },
     when: 'with -H: the name has no address, or this host has no route or cannot run ping',
     reads,

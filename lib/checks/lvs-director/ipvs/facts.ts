@@ -1,4 +1,4 @@
-import type { Forwarded } from '#parsers/ipvs/statistics.ts'
+import type { IpvsTrafficCounters } from '#parsers/ipvs/statistics.ts'
 import type { Outcome } from '#probe/outcome.ts'
 
 export interface IpvsFacts {
@@ -7,7 +7,7 @@ export interface IpvsFacts {
   readonly noModule: boolean
   readonly services: number
   readonly destinations: number
-  readonly traffic?: Outcome<Forwarded>
+  readonly traffic?: Outcome<IpvsTrafficCounters>
 }
 
 /** Kernel settings that matter for this configuration. */

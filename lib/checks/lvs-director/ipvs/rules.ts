@@ -1,5 +1,5 @@
 import { makeReporter } from '#core/finding.ts'
-import { cannotTell, type Rules } from '#core/rule.ts'
+import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { kernelRules } from '#shared/kernel/rules.ts'
 import { softerCases } from '../softer-cases.ts'
 
@@ -24,7 +24,7 @@ export const ipvsRules = {
     reads: ['ip_vs table', 'keepalived.conf'],
   },
   'table-unreadable': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'the check cannot read the IPVS table',
     reads: ['ip_vs table'],
   },

@@ -1,14 +1,14 @@
 import type {
-  Cause,
-  Gap,
   LogError,
-  LogReading,
+  LogGap,
+  LoggedCause,
+  LoggingFailure,
+  LogReadResult,
   Reload,
-  Silence,
-  Unread,
+  UnreadLogPart,
   VrrpState,
 } from '#parsers/log/event.ts'
-import type { PriorityChange, Step } from '#parsers/log/role-history.ts'
+import type { PriorityChange, RoleChange } from '#parsers/log/role-history.ts'
 import type { TrackingLog } from '#parsers/log/tracking.ts'
 import type { RepeatedLine } from '#parsers/log/unknown-lines.ts'
 
@@ -19,16 +19,16 @@ export interface LogFacts {
   readonly lines: number
   /** The time since which the log is complete, in milliseconds since the epoch. */
   readonly completeSince: number | undefined
-  readonly cutAt?: LogReading['cutAt']
-  readonly gap?: Gap
+  readonly cutAt?: LogReadResult['cutAt']
+  readonly gap?: LogGap
   /** Set if the lines about roles and lasting faults are complete since the start of keepalived, although others may be missing. */
   readonly hasStart?: true
   /** Set for a log file. Unlike the journal, it does not show who has written a line. */
   readonly isFile?: true
   readonly knowsKeepalived: boolean
-  readonly unread: readonly Unread[]
+  readonly unread: readonly UnreadLogPart[]
   /** Why nobody writes the log any more. Then the log shows no states. */
-  readonly silence?: Silence
+  readonly silence?: LoggingFailure
   /** The log errors within --since. */
   readonly troubles: readonly LogError[]
   /** The repeated lines within --since. */
@@ -49,7 +49,7 @@ export interface InstanceLog {
   /** Changes of role within --since, without the first role after a start. */
   readonly changes: number
   /** The last of these changes with their causes, oldest first. */
-  readonly steps?: readonly Step[]
+  readonly steps?: readonly RoleChange[]
   /** Set if the instance became MASTER in the first election after the start of keepalived, and has kept this role. */
   readonly isFirstMaster?: true
   /** Since when the instance has not been MASTER. undefined for a MASTER. */
@@ -78,7 +78,7 @@ export interface IdleTime {
   /** True if the instance was MASTER until `since`. Otherwise it may have been idle for longer. */
   readonly isExact: boolean
   /** The step into its present role. */
-  readonly last: Step
+  readonly last: RoleChange
 }
 
 export interface FlappingServer {
@@ -88,5 +88,5 @@ export interface FlappingServer {
   /** The virtual servers, as keepalived names them in its log. */
   readonly virtualServers: readonly string[]
   /** The health checks that failed before these removals, the most frequent one first. */
-  readonly causes?: readonly (Cause & { readonly times: number })[]
+  readonly causes?: readonly (LoggedCause & { readonly times: number })[]
 }

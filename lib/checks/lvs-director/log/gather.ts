@@ -3,24 +3,24 @@ import { countCauses, describeCause } from '#advice/role-changes.ts'
 import { fix } from '#core/action.ts'
 import { ownAddressesOf } from '#core/address.ts'
 import { findLogErrors } from '#parsers/log/errors.ts'
-import type { LogLine, LogReading, ServerChange } from '#parsers/log/event.ts'
+import type { LogLine, LogReadResult, ServerChange } from '#parsers/log/event.ts'
 import { entryExists } from '#parsers/log/existing-entries.ts'
-import type { Present } from '#parsers/log/fault-duration.ts'
-import { findReloads, withoutVainStarts } from '#parsers/log/reloads.ts'
-import { followRoles, type RoleHistory, type Step } from '#parsers/log/role-history.ts'
+import type { LogAnalysisContext } from '#parsers/log/fault-duration.ts'
+import { findReloads, withoutAbortedStarts } from '#parsers/log/reloads.ts'
+import { buildRoleHistories, type RoleChange, type RoleHistory } from '#parsers/log/role-history.ts'
 import { findServerChanges } from '#parsers/log/server-changes.ts'
 import { followTracking } from '#parsers/log/tracking.ts'
 import { findTransitions } from '#parsers/log/transitions.ts'
 import { findRepeatedLines } from '#parsers/log/unknown-lines.ts'
 import { noteGap } from '#probe/gaps.ts'
-import { isOfNamesake, type LogOwner, readLogOf } from '#probe/host/keepalived-log.ts'
+import { isCrashOfOtherProgram, type LogOwner, readLogOf } from '#probe/host/keepalived-log.ts'
 import { addDeletedLines } from '#probe/host/log-memory.ts'
 import type { LastRun } from '#probe/host/log-request.ts'
-import { explainSilence } from '#probe/host/log-silence.ts'
+import { findLoggingFailure } from '#probe/host/log-silence.ts'
 import { failure, type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { ExpectedInstance, InterfaceFacts, LocalFacts } from '../facts.ts'
-import { type DirectorOptions, usual } from '../options.ts'
+import { type DirectorOptions, directorDefaults } from '../options.ts'
 import type { FlappingServer, IdleTime, InstanceLog, LogFacts } from './facts.ts'
 
 const keptLogErrors = 50
@@ -38,7 +38,7 @@ const keptServers = 1_000
  */
 export async function gatherLog(
   options: DirectorOptions,
-  present: Present,
+  present: LogAnalysisContext,
   started: number | undefined,
   owner: LogOwner,
   lastRun: LastRun | undefined,
@@ -46,7 +46,7 @@ export async function gatherLog(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<LogFacts>> {
-  const from = present.now - (options.since ?? usual.since) * 1000
+  const from = present.now - (options.since ?? directorDefaults.since) * 1000
   const since = Math.min(from, (started ?? from) - 5_000)
   const { log: file } = options
   const { running } = owner
@@ -54,7 +54,7 @@ export async function gatherLog(
   const reading = await readLogOf(owner, request, probes, deadline)
   if (!reading.ok) return reading
   if (file !== undefined) noteLateFile(reading.value, Math.max(from, started ?? present.now), probes)
-  const silence = await explainSilence(reading.value, running, started, probes, deadline)
+  const silence = await findLoggingFailure(reading.value, running, started, probes, deadline)
   const { file: source, gap } = reading.value
   const isWholeJournal = source === undefined && gap === undefined && silence === undefined
   const log =
@@ -64,8 +64,8 @@ export async function gatherLog(
   const existing = log.lines.filter(({ text, time = from }) => time >= from && entryExists.test(text))
   const harmless = new Set(existing.length === 0 ? [] : await selectAdopted(existing))
   const begun = Math.min(started ?? since, log.started ?? Number.POSITIVE_INFINITY)
-  const digested = digest(log, from, begun, present, harmless)
-  const facts = running === undefined ? keepLastWords(digested, log.lines, from, present) : digested
+  const digested = summarizeDirectorLog(log, from, begun, present, harmless)
+  const facts = running === undefined ? keepFatalErrors(digested, log.lines, from, present) : digested
   return success(silence === undefined ? facts : { ...forgetStates(facts), silence })
 }
 
@@ -73,7 +73,7 @@ export async function gatherLog(
  * Notes a gap for a log file that has no lines of keepalived and begins too late.
  * It may be a new one after a rotation, or the wrong one.
  */
-function noteLateFile(log: LogReading, expected: number, probes: Probes): void {
+function noteLateFile(log: LogReadResult, expected: number, probes: Probes): void {
   if (log.knowsKeepalived || log.gap !== undefined || (log.completeSince ?? 0) <= expected) return
   const text = `${log.from} has no line of keepalived, and covers only a part of --since`
   const hint = [fix('If keepalived writes to another log, name that with --log FILE')]
@@ -86,7 +86,12 @@ const fatal = ['gave-up', 'service-failed']
  * For a keepalived that is not running, keeps the errors that ended it.
  * Its other faults end with it, but the reason why it has failed counts until it starts again.
  */
-function keepLastWords(facts: LogFacts, lines: readonly LogLine[], from: number, present: Present): LogFacts {
+function keepFatalErrors(
+  facts: LogFacts,
+  lines: readonly LogLine[],
+  from: number,
+  present: LogAnalysisContext,
+): LogFacts {
   const reasons = findLogErrors(lines, present).filter(({ id }) => fatal.includes(id))
   const old = reasons.filter(({ id }) => !facts.troubles.some(each => each.id === id))
   const lasting = facts.lasting?.filter(
@@ -107,14 +112,14 @@ function forgetStates(facts: LogFacts): LogFacts {
 }
 
 /** Reduces the lines of a log to facts of limited size: errors, changes of role, reloads and flapping servers. */
-export function digest(
-  reading: LogReading,
+export function summarizeDirectorLog(
+  reading: LogReadResult,
   from: number,
   started: number,
-  present: Present,
+  present: LogAnalysisContext,
   harmless: ReadonlySet<LogLine> = new Set(),
 ): LogFacts {
-  const lines = withoutVainStarts(reading.lines.filter(line => !isOfNamesake(line, reading)))
+  const lines = withoutAbortedStarts(reading.lines.filter(line => !isCrashOfOtherProgram(line, reading)))
   // A line without a time belongs to the line before it.
   const first = lines.findIndex(({ time }) => time !== undefined && time >= from)
   const recent = first < 0 ? lines.filter(({ time }) => time === undefined) : lines.slice(first)
@@ -217,7 +222,7 @@ function digestRoles(
   lines: readonly LogLine[],
   from: number,
   started: number,
-  { intervals }: Present,
+  { intervals }: LogAnalysisContext,
 ): InstanceLog[] {
   const found = new Map<string, InstanceLog>()
   for (const { instance, to, time = 0, initial } of findTransitions(lines)) {
@@ -229,7 +234,7 @@ function digestRoles(
       changes: (known?.changes ?? 0) + (initial || time < from ? 0 : 1),
     })
   }
-  const histories = followRoles(lines, intervals)
+  const histories = buildRoleHistories(lines, intervals)
   const max = Math.max(10, Math.floor(keptSteps / histories.size))
   for (const [instance, { steps }] of histories)
     if (steps.at(-1)?.to === 'stopped') found.getOrInsert(instance, { instance, last: undefined, changes: 0 })
@@ -247,7 +252,7 @@ function digestRoles(
   })
 }
 
-function findIdle(steps: readonly Step[]): IdleTime | undefined {
+function findIdle(steps: readonly RoleChange[]): IdleTime | undefined {
   const roles = steps.filter(({ to }) => to !== undefined)
   const at = roles.findLastIndex(({ to }) => to === 'MASTER')
   const [first, last] = [roles[at + 1], roles.at(-1)]

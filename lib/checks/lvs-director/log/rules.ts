@@ -1,13 +1,13 @@
 import { makeReporter } from '#core/finding.ts'
-import { cannotTell, type Links, type Rules } from '#core/rule.ts'
+import { type CausalLinks, type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 
-function linkAll(links: Links, ...ids: readonly string[]): Record<string, Links> {
+function linkAll(links: CausalLinks, ...ids: readonly string[]): Record<string, CausalLinks> {
   return Object.fromEntries(ids.map(id => [id, links]))
 }
 
 /** The causal links of each log error, by its id. Errors of any kind, such as `other-error`, lie on the whole director. */
-const logErrorLinks: Readonly<Record<string, Links>> = {
+const logErrorLinks: Readonly<Record<string, CausalLinks>> = {
   ...linkAll(
     { shows: 'adverts' },
     ...['vrid-taken', 'passwords-differ', 'authentication-differs', 'advert-int-differs', 'version-differs'],
@@ -137,12 +137,12 @@ export const logRules = {
     reads: logs,
   },
   'log-unreadable': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'the check cannot read or understand the log or a part of it (--no-log ignores the log)',
     reads: [...logs, 'kernel log'],
   },
   'log-silent': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'nobody writes the log any more: its disk is full or read-only, the syslog daemon is not running, or journald drops the messages of keepalived',
     reads: [...logs, 'processes', 'systemctl show', 'journald settings'],
   },

@@ -1,8 +1,8 @@
 import { quoteWord } from '@lvs/plugin/text'
 import { daemon, fix, inspect } from '#core/action.ts'
 import type { Tracker } from '#parsers/keepalived/candidate.ts'
-import type { Cause, LogError } from '#parsers/log/event.ts'
-import type { Step } from '#parsers/log/role-history.ts'
+import type { LogError, LoggedCause } from '#parsers/log/event.ts'
+import type { RoleChange } from '#parsers/log/role-history.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { ExpectedInstance } from '../facts.ts'
 import type { InstanceLog, LogFacts, TrackedFile } from './facts.ts'
@@ -64,7 +64,7 @@ async function readTracked(
   return [{ name, path, value, offset, modified: about.value.modified }]
 }
 
-function isUnlogged({ to, cause, isUpset }: Step): boolean {
+function isUnlogged({ to, cause, isUpset }: RoleChange): boolean {
   return isUpset && (cause.kind === 'priority' || (cause.kind === 'unlogged' && to === 'FAULT'))
 }
 
@@ -76,7 +76,7 @@ function nameFiles(
   const { steps, idle } = log
   const began = steps?.find(isUnlogged)?.time ?? Number.POSITIVE_INFINITY
   const [changed, ...others] = files.filter(({ modified }) => modified >= began - slack)
-  const explain = (step: Step): Step => {
+  const explain = (step: RoleChange): RoleChange => {
     if (!isUnlogged(step) || changed === undefined || others.length > 0) return step
     // Every other tracker logs its change. But a lost address also causes the FAULT state.
     const text = step.to === 'FAULT' ? 'probably reported a fault' : 'lowered the priority'
@@ -91,7 +91,7 @@ function nameFiles(
   }
 }
 
-function blame({ name }: TrackedFile, what: string): Cause {
+function blame({ name }: TrackedFile, what: string): LoggedCause {
   return { kind: 'file', name, text: `the tracked file ${name} ${what}` }
 }
 

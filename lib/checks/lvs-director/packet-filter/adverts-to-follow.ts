@@ -1,14 +1,14 @@
 /** Lists the VRRP adverts that a director sends and receives, as packets to trace through its firewall rules. */
 
 import { addressesOf, familyOf, ownAddressesOf } from '#core/address.ts'
-import { betweenDirectors, into, out } from '#parsers/firewall/packet.ts'
-import type { Journey } from '#shared/packet-filter/packet-to-follow.ts'
+import { betweenDirectors, inboundHooks, outboundHooks } from '#parsers/firewall/packet.ts'
+import type { PacketToTrace } from '#shared/packet-filter/packet-to-follow.ts'
 import type { ExpectedInstance, NetworkFacts } from '../facts.ts'
 
 export type Direction = 'in' | 'out'
 
 /** An advert that this director receives or sends. */
-export interface AdvertJourney extends Journey {
+export interface AdvertJourney extends PacketToTrace {
   readonly instance: string
   /** The other director, if the advert is sent by unicast. */
   readonly peer?: string
@@ -31,7 +31,7 @@ export function listAdverts(
     protocol: usesAh ? 'ah' : 'vrrp',
     [direction]: links.length === 0 ? undefined : links,
   }
-  const journey = { instance: name, hooks: direction === 'in' ? into : out }
+  const journey = { instance: name, hooks: direction === 'in' ? inboundHooks : outboundHooks }
   if (group !== undefined) {
     const source = direction === 'in' ? undefined : own
     return [{ ...journey, packet: { ...common, source, address: group, place: 'multicast' } }]

@@ -2,14 +2,14 @@
 
 import { familyOf } from '#core/address.ts'
 import type { Packet } from '#parsers/firewall/packet.ts'
-import { answersThroughNat, betweenDirectors, into, out } from '#parsers/firewall/packet.ts'
+import { answersThroughNat, betweenDirectors, inboundHooks, outboundHooks } from '#parsers/firewall/packet.ts'
 import type { Hook } from '#parsers/firewall/ruleset.ts'
-import type { Journey } from '#shared/packet-filter/packet-to-follow.ts'
+import type { PacketToTrace } from '#shared/packet-filter/packet-to-follow.ts'
 import type { ExpectedFacts, ExpectedInstance } from '../facts.ts'
 import type { BalancedServer, BalancedService, PacketFilterFacts } from './facts.ts'
 
 /** A packet that must pass the firewall of a director. */
-export interface DirectorJourney extends Journey {
+export interface DirectorJourney extends PacketToTrace {
   readonly kind: 'first' | 'next' | 'forwarded' | 'answer' | 'discovery' | 'error' | 'check' | 'reply'
   /** The service; for discovery, it may be any of the VIP. */
   readonly service: BalancedService
@@ -81,7 +81,7 @@ function followClients(
   const request = { family, protocol, address, port, outside: facts.own, ...opening }
   const first: Packet = { ...request, place: 'local', mark: 0, in: links }
   const journeys: DirectorJourney[] = [
-    { kind: 'first', service, hooks: into, packet: first, clients: service.clients },
+    { kind: 'first', service, hooks: inboundHooks, packet: first, clients: service.clients },
   ]
   const add = (
     kind: DirectorJourney['kind'],
@@ -89,13 +89,13 @@ function followClients(
     packet: Packet,
     server?: BalancedServer,
   ) => journeys.push({ kind, service, server, hooks, packet })
-  if (isTcp) add('next', into, { ...first, states: statesOfNext(method, facts), flags: ['ack'] })
-  if (family === 6) add('discovery', into, { ...discovery, type: '135', in: links })
+  if (isTcp) add('next', inboundHooks, { ...first, states: statesOfNext(method, facts), flags: ['ack'] })
+  if (family === 6) add('discovery', inboundHooks, { ...discovery, type: '135', in: links })
   // With DR, packets keep the address of the service: for the rules, only their interface differs.
   const direct = new Set(servers.flatMap(each => (each.method === 'DR' ? [facts.links[each.address]] : [])))
   // Without net.ipv4.vs.conntrack, the tables of NAT do not see packets of IPVS.
   const forwarded = { ...request, mark: service.mark ?? 0, skipsNat: facts.conntrack !== true }
-  for (const link of direct) add('forwarded', out, { ...forwarded, out: on(link) })
+  for (const link of direct) add('forwarded', outboundHooks, { ...forwarded, out: on(link) })
   if (method === 'TUN' && servers.length > 0) {
     // The tunnel adds a header, so full packets are too large for it. IPVS tells the client (ip_vs_xmit.c).
     const [name, type] = family === 4 ? (['icmp', '3'] as const) : (['icmpv6', '2'] as const)
@@ -108,7 +108,12 @@ function followClients(
       add('forwarded', ['output'], { ...toServer, family, protocol: outer, states: ['new'], mark: 0 }, server)
     }
     if (server.method === 'NAT') {
-      add('forwarded', out, { ...forwarded, ...toServer, port: server.port || port, skipsNat: true }, server)
+      add(
+        'forwarded',
+        outboundHooks,
+        { ...forwarded, ...toServer, port: server.port || port, skipsNat: true },
+        server,
+      )
       const answer = { family, protocol, source: server.address, sourcePort: server.port, in: toServer.out }
       for (const about of answersThroughNat(isTcp, facts.conntrack)) {
         const packet = { ...answer, ...about, notTo: vips, mark: 0, skipsNat: true }
@@ -160,15 +165,15 @@ function followChecks(
   const advertisement: Packet = { ...discovery, type: '136', in: link }
   return [
     ...(family === 6 && links[address] !== 'lo'
-      ? [{ kind: 'reply', service, server, hooks: into, packet: advertisement } as const]
+      ? [{ kind: 'reply', service, server, hooks: inboundHooks, packet: advertisement } as const]
       : []),
-    { kind: 'check', service, server, hooks: out, packet: { ...request, mayBeMasked: true } },
-    { kind: 'reply', service, server, hooks: into, packet: reply },
+    { kind: 'check', service, server, hooks: outboundHooks, packet: { ...request, mayBeMasked: true } },
+    { kind: 'reply', service, server, hooks: inboundHooks, packet: reply },
   ]
 }
 
 /** Lists the packets that the sync daemon receives from the other director, and those that it sends there. */
-export function listCopies(daemon: ExpectedFacts['syncDaemon']): Journey[] {
+export function listSyncDaemonPackets(daemon: ExpectedFacts['syncDaemon']): PacketToTrace[] {
   if (daemon === undefined) return []
   const { interface: link, group = '224.0.0.81', port = 8848 } = daemon
   const family = familyOf(group)
@@ -181,7 +186,7 @@ export function listCopies(daemon: ExpectedFacts['syncDaemon']): Journey[] {
     place: 'multicast',
   } as const
   return [
-    { hooks: into, packet: { ...packet, in: [link] } },
-    { hooks: out, packet: { ...packet, out: [link] } },
+    { hooks: inboundHooks, packet: { ...packet, in: [link] } },
+    { hooks: outboundHooks, packet: { ...packet, out: [link] } },
   ]
 }

@@ -1,6 +1,6 @@
 import { joinWords } from '@lvs/plugin/text'
 import { formatEndpoint } from '#core/endpoint.ts'
-import type { About } from '#core/finding.ts'
+import type { ProblemSubjects } from '#core/finding.ts'
 import { formatService } from '#core/service.ts'
 import type { BalancedService } from './facts.ts'
 
@@ -8,7 +8,13 @@ import type { BalancedService } from './facts.ts'
  * Returns the subjects of a problem of this service.
  * One with a firewall mark has two names if the firewall rules show its address.
  */
-export function aboutService({ family, protocol, address, port = 0, mark }: BalancedService): About {
+export function aboutService({
+  family,
+  protocol,
+  address,
+  port = 0,
+  mark,
+}: BalancedService): ProblemSubjects {
   const marked = mark === undefined ? [] : [formatService({ kind: 'fwmark', family, mark })]
   if (address === undefined) return { services: marked }
   return {

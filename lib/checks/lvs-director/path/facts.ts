@@ -24,7 +24,7 @@ export interface PathFacts {
   readonly unrouted?: readonly { readonly address: string; readonly interface: string | undefined }[]
   readonly wayBack?: AnswerLoss
   /** The packets that were rejected as too large. Only if this host has sent ICMP errors lately. */
-  readonly rejections?: readonly Rejections[]
+  readonly rejections?: readonly MtuRejections[]
   readonly settings?: PathSettings
   /** The settings that ipvsadm shows. Only if the check may read more than other users. */
   readonly limits?: IpvsLimits
@@ -58,9 +58,9 @@ export interface FullService extends FullServer {
 }
 
 /** The minimum number of unanswered connections for a problem. Fewer may be by chance. */
-export const enough = 3
+export const minUnanswered = 3
 /** The same minimum if other real servers have answered the same clients at that time. Chance is then less likely. */
-export const enoughWitnessed = 2
+export const minUnansweredWithControl = 2
 
 /** The connections of clients to one virtual server. */
 export interface VirtualAnswers {
@@ -88,13 +88,13 @@ export interface VirtualAnswers {
   /** True if the connection list contains no answered connection. */
   readonly isNeverAnswered?: boolean
   /** Only if the check has read the connections twice. */
-  readonly retries?: Retries
+  readonly retries?: SynRetries
   /** With NAT: true if the kernel has counted packets to the real servers, but none from them. */
   readonly isOneWay?: boolean
 }
 
 /** The half-open connections that got a packet between two readings. A client repeats its SYN, but a scan or a flood does not. */
-export interface Retries {
+export interface SynRetries {
   readonly connections: number
   /** How many of them existed at the first reading. */
   readonly repeated: number
@@ -119,7 +119,7 @@ export interface Bottleneck {
 }
 
 /** What the kernel has counted at a bottleneck while the check has watched it. */
-export interface Rejections extends Bottleneck {
+export interface MtuRejections extends Bottleneck {
   readonly seconds: number
   /** All ICMP errors that may be about a large packet. */
   readonly errors: number
@@ -130,13 +130,13 @@ export interface Rejections extends Bottleneck {
 }
 
 /** The minimum number of rejected packets for a problem. Fewer may be by chance. */
-export const enoughRejected = 5
+export const minRejectedPackets = 5
 
 /**
  * True if the senders of rejected packets do not send smaller ones.
  * A sender that gets the ICMP error sends the same bytes again, so at least as many bytes pass.
  */
-export function isNotResent({ errors, rejected, passed, mtu }: Rejections): boolean {
+export function isNotResent({ errors, rejected, passed, mtu }: MtuRejections): boolean {
   return rejected > errors / 2 && passed < 0.75 * rejected * mtu
 }
 

@@ -1,4 +1,4 @@
-import type { Unstarted } from '#probe/host/systemd.ts'
+import type { BootStartBlocker } from '#probe/host/systemd.ts'
 /** What this director has found out about another host that may send adverts for one of its instances. */
 export interface SenderFacts {
   readonly instance: string
@@ -25,7 +25,7 @@ export interface StoppedProgram {
   readonly program: string
   /** systemd has a service with its name. */
   readonly hasUnit: boolean
-  readonly unstarted?: Unstarted
+  readonly unstarted?: BootStartBlocker
 }
 
 /** An instance without a socket for adverts. */

@@ -1,5 +1,5 @@
 import { makeReporter } from '#core/finding.ts'
-import { cannotTell, type Rules } from '#core/rule.ts'
+import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import type { VrrpState } from '#parsers/log/event.ts'
 import { softerCases } from '../softer-cases.ts'
@@ -144,7 +144,7 @@ export const rolesRules = {
     reads: ['journal', 'log file', 'raw sockets', 'keepalived.conf'],
   },
   'addresses-unreadable': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'the check cannot read the addresses of this host',
     reads: ['ip address'],
   },
@@ -158,7 +158,7 @@ export const rolesRules = {
     reads: vipSources,
   },
   'no-such-instance': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: '--role names an instance that is not configured, or one without VIPs whose role is unknown',
     reads: ['keepalived.conf'],
   },

@@ -32,12 +32,12 @@ export function locateVips(instance: ExpectedInstance, holdings: readonly HeldVi
   })
 }
 
-export function holdingsOf(locations: readonly VipLocation[]): HeldVip[] {
+export function heldVipsOf(locations: readonly VipLocation[]): HeldVip[] {
   return locations.flatMap(({ holding }) => holding ?? [])
 }
 
 export function roleOf(locations: readonly VipLocation[]): VipRole {
-  const held = holdingsOf(locations).length
+  const held = heldVipsOf(locations).length
   if (locations.length === 0) return 'unknown'
   return held === locations.length ? 'MASTER' : held === 0 ? 'BACKUP' : 'partly'
 }

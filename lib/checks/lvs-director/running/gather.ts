@@ -8,7 +8,7 @@ import { familyOf } from '#core/address.ts'
 import { formatService } from '#core/service.ts'
 import { readVirtualMac } from '#parsers/arp/mac.ts'
 import type { Interface } from '#parsers/host/interface.ts'
-import { type Connection, formatPlace, selectNew } from '#parsers/ipvs/connections.ts'
+import { type Connection, formatHexEndpoint, selectNewConnections } from '#parsers/ipvs/connections.ts'
 import type { Table, TableService } from '#parsers/ipvs/table.ts'
 import { readInterfaces } from '#probe/host/iproute.ts'
 import { readConnections } from '#probe/host/ipvs.ts'
@@ -17,8 +17,8 @@ import { type Outcome, success } from '#probe/outcome.ts'
 import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
 import { forFirstReading } from '#probe/share.ts'
-import { type Connected, watchingTime } from '#shared/connected-clients.ts'
-import { readingOf } from '#shared/packet-filter/facts.ts'
+import { type ClientConnections, watchingTime } from '#shared/connected-clients.ts'
+import { firewallIfRead } from '#shared/packet-filter/facts.ts'
 import type { ExpectedFacts, ExpectedInstance, LocalFacts } from '../facts.ts'
 import type { RunningFacts } from './facts.ts'
 
@@ -62,7 +62,7 @@ function renameVmac(instance: ExpectedInstance, interfaces: readonly Interface[]
  * The check only watches the connections if a setting seems to block them, so a healthy director costs nothing.
  * `table` is the IPVS table in the network namespace of the check.
  */
-export async function addRunning(
+export async function addRunningFacts(
   facts: LocalFacts,
   table: Table | undefined,
   probes: Probes,
@@ -77,7 +77,7 @@ export async function addRunning(
   const hasClients: boolean = servers.some(({ active = 0, inactive = 0 }) => active + inactive > 0)
   const isWorthIt: boolean =
     hasClients && remaining(deadline) >= 2 * watchingTime && (await seemsBlocked(facts))
-  const connected: Connected[] = isWorthIt ? await watchConnections(table, probes, deadline) : []
+  const connected: ClientConnections[] = isWorthIt ? await watchConnections(table, probes, deadline) : []
   const running: RunningFacts = {
     ...(connected.length > 0 && { connected }),
     ...(withOtherMethod.length > 0 && { withOtherMethod }),
@@ -102,7 +102,7 @@ async function seemsBlocked({
     marks.some(each => !each.isSet || (each.foreign ?? each.replaced ?? each.refused) !== undefined),
   ]
   if (signs.includes(true)) return true
-  const reading = readingOf(firewall)
+  const reading = firewallIfRead(firewall)
   if (packetFilter === undefined || reading === undefined || !expected.ok) return false
   const { listJourneys } = await import('../packet-filter/packets-to-follow.ts')
   const { follow } = await import('#parsers/firewall/follow.ts')
@@ -111,28 +111,34 @@ async function seemsBlocked({
   )
 }
 
-async function watchConnections(table: Table, probes: Probes, deadline: Deadline): Promise<Connected[]> {
+async function watchConnections(
+  table: Table,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<ClientConnections[]> {
   const first = await readConnections(undefined, probes)
   if (!first.ok || first.value.length === 0) return []
   await pause(watchingTime, deadline)
   const second = await readConnections(undefined, probes)
   if (!second.ok) return []
-  const added: Connection[] = selectNew(first.value, second.value)
+  const added: Connection[] = selectNewConnections(first.value, second.value)
   // The packets of this host itself meet other rules and routes than those of clients.
-  const own = new Set(await selectLocal([...new Set(added.map(({ client }) => formatPlace(client)))], probes))
+  const own = new Set(
+    await selectLocal([...new Set(added.map(({ client }) => formatHexEndpoint(client)))], probes),
+  )
   return countConnected(
-    added.filter(({ client }) => !own.has(formatPlace(client))),
+    added.filter(({ client }) => !own.has(formatHexEndpoint(client))),
     table,
   )
 }
 
 /** Counts the connections with a response, for each virtual server and real server that responds to most of them. */
-export function countConnected(connections: readonly Connection[], { services }: Table): Connected[] {
+export function countConnected(connections: readonly Connection[], { services }: Table): ClientConnections[] {
   const marked = [...services.values()].filter(({ service }) => service.kind === 'fwmark')
   const groups = Map.groupBy(connections, ({ virtual, server }) => `${virtual} ${server}`)
-  return [...groups.values()].flatMap((same): Connected | [] => {
+  return [...groups.values()].flatMap((same): ClientConnections | [] => {
     const { virtual = '', server = '' } = same[0] ?? {}
-    const [endpoint, realServer] = [formatPlace(virtual), formatPlace(server)]
+    const [endpoint, realServer] = [formatHexEndpoint(virtual), formatHexEndpoint(server)]
     const findServer = ({ servers }: TableService) => servers.find(({ address }) => address === realServer)
     const named = services.get(`TCP ${endpoint}`) ?? services.get(`TCP ${endpoint.replace(/\d+$/, '0')}`)
     // A connection does not show its firewall mark.
@@ -141,7 +147,7 @@ export function countConnected(connections: readonly Connection[], { services }:
     const answered: number = same.filter(({ state }) => isAnswered(state, method)).length
     if (own === undefined || other !== undefined || answered * 2 <= same.length) return []
     const names: string[] = [...new Set([formatService(own.service), `TCP ${endpoint}`])]
-    const vip: string = formatPlace(virtual.split(' ')[0] ?? '')
+    const vip: string = formatHexEndpoint(virtual.split(' ')[0] ?? '')
     return { services: names, endpoint, vip, realServer, method, connections: answered }
   })
 }

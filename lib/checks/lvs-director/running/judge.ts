@@ -1,6 +1,6 @@
 import { say } from '@lvs/plugin/text'
 import type { Finding } from '#findings.ts'
-import { believeClients, type Contradiction, contradictFilter } from '#shared/connected-clients.ts'
+import { type Contradiction, contradictFilter, downgradeIfClientsConnect } from '#shared/connected-clients.ts'
 import type { DirectorView } from '../director-view.ts'
 import { directorRules } from '../rules.ts'
 import { nameRealServers } from '../words.ts'
@@ -9,10 +9,10 @@ import { nameRealServers } from '../words.ts'
  * Softens findings that the live state of the kernel contradicts.
  * That state outranks what keepalived.conf and the settings imply.
  */
-export function believeKernel(findings: readonly Finding[], { facts }: DirectorView): Finding[] {
+export function reconcileWithKernel(findings: readonly Finding[], { facts }: DirectorView): Finding[] {
   const { connected, withOtherMethod = [] } = facts.running ?? {}
-  const ofTable: Finding[] = findings.map(each => believeTable(each, new Set(withOtherMethod)))
-  return believeClients(ofTable, connected, directorRules, findContradiction)
+  const ofTable: Finding[] = findings.map(each => reconcileWithTable(each, new Set(withOtherMethod)))
+  return downgradeIfClientsConnect(ofTable, connected, directorRules, findContradiction)
 }
 
 /**
@@ -67,7 +67,7 @@ const risks: Readonly<Record<string, string>> = {
  * Turns a finding into a risk if the IPVS table uses another forwarding method than keepalived.conf. check_ipvs_drift
  * reports the difference itself.
  */
-function believeTable(finding: Finding, withOtherMethod: ReadonlySet<string>): Finding {
+function reconcileWithTable(finding: Finding, withOtherMethod: ReadonlySet<string>): Finding {
   const risk: string | undefined = risks[finding.rule ?? '']
   const { realServers = [] } = finding.about ?? {}
   const isContradicted: boolean = realServers.length > 0 && withOtherMethod.isSupersetOf(new Set(realServers))

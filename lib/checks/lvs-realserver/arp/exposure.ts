@@ -1,14 +1,14 @@
 /** Computes from the kernel settings on which interfaces a real server answers ARP or NDP for a VIP, or announces it. */
 
-import { familyOf, fullLength } from '#core/address.ts'
+import { familyOf, hostPrefixLength } from '#core/address.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import { stopsArp } from '#parsers/firewall/arp-rules.ts'
-import { announcesArp, answersArp, effective } from '#parsers/host/arp-settings.ts'
+import { announcesArp, answersArp, effectiveSetting } from '#parsers/host/arp-settings.ts'
 import { interfacesOf, type LocalFacts } from '../facts.ts'
 import { isInUse, type Vip } from '../vips/vip-state.ts'
 
 /** How an interface reveals a VIP to its network, according to the settings of the kernel. */
-export interface Exposure {
+export interface ArpExposure {
   readonly name: string
   /** Prefix length of the VIP if it is on this interface itself: arp_ignore 1 does not keep it quiet there. */
   readonly prefix?: number
@@ -21,13 +21,13 @@ export interface Exposure {
 export type ArpFacts = Pick<LocalFacts, 'arp' | 'facing' | 'interfaces' | 'director'>
 
 /** Lists how each interface that leads to the directors reveals the VIP. It follows the logic of the kernel. */
-export function listExposures(vip: Vip, facts: ArpFacts): Exposure[] {
+export function listExposures(vip: Vip, facts: ArpFacts): ArpExposure[] {
   if (!isInUse(vip)) return []
   return (facts.facing[vip.address] ?? []).flatMap(name => findExposure(vip, name, facts) ?? [])
 }
 
 /** Lists the exposures that no firewall rule prevents. Rules for ARP can replace the settings. */
-export function listUnfiltered(vip: Vip, facts: LocalFacts): Exposure[] {
+export function listUnfilteredExposures(vip: Vip, facts: LocalFacts): ArpExposure[] {
   const rules = familyOf(vip.address) === 4 ? (facts.arpFilter?.rules ?? []) : []
   return listExposures(vip, facts)
     .map(each => ({
@@ -38,7 +38,11 @@ export function listUnfiltered(vip: Vip, facts: LocalFacts): Exposure[] {
     .filter(({ answers, announces }) => answers || announces)
 }
 
-function findExposure({ address: vip, holdings }: Vip, name: string, facts: ArpFacts): Exposure | undefined {
+function findExposure(
+  { address: vip, holdings }: Vip,
+  name: string,
+  facts: ArpFacts,
+): ArpExposure | undefined {
   const { director, arp } = facts
   const here = holdings.find(each => each.interface.name === name)?.address
   // An active director that is a real server too has the VIP there.
@@ -46,7 +50,7 @@ function findExposure({ address: vip, holdings }: Vip, name: string, facts: ArpF
     return undefined
   const own = interfacesOf(facts).find(each => each.name === name)?.addresses ?? []
   const isNear = own.some(
-    ({ address, prefix }) => prefix < fullLength(vip) && isInSubnet(vip, address, prefix),
+    ({ address, prefix }) => prefix < hostPrefixLength(vip) && isInSubnet(vip, address, prefix),
   )
   // IPv6 answers only for addresses of the interface itself, and has no settings for it.
   if (familyOf(vip) === 6)
@@ -57,10 +61,10 @@ function findExposure({ address: vip, holdings }: Vip, name: string, facts: ArpF
   if (setting === undefined) return undefined
   const scopes = holdings.map(({ address }) => address.scope)
   const scope = scopes.find(each => each !== 'host') ?? scopes[0]
-  const ignore = effective(setting.ignore)
+  const ignore = effectiveSetting(setting.ignore)
   // With 2, the VIP and the requesting host must be in one network of the interface.
   const answers = answersArp(ignore, { onInterface: here !== undefined && (ignore !== 2 || isNear), scope })
-  const announces = announcesArp(effective(setting.announce), isNear)
+  const announces = announcesArp(effectiveSetting(setting.announce), isNear)
   return answers || announces ? { name, prefix: here?.prefix, answers, announces, isNear } : undefined
 }
 
@@ -70,8 +74,8 @@ export function isArpQuiet({ arp, facing }: Pick<LocalFacts, 'arp' | 'facing'>):
   const settings = arp?.ok === true ? arp.value.filter(each => names.includes(each.interface)) : []
   return settings.every(
     ({ ignore, announce }) =>
-      !answersArp(effective(ignore), { onInterface: false, scope: 'global' }) &&
-      !announcesArp(effective(announce), true),
+      !answersArp(effectiveSetting(ignore), { onInterface: false, scope: 'global' }) &&
+      !announcesArp(effectiveSetting(announce), true),
   )
 }
 
@@ -79,6 +83,6 @@ export function isArpQuiet({ arp, facing }: Pick<LocalFacts, 'arp' | 'facing'>):
  * True if the exposure does not matter: the VIP does not use DR and is in no network of the interface.
  * A tunnel may lead to a network in which no host sends ARP requests for the VIP.
  */
-export function isHarmless({ targets }: Vip, { isNear }: Exposure): boolean {
+export function isHarmless({ targets }: Vip, { isNear }: ArpExposure): boolean {
   return !isNear && targets.every(({ method }) => method !== 'DR')
 }

@@ -1,12 +1,12 @@
 import type { Deadline } from '@lvs/plugin'
 import { type ArpRule, parseArptables } from '#parsers/firewall/arp-rules.ts'
 import { noteGap } from '#probe/gaps.ts'
-import { askFilterProgram } from '#probe/host/filter-program.ts'
+import { runFirewallProgram } from '#probe/host/filter-program.ts'
 import { readModules } from '#probe/host/modules.ts'
 import { readTextFile } from '#probe/host/text-file.ts'
 import { type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
-import { explainUnread, type FirewallFacts, readingOf } from '#shared/packet-filter/facts.ts'
+import { explainUnread, type FirewallFacts, firewallIfRead } from '#shared/packet-filter/facts.ts'
 import type { ArpFilter } from '../facts.ts'
 
 /**
@@ -25,7 +25,7 @@ export async function gatherArpRules(
   // Only root may read the names, but the file is missing from a kernel without the module.
   const mayHaveLegacy = names.ok ? names.value !== '' : names.kind !== 'missing'
   const mayHaveNft = modules === undefined || (modules.get('nf_tables') ?? 0) > 0
-  const reading = readingOf(firewall)
+  const reading = firewallIfRead(firewall)
   const hasNft = reading?.asked.some(each => each.startsWith('nft ')) === true
   const answers = await Promise.all(
     [
@@ -49,7 +49,7 @@ async function askArptables(
   deadline: Deadline,
 ): Promise<Outcome<readonly ArpRule[]>> {
   for (const program of programs) {
-    const read = await askFilterProgram([program, '-L', '-n'], parseArptables, probes, deadline)
+    const read = await runFirewallProgram([program, '-L', '-n'], parseArptables, probes, deadline)
     if (read.ok || read.kind !== 'missing') return read
   }
   return success([])

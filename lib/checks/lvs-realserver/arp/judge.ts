@@ -1,20 +1,25 @@
 import { plural } from '@lvs/plugin/text'
-import { commandToSet, keepNetwork, keepSysctls, type Setting, setSysctls } from '#advice/lasting.ts'
+import { commandToSet, keepNetwork, keepSysctls, type SysctlSetting, setSysctls } from '#advice/lasting.ts'
 import { type Action, elsewhere, fix, inspect, joinCommands, runCommand } from '#core/action.ts'
-import { addressesOf, familyOf, fullLength } from '#core/address.ts'
+import { addressesOf, familyOf, hostPrefixLength } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import type { Finding } from '#findings.ts'
-import { type ArpSettings, effective, type InterfaceSetting, sysctlName } from '#parsers/host/arp-settings.ts'
+import {
+  type ArpSettings,
+  effectiveSetting,
+  type InterfaceSetting,
+  sysctlName,
+} from '#parsers/host/arp-settings.ts'
 import { isLoopback } from '#parsers/host/interface.ts'
 import { valueIfOk } from '#probe/outcome.ts'
 import { hintToRead } from '#shared/packet-filter/facts.ts'
 import { interfacesOf, type LocalFacts } from '../facts.ts'
-import { listGlobal } from '../interfaces/director-links.ts'
+import { listGlobalAddresses } from '../interfaces/director-links.ts'
 import { reportUnreadableSetting } from '../settings/rules.ts'
 import { moveToLoopback } from '../vips/judge.ts'
 import { aboutVips, type Vip } from '../vips/vip-state.ts'
 import { nameVips } from '../words.ts'
-import { type Exposure, isArpQuiet, isHarmless, listUnfiltered } from './exposure.ts'
+import { type ArpExposure, isArpQuiet, isHarmless, listUnfilteredExposures } from './exposure.ts'
 import { report } from './rules.ts'
 
 /**
@@ -26,10 +31,10 @@ export function judgeArp(vips: readonly Vip[], facts: LocalFacts): Finding[] {
   const found = vips
     // If unread rules probably exist, the result names them as not checked instead.
     .filter(({ address }) => familyOf(address) === 6 || facts.arpFilter?.unread !== 'likely')
-    .flatMap(vip => listUnfiltered(vip, facts).map(exposure => ({ vip, exposure })))
+    .flatMap(vip => listUnfilteredExposures(vip, facts).map(exposure => ({ vip, exposure })))
     .filter(({ vip, exposure }) => !isHarmless(vip, exposure))
   const silent = settings.filter(
-    each => effective(each.ignore) === 8 && needsArp(each.interface, vips, facts),
+    each => effectiveSetting(each.ignore) === 8 && needsArp(each.interface, vips, facts),
   )
   return [
     ...groupAlike(found, ({ exposure }) => JSON.stringify(exposure)).map(same =>
@@ -45,7 +50,7 @@ function needsArp(name: string, vips: readonly Vip[], facts: LocalFacts): boolea
   const link = interfacesOf(facts).find(each => each.name === name)
   const isOwn = (address: string): boolean =>
     familyOf(address) === 4 && !vips.some(vip => vip.address === address)
-  return link === undefined || (!isLoopback(link) && listGlobal(link).some(isOwn))
+  return link === undefined || (!isLoopback(link) && listGlobalAddresses(link).some(isOwn))
 }
 
 const askNetwork: Action = elsewhere(
@@ -54,7 +59,7 @@ const askNetwork: Action = elsewhere(
 
 function reportAnswers(
   found: readonly Vip[],
-  exposure: Exposure,
+  exposure: ArpExposure,
   settings: readonly ArpSettings[],
   facts: LocalFacts,
 ): Finding {
@@ -83,7 +88,7 @@ function reportAnswers(
   const reading = isUnread ? [hintToRead(facts.firewall)] : []
   if (isMisplaced || setting === undefined) {
     const where = `the ${plural(vips.length, 'VIP is', 'VIPs are')} on ${name}, expected on lo`
-    const moves = vips.map(vip => moveToLoopback(vip, prefix ?? fullLength(vip), name))
+    const moves = vips.map(vip => moveToLoopback(vip, prefix ?? hostPrefixLength(vip), name))
     // lo alone does not keep ARP quiet.
     const changes = setting === undefined ? [] : listChanges(setting, true, true)
     const command = joinCommands([...(changes.length === 0 ? [] : [commandToSet(changes)]), ...moves])
@@ -101,22 +106,28 @@ function reportAnswers(
   const mistake = isSetForLoopback(settings, facts) ? ' (the values of lo have no effect)' : ''
   return report('arp-answers', `${text}: ${reasons.join(', ')}${mistake}`, {
     ...common,
-    values: { ...values, arpIgnore: effective(setting.ignore), arpAnnounce: effective(setting.announce) },
+    values: {
+      ...values,
+      arpIgnore: effectiveSetting(setting.ignore),
+      arpAnnounce: effectiveSetting(setting.announce),
+    },
     actions: [setSysctls(listChanges(setting, answers, announces)), ...reading],
   })
 }
 
-function listChanges(setting: ArpSettings, answers: boolean, announces: boolean): Setting[] {
+function listChanges(setting: ArpSettings, answers: boolean, announces: boolean): SysctlSetting[] {
   const { interface: name, ignore, announce } = setting
   return [
-    ...(answers && ![1, 2].includes(effective(ignore)) ? change(name, 'arp_ignore', 1, ignore, [1, 2]) : []),
-    ...(announces && effective(announce) !== 2 ? change(name, 'arp_announce', 2, announce, [2]) : []),
+    ...(answers && ![1, 2].includes(effectiveSetting(ignore))
+      ? change(name, 'arp_ignore', 1, ignore, [1, 2])
+      : []),
+    ...(announces && effectiveSetting(announce) !== 2 ? change(name, 'arp_announce', 2, announce, [2]) : []),
   ]
 }
 
 /** Formats a setting as `0 (all 0, eth0 0)`. The larger value counts. */
 function describe(setting: InterfaceSetting, name: string): string {
-  return `${effective(setting)} (all ${setting.all}, ${name} ${setting.own})`
+  return `${effectiveSetting(setting)} (all ${setting.all}, ${name} ${setting.own})`
 }
 
 /** True if the ARP settings were made for lo. This is a common mistake: no request for the VIP ever arrives on lo. */
@@ -133,7 +144,7 @@ function change(
   value: number,
   { all, own }: InterfaceSetting,
   good: readonly number[],
-): Setting[] {
+): SysctlSetting[] {
   const isAllGood = all === value || (good.includes(all) && all > own)
   const links = [...(isAllGood ? [] : ['all']), ...(own > value && !good.includes(own) ? [name] : [])]
   return links.map(link => [sysctlName(4, link, setting), value])
@@ -142,7 +153,7 @@ function change(
 function reportSilence({ interface: name, ignore }: ArpSettings): Finding {
   const text = `${name} does not answer ARP, not even for its own address: arp_ignore is ${describe(ignore, name)}, expected 1`
   return report('arp-silent', text, {
-    values: { interface: name, arpIgnore: effective(ignore) },
+    values: { interface: name, arpIgnore: effectiveSetting(ignore) },
     actions: [setSysctls(change(name, 'arp_ignore', 1, ignore, [1, 2]))],
   })
 }

@@ -3,7 +3,7 @@
 import { chosenFamily, type Deadline } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
-import { familyOf, isOfLoopback, ownAddressesOf, vipsOf } from '#core/address.ts'
+import { familyOf, isLoopbackAddress, ownAddressesOf, vipsOf } from '#core/address.ts'
 import { type Interface, isLoopback } from '#parsers/host/interface.ts'
 import type { DescribedModel } from '#parsers/keepalived/configuration.ts'
 import type { Model } from '#parsers/keepalived/model.ts'
@@ -13,18 +13,24 @@ import { readModel } from '#probe/host/config-model.ts'
 import { failure, type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { findStandbyScript } from '#shared/standby-script.ts'
-import type { Expected } from '../facts.ts'
+import type { RealServerExpectations } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
-import { listLikely, type Named, targetLimit, targetsOfModel, targetsOfOptions } from './targets.ts'
+import {
+  listLikelyIpv6Vips,
+  type ServicesFromOptions,
+  targetLimit,
+  targetsOfModel,
+  targetsOfOptions,
+} from './targets.ts'
 
 export async function listExpected(
   options: RealServerOptions,
   interfaces: Outcome<readonly Interface[]>,
   probes: Probes,
   deadline: Deadline,
-): Promise<Outcome<Expected>> {
+): Promise<Outcome<RealServerExpectations>> {
   const { vip: vips, port: ports, method = 'DR', gateway, config } = options
-  const named: Named = { vips, ports, method, family: chosenFamily(options) }
+  const named: ServicesFromOptions = { vips, ports, method, family: chosenFamily(options) }
   if (config === undefined) {
     const targets = targetsOfOptions(named)
     const excess = targets.length > targetLimit
@@ -50,7 +56,7 @@ export async function listExpected(
     const hint = [fix('Name the VIPs and ports: --vip VIP -p PORT')]
     noteGap('other VIPs of firewall marks', failure('missing', text, hint), probes)
   }
-  const likely = listLikely(model.value, own, vips)
+  const likely = listLikelyIpv6Vips(model.value, own, vips)
   const all = likely.length > 0 ? { ...expected, likely } : expected
   return success(gateway.length > 0 ? { ...all, gateways: gateway } : all)
 }
@@ -60,7 +66,7 @@ export async function listExpected(
  * So it is not this host, if the file has a real server with another of its addresses.
  */
 function selectOwn(addresses: readonly string[], { virtualServers }: Model): ReadonlySet<string> {
-  const others = new Set(addresses.filter(each => !isOfLoopback(each)))
+  const others = new Set(addresses.filter(each => !isLoopbackAddress(each)))
   const isListed = virtualServers.some(({ realServers }) =>
     realServers.some(({ address }) => others.has(address)),
   )
@@ -80,7 +86,7 @@ interface MarkVips {
 export function findMarkVips(
   model: DescribedModel,
   interfaces: readonly Interface[],
-  { marks, targets }: Expected,
+  { marks, targets }: RealServerExpectations,
 ): MarkVips | undefined {
   const services = model.virtualServers.flatMap(block => servicesOf(block).take(2_000).toArray())
   const families = services.flatMap(each =>
@@ -98,7 +104,7 @@ export function findMarkVips(
     .flatMap(each => (isLoopback(each) || each.flags.includes('NOARP') ? each.addresses : []))
     .some(
       ({ address, scope }) =>
-        scope !== 'link' && !isOfLoopback(address) && !targets.some(({ vip }) => vip === address),
+        scope !== 'link' && !isLoopbackAddress(address) && !targets.some(({ vip }) => vip === address),
     )
   return candidates.length === 1 && !hasOtherVip ? { vips: candidates, others: [] } : undefined
 }

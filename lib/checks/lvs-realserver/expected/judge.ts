@@ -5,8 +5,8 @@ import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import type { NotifyScript } from '#parsers/keepalived/candidate.ts'
 import type { Failure } from '#probe/outcome.ts'
-import { type Expected, interfacesOf, type LocalFacts } from '../facts.ts'
-import { listGlobal } from '../interfaces/director-links.ts'
+import { interfacesOf, type LocalFacts, type RealServerExpectations } from '../facts.ts'
+import { listGlobalAddresses } from '../interfaces/director-links.ts'
 import { report as reportInterface } from '../interfaces/rules.ts'
 import { report } from './rules.ts'
 import { serviceLimit, targetLimit } from './targets.ts'
@@ -22,7 +22,10 @@ export function reportUnreadable({ text, hint }: Failure, { interfaces }: LocalF
 }
 
 /** Reports services that are configured but not checked. */
-export function reportLimits({ from }: LocalFacts, { marks, excess, targets }: Expected): Finding[] {
+export function reportLimits(
+  { from }: LocalFacts,
+  { marks, excess, targets }: RealServerExpectations,
+): Finding[] {
   const actions = [fix('Name the VIPs and ports: --vip VIP -p PORT')]
   const unnamed = `firewall ${plural(marks.length, 'mark', 'marks')} ${withVerb(marks.map(String))} not checked: ${from} does not contain the VIPs`
   const limit: number = targets.length < targetLimit ? serviceLimit : targetLimit
@@ -46,7 +49,7 @@ export function reportStandby({ from }: LocalFacts, { keyword, program }: Notify
 
 export function reportNoEntry(facts: LocalFacts): Finding {
   const { from } = facts
-  const own = interfacesOf(facts).flatMap(listGlobal)
+  const own = interfacesOf(facts).flatMap(listGlobalAddresses)
   const shown = own.length === 0 ? '' : ` (${joinWords(own)})`
   return report('no-entry', say`${from} has no real server with an address of ${thisHost}${shown}`, {
     values: { file: from, addresses: own.slice(0, 20).join(' ') },

@@ -1,24 +1,24 @@
 import { makeReporter } from '#core/finding.ts'
-import { cannotTell, type Rules } from '#core/rule.ts'
+import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 
 export const expectedRules = {
   'no-entry': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'keepalived.conf has no real server with an address of this host',
     reads: ['keepalived.conf', 'ip address'],
   },
   'mark-without-vip': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'keepalived.conf uses a firewall mark for this host, and neither --vip nor the addresses of this host show its VIPs',
     reads: ['keepalived.conf'],
   },
   'too-many': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'there are more services than the check looks at',
     reads: ['keepalived.conf'],
   },
   'config-unreadable': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'the check cannot read keepalived.conf',
     reads: ['keepalived.conf'],
   },

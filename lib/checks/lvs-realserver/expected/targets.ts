@@ -1,6 +1,6 @@
 /** Builds the list of services that the directors forward to this real server, from the options or from keepalived.conf. */
 
-import { familyOf, isOfLoopback, parseAddress, vipsOf } from '#core/address.ts'
+import { familyOf, isLoopbackAddress, parseAddress, vipsOf } from '#core/address.ts'
 import type { Service, ServicePort } from '#core/service.ts'
 import type {
   DescribedModel,
@@ -9,7 +9,7 @@ import type {
 } from '#parsers/keepalived/configuration.ts'
 import type { Method } from '#parsers/keepalived/model.ts'
 import { servicesOf } from '#parsers/keepalived/services.ts'
-import type { Expected, Target } from '../facts.ts'
+import type { ForwardedService, RealServerExpectations } from '../facts.ts'
 
 /** Maximum number of services that the check examines. A short line of keepalived.conf may contain a range of addresses. */
 export const targetLimit = 2_000
@@ -17,7 +17,7 @@ export const targetLimit = 2_000
 export const serviceLimit = 20_000
 
 /** The services that options name. */
-export interface Named {
+export interface ServicesFromOptions {
   readonly vips: readonly string[]
   readonly ports: readonly ServicePort[]
   readonly method: Method
@@ -26,7 +26,7 @@ export interface Named {
 }
 
 /** Combines each VIP with each port. Behind NAT, a port is enough. */
-export function targetsOfOptions({ vips, ports, method }: Named): Target[] {
+export function targetsOfOptions({ vips, ports, method }: ServicesFromOptions): ForwardedService[] {
   const addresses = vips.length === 0 ? [undefined] : vips
   const services = ports.length === 0 ? [undefined] : ports
   return addresses.flatMap(vip => services.map(service => ({ method, vip, rip: undefined, service })))
@@ -36,14 +36,18 @@ export function targetsOfOptions({ vips, ports, method }: Named): Target[] {
  * Returns the services that keepalived.conf forwards to one of the addresses in `own`.
  * `named` has the VIPs and ports of firewall marks, which the file does not contain.
  */
-export function targetsOfModel(model: DescribedModel, own: ReadonlySet<string>, named: Named): Expected {
-  const targets = new Map<string, Target>()
+export function targetsOfModel(
+  model: DescribedModel,
+  own: ReadonlySet<string>,
+  named: ServicesFromOptions,
+): RealServerExpectations {
+  const targets = new Map<string, ForwardedService>()
   const marks = new Set<number>()
   const uses: OwnEntry[] = []
   const vipPorts = new Map<string, number>()
   let [excess, hasNamedMark] = [false, false]
   let seen = 0
-  const add = (target: Target) => {
+  const add = (target: ForwardedService) => {
     if (targets.size >= targetLimit) excess = true
     else targets.set(JSON.stringify({ ...target, checkPort: undefined }), target)
   }
@@ -96,7 +100,7 @@ export function targetsOfModel(model: DescribedModel, own: ReadonlySet<string>, 
     marks: [...marks],
     excess,
     ...(vipPorts.size > 0 && { vipPorts: Object.fromEntries(vipPorts) }),
-    ...listUnshared(uses, own),
+    ...listUnsharedVips(uses, own),
     ...(directors.size > 0 && { directors: [...directors] }),
   }
 }
@@ -105,7 +109,7 @@ export function targetsOfModel(model: DescribedModel, own: ReadonlySet<string>, 
  * Returns the IPv6 VIPs that this host probably serves, although none of their real servers has an address of this host: the
  * same service for IPv4 has this host, and as many real servers.
  */
-export function listLikely(
+export function listLikelyIpv6Vips(
   model: DescribedModel,
   own: ReadonlySet<string>,
   named: readonly string[],
@@ -131,7 +135,7 @@ export function listLikely(
 
 type ExpectedServer = Pick<DescribedRealServer, 'address' | 'port' | 'method'> &
   Partial<Pick<DescribedRealServer, 'checkers'>> &
-  Pick<Target, 'tunnel'>
+  Pick<ForwardedService, 'tunnel'>
 
 /**
  * Returns the servers of a virtual server that have an address of this host.
@@ -159,7 +163,7 @@ const protocolOfChecker: Readonly<Record<string, ServicePort['protocol']>> = {
 function findCheckPort(
   { checkers = [] }: Pick<ExpectedServer, 'checkers'>,
   service: ServicePort | undefined,
-): Pick<Target, 'checkPort'> {
+): Pick<ForwardedService, 'checkPort'> {
   const [port, ...others] = new Set(
     checkers.map(each => (protocolOfChecker[each.type] === 'TCP' ? each.port : 0)),
   )
@@ -200,15 +204,16 @@ interface OwnEntry {
  * Returns the VIPs for which a director only serves its own clients: as its only real server, as its sorry server, or on its
  * loopback. `own` has the addresses of this host.
  */
-export function listUnshared(
+export function listUnsharedVips(
   uses: readonly OwnEntry[],
   own: ReadonlySet<string>,
-): Pick<Expected, 'unshared' | 'ofDirector'> {
+): Pick<RealServerExpectations, 'unshared' | 'ofDirector'> {
   const isShared = ({ block: { realServers } }: OwnEntry): boolean =>
-    realServers.length > 1 && realServers.some(({ address }) => own.has(address) && !isOfLoopback(address))
+    realServers.length > 1 &&
+    realServers.some(({ address }) => own.has(address) && !isLoopbackAddress(address))
   const isForDirector = ({ block: { realServers } }: OwnEntry): boolean =>
     realServers.some(
-      ({ address, notifiesDown }) => own.has(address) && (notifiesDown || isOfLoopback(address)),
+      ({ address, notifiesDown }) => own.has(address) && (notifiesDown || isLoopbackAddress(address)),
     )
   const shared = new Set(uses.filter(isShared).flatMap(({ vips }) => vips))
   const select = (some: readonly OwnEntry[]): string[] => [

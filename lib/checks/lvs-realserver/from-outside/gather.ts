@@ -1,10 +1,10 @@
 import { chosenFamily, type Deadline } from '@lvs/plugin'
-import { findAskedVip } from '#probe/host/own-address.ts'
+import { findCheckedLocalVip } from '#probe/host/own-address.ts'
 import type { Probes } from '#probe/probes.ts'
 import { describePackets } from '#vip-ping/options.ts'
-import { planFor } from '#vip-ping/plan.ts'
+import { planPing } from '#vip-ping/plan.ts'
 import { gatherHttp } from '#vip-service/http/gather/gather.ts'
-import { askTcp } from '#vip-service/tcp/gather.ts'
+import { attemptTcp } from '#vip-service/tcp/gather.ts'
 import type { RemoteFacts } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
 import { httpOptionsOf, pingOptionsOf, portsToAsk } from './options.ts'
@@ -19,11 +19,11 @@ export async function gatherRemote(
   const family = chosenFamily(options)
   const ping = async () => {
     const asked = pingOptionsOf(options)
-    const { seconds } = planFor(asked, 1)
+    const { seconds } = planPing(asked, 1)
     const request = { target, family, packets, interval: asked.interval, ...describePackets(asked), seconds }
     return { target, answer: await probes.ping(request, deadline) }
   }
-  const connect = (port: number) => askTcp({ target: { host: target, port, family } }, probes, deadline)
+  const connect = (port: number) => attemptTcp({ target: { host: target, port, family } }, probes, deadline)
   const getPage = async () => (await gatherHttp(httpOptionsOf(options), probes, deadline)).vip[0]
   const [reply, ports, page] = await Promise.all([
     packets === 0 ? undefined : ping(),
@@ -32,5 +32,5 @@ export async function gatherRemote(
   ])
   const connection = page?.firstConnection ?? page?.connection ?? ports[0]?.connection
   const address = reply?.answer.ok ? reply.answer.value.address : connection?.address
-  return { ping: reply, ports, page, own: await findAskedVip(address, probes, deadline) }
+  return { ping: reply, ports, page, own: await findCheckedLocalVip(address, probes, deadline) }
 }

@@ -4,7 +4,7 @@ import { parseAddress } from '#core/address.ts'
 import { prefixLabels } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
 import { judgeTarget } from '#vip-ping/judge.ts'
-import { judgeAskedVip } from '#vip-ping/judge-own-host.ts'
+import { judgeProbeOfOwnVip } from '#vip-ping/judge-own-host.ts'
 import { judgeHttp } from '#vip-service/http/judge.ts'
 import { judgeTcp } from '#vip-service/tcp/judge.ts'
 import type { RemoteFacts } from '../facts.ts'
@@ -16,7 +16,7 @@ export function judgeRemote(facts: RemoteFacts, options: RealServerOptions): Fin
   const answersPing = answer?.ok ? answer.value.received > 0 : undefined
   const ports: string = options.port.map(({ port }) => ` -p ${port}`).join('')
   const command: string = `check_lvs_realserver --vip ${facts.own?.address}${ports}`
-  return { ...judgeAskedVip(judgeHost(facts, options), facts.own, command), observed: { answersPing } }
+  return { ...judgeProbeOfOwnVip(judgeHost(facts, options), facts.own, command), observed: { answersPing } }
 }
 
 function judgeHost(facts: RemoteFacts, options: RealServerOptions): Finding {

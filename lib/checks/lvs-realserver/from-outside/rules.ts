@@ -1,4 +1,4 @@
-import { cannotTell, type Rules } from '#core/rule.ts'
+import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { askedItselfAsHost, hostRules } from '#vip-ping/rules.ts'
 import { serverRules } from '#vip-service/rules.ts'
 
@@ -39,7 +39,7 @@ export const remoteRules = {
   'certificate-untrusted': { ...shared['certificate-untrusted'], ...ofAnswer, breaks: [] },
   'asked-itself': askedItselfAsHost,
   'own-network': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     breaks: ['reach'],
     explains: ['cannot-ask'],
     when: 'this host has no route to the real server',

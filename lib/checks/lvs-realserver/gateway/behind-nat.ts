@@ -1,10 +1,10 @@
 import { familyOf, parseAddress } from '#core/address.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import type { Interface } from '#parsers/host/interface.ts'
-import type { Target } from '../facts.ts'
+import type { ForwardedService } from '../facts.ts'
 
 /** Returns the NAT services of one address family. A service without a known address counts as IPv4. */
-export function listBehindNat(targets: readonly Target[], family: 4 | 6): Target[] {
+export function listBehindNat(targets: readonly ForwardedService[], family: 4 | 6): ForwardedService[] {
   return targets.filter(
     ({ method, vip = '', rip = vip }) => method === 'NAT' && (parseAddress(rip)?.family ?? 4) === family,
   )
@@ -14,9 +14,9 @@ export function listBehindNat(targets: readonly Target[], family: 4 | 6): Target
  * Selects the addresses that can be the gateway of these services: those in a network of the real server, or link-local ones
  * with IPv6.
  */
-export function listReachable(
+export function listUsableGateways(
   gateways: readonly string[],
-  served: readonly Target[],
+  served: readonly ForwardedService[],
   family: 4 | 6,
   interfaces: readonly Interface[],
 ): string[] {

@@ -8,32 +8,32 @@ import { familyOf } from '#core/address.ts'
 import type { Interface } from '#parsers/host/interface.ts'
 import { parseRuleTables, parseTableRoutes, type TableRoute } from '#parsers/host/route.ts'
 import { readClients } from '#probe/host/clients.ts'
-import { askIp, readDefaultRoutes } from '#probe/host/iproute.ts'
+import { queryIp, readDefaultRoutes } from '#probe/host/iproute.ts'
 import { readNeighbours } from '#probe/host/neighbours.ts'
 import { singlePing } from '#probe/net/single-ping.ts'
 import type { Probes } from '#probe/probes.ts'
-import type { Expected, LocalFacts, ReturnPath, Target } from '../facts.ts'
+import type { ForwardedService, LocalFacts, RealServerExpectations, ReturnPath } from '../facts.ts'
 import { hasAddress, isInNetwork } from '../interfaces/director-links.ts'
-import { listBehindNat, listReachable } from './behind-nat.ts'
+import { listBehindNat, listUsableGateways } from './behind-nat.ts'
 
 /** Seconds for a connection to a VIP. The kernel repeats a lost SYN after one second. */
 const connectSeconds = { usual: 1.3, overloaded: 4 }
 
 /** Reads the default routes. If one does not lead to the directors, looks for other return paths. */
 export async function gatherGateways(
-  expected: Expected,
+  expected: RealServerExpectations,
   interfaces: readonly Interface[],
   probes: Probes,
   deadline: Deadline,
 ): Promise<Pick<LocalFacts, 'defaultRoutes' | 'waysBack'>> {
   if (expected.targets.every(({ method }) => method !== 'NAT')) return {}
   const gather = async (family: 4 | 6) => {
-    const served: Target[] = listBehindNat(expected.targets, family)
+    const served: ForwardedService[] = listBehindNat(expected.targets, family)
     if (served.length === 0) return {}
     const routes = await readDefaultRoutes(family, probes, deadline)
     if (!routes.ok) return { routes }
     const [route] = routes.value
-    const gateways: string[] = listReachable(expected.gateways, served, family, interfaces)
+    const gateways: string[] = listUsableGateways(expected.gateways, served, family, interfaces)
     if (route !== undefined && (gateways.length === 0 || gateways.includes(route.gateway ?? '')))
       return { routes }
     const router = route?.gateway
@@ -48,7 +48,7 @@ export async function gatherGateways(
 }
 
 /** The targets and gateways of one family. */
-interface NatFamily extends Expected {
+interface NatFamily extends RealServerExpectations {
   readonly family: 4 | 6
   readonly interfaces: readonly Interface[]
   /** The next hop of the default route. */
@@ -91,14 +91,14 @@ async function findOtherRoute(
   deadline: Deadline,
 ): Promise<TableRoute | undefined> {
   const show = [`-${family}`, '-j', 'route', 'show', 'table', 'all']
-  const all = await askIp(show, parseTableRoutes, probes, deadline)
+  const all = await queryIp(show, parseTableRoutes, probes, deadline)
   const routes = (all.ok ? all.value : []).filter(({ gateway = '' }) => gateways.includes(gateway))
   const { main = [], others = [] } = Object.groupBy(routes, ({ table }) =>
     table === 'main' ? 'main' : 'others',
   )
   const special = main.find(({ destination }) => destination !== 'default')
   if (others.length === 0) return special
-  const used = await askIp([`-${family}`, '-j', 'rule', 'show'], parseRuleTables, probes, deadline)
+  const used = await queryIp([`-${family}`, '-j', 'rule', 'show'], parseRuleTables, probes, deadline)
   return others.find(({ table }) => used.ok && used.value.includes(table)) ?? special
 }
 

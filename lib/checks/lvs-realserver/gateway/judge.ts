@@ -8,11 +8,11 @@ import { thisHost } from '#core/phrase.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import type { Finding } from '#findings.ts'
 import type { DefaultRoute } from '#parsers/host/route.ts'
-import { interfacesOf, type LocalFacts, type ReturnPath, type Target } from '../facts.ts'
+import { type ForwardedService, interfacesOf, type LocalFacts, type ReturnPath } from '../facts.ts'
 import type { ClientPath } from '../path/facts.ts'
 import { reportUnreadableSetting } from '../settings/rules.ts'
 import { aboutTargets } from '../words.ts'
-import { listBehindNat, listReachable } from './behind-nat.ts'
+import { listBehindNat, listUsableGateways } from './behind-nat.ts'
 import { report } from './rules.ts'
 
 /** The verdict on the return path: problems, or text for the first line, or a detail for -v. */
@@ -27,9 +27,9 @@ export interface GatewayVerdict {
 const bypassed = forecast('drop answers that bypass it')
 
 /** The services of one address family behind NAT. */
-interface Subject {
+interface NatServices {
   readonly family: 4 | 6
-  readonly served: readonly Target[]
+  readonly served: readonly ForwardedService[]
   /** The addresses of the directors that can be its gateway. */
   readonly expected: readonly string[]
   readonly ways: readonly ClientPath[]
@@ -40,7 +40,7 @@ interface Subject {
  * Responses must return through the director: clients drop those from any other address.
  */
 export function judgeGateways(
-  targets: readonly Target[],
+  targets: readonly ForwardedService[],
   gateways: readonly string[],
   facts: LocalFacts,
 ): GatewayVerdict {
@@ -50,14 +50,17 @@ export function judgeGateways(
     if (!routes.ok)
       return { findings: [reportUnreadableSetting(`the IPv${family} default route is unknown`, routes)] }
     const served = listBehindNat(targets, family)
-    const expected = listReachable(gateways, served, family, interfacesOf(facts))
+    const expected = listUsableGateways(gateways, served, family, interfacesOf(facts))
     const paths = (facts.path?.ways ?? []).filter(
       path => path.isBehindNat && familyOf(path.served) === family,
     )
     return judgeFamily({ family, served, expected, ways: paths }, routes.value[0], facts.waysBack?.[family])
   })
   return {
-    findings: [...verdicts.flatMap(({ findings = [] }) => findings), ...judgePinned(gateways, facts)],
+    findings: [
+      ...verdicts.flatMap(({ findings = [] }) => findings),
+      ...judgePermanentGatewayEntry(gateways, facts),
+    ],
     words: verdicts.flatMap(({ words = [] }) => words),
     details: verdicts.flatMap(({ details = [] }) => details),
     usesVip: targets.some(({ method }) => method === 'NAT')
@@ -67,7 +70,7 @@ export function judgeGateways(
 }
 
 function judgeFamily(
-  subject: Subject,
+  subject: NatServices,
   route: DefaultRoute | undefined,
   back: ReturnPath = {},
 ): Partial<GatewayVerdict> {
@@ -118,7 +121,7 @@ function judgeFamily(
   }
 }
 
-function hasOwnGateway({ expected, served }: Subject): boolean {
+function hasOwnGateway({ expected, served }: NatServices): boolean {
   return expected.some(each => !served.some(({ vip }) => vip === each))
 }
 
@@ -126,7 +129,7 @@ function hasOwnGateway({ expected, served }: Subject): boolean {
  * Reports a permanent neighbour entry for the gateway.
  * The gateway moves between the directors, and only a virtual MAC address of VRRP moves with it.
  */
-function judgePinned(gateways: readonly string[], { path }: LocalFacts): Finding[] {
+function judgePermanentGatewayEntry(gateways: readonly string[], { path }: LocalFacts): Finding[] {
   const pinned = path?.pinned?.find(
     ({ address, mac = '' }) => gateways.includes(address) && !/^00:00:5e:00:0[12]/.test(mac),
   )
@@ -168,12 +171,12 @@ function judgeDetours(paths: readonly ClientPath[], expected: readonly string[])
   return [...new Map(found.toReversed().map(({ place, finding }) => [place, finding])).values()]
 }
 
-function writeRoute({ family, expected, served }: Subject, route: DefaultRoute | undefined): string {
+function writeRoute({ family, expected, served }: NatServices, route: DefaultRoute | undefined): string {
   const gateway = expected.find(each => !served.some(({ vip }) => vip === each)) ?? expected[0]
   return `${family === 6 ? 'ip -6' : 'ip'} route ${route === undefined ? 'add' : 'replace'} default via ${gateway}`
 }
 
-function reportOwnAddress(subject: Subject, route: DefaultRoute | undefined): Finding {
+function reportOwnAddress(subject: NatServices, route: DefaultRoute | undefined): Finding {
   const { family, served, expected } = subject
   const text = `the default route leads to ${route?.gateway}, the own address of the active director, expected ${joinWords(expected)}: answers do not follow a failover`
   return report('gateway', text, {
@@ -192,7 +195,7 @@ const checkSnat: Action = elsewhere(
  * Reports a default route that is missing or does not lead to the director.
  * `isSeen` is true if clients wait for their responses. Otherwise SNAT may still serve them.
  */
-function reportRoute(subject: Subject, route: DefaultRoute | undefined, isSeen: boolean): Finding {
+function reportRoute(subject: NatServices, route: DefaultRoute | undefined, isSeen: boolean): Finding {
   const { family, served, expected } = subject
   const { gateway, device } = route ?? {}
   const director = expected.length === 0 ? 'the director' : `the director at ${joinWords(expected)}`

@@ -2,7 +2,7 @@
 
 import { familyOf } from '#core/address.ts'
 import { isInSubnet } from '#core/subnet.ts'
-import { type Holding, type Interface, isLoopback, isRunning } from '#parsers/host/interface.ts'
+import { type AddressAssignment, type Interface, isLoopback, isRunning } from '#parsers/host/interface.ts'
 
 /** The kinds of interfaces that decapsulate packets, as iproute2 names them. */
 const tunnelKinds = ['ipip', 'ip6tnl', 'sit', 'gre', 'ip6gre', 'vti', 'vti6']
@@ -11,7 +11,7 @@ export function isTunnel({ kind }: Pick<Interface, 'kind'>): boolean {
   return kind !== undefined && tunnelKinds.includes(kind)
 }
 
-export function listGlobal({ addresses }: Interface): string[] {
+export function listGlobalAddresses({ addresses }: Interface): string[] {
   return addresses.flatMap(({ address, scope }) => (scope === 'global' ? address : []))
 }
 
@@ -47,14 +47,16 @@ export function findDeadLinks(
  * Returns the names of the interfaces on which ARP or NDP requests for a VIP may arrive: those in its network or with the
  * address of the real server. Without such an interface: all that have a global address of its family.
  */
-export function findFacing(
+export function findDirectorFacingLinks(
   vip: string,
   rips: readonly string[],
   interfaces: readonly Interface[],
 ): readonly string[] {
   const links = interfaces.filter(each => isRunning(each) && hasNeighbours(each))
   const near = links.filter(each => isInNetwork(vip, each) || rips.some(rip => hasAddress(each, rip)))
-  const global = links.filter(each => listGlobal(each).some(address => familyOf(address) === familyOf(vip)))
+  const global = links.filter(each =>
+    listGlobalAddresses(each).some(address => familyOf(address) === familyOf(vip)),
+  )
   return (near.length > 0 ? near : global).map(({ name }) => name)
 }
 
@@ -62,6 +64,6 @@ export function findFacing(
  * True if this host has the VIP as the active director does: on an interface that clients reach.
  * A real server has it on lo, a dummy interface or a tunnel.
  */
-export function isHolder(holdings: readonly Holding[]): boolean {
+export function isHolder(holdings: readonly AddressAssignment[]): boolean {
   return holdings.some(({ interface: own }) => !isLoopback(own) && own.kind !== 'dummy' && !isTunnel(own))
 }

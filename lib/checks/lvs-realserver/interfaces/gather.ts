@@ -1,11 +1,11 @@
 import { type Interface, isLoopback } from '#parsers/host/interface.ts'
-import type { LocalFacts, Target } from '../facts.ts'
+import type { ForwardedService, LocalFacts } from '../facts.ts'
 import { findDeadLinks, isTunnel } from './director-links.ts'
 
 /** Keeps only the interfaces that matter for the services, because a host may have thousands. */
 export function trimInterfaces(
   interfaces: readonly Interface[],
-  targets: readonly Target[],
+  targets: readonly ForwardedService[],
   facing: LocalFacts['facing'],
 ): Interface[] {
   const names = new Set(Object.values(facing).flat())

@@ -2,19 +2,19 @@ import { joinWords, type Phrase, quoteWord, say } from '@lvs/plugin/text'
 import { checkCable, linkRaising, restoreRoutes } from '#advice/kernel.ts'
 import { keepNetwork } from '#advice/lasting.ts'
 import { fix, repeatFor, runCommand } from '#core/action.ts'
-import { fullLength } from '#core/address.ts'
+import { hostPrefixLength } from '#core/address.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
-import { holdingsOf, isLoopback } from '#parsers/host/interface.ts'
+import { findAddressAssignments, isLoopback } from '#parsers/host/interface.ts'
 import type { Failure } from '#probe/outcome.ts'
-import { interfacesOf, type LocalFacts, type Target } from '../facts.ts'
+import { type ForwardedService, interfacesOf, type LocalFacts } from '../facts.ts'
 import { belongsHere, isInUse, type Vip } from '../vips/vip-state.ts'
-import { addAgain } from '../words.ts'
-import { findDeadLinks, listGlobal } from './director-links.ts'
+import { commandToReaddAddress } from '../words.ts'
+import { findDeadLinks, listGlobalAddresses } from './director-links.ts'
 import { report } from './rules.ts'
 
 export function judgeInterfaces(
-  targets: readonly Target[],
+  targets: readonly ForwardedService[],
   vips: readonly Vip[],
   facts: LocalFacts,
 ): Finding[] {
@@ -22,11 +22,11 @@ export function judgeInterfaces(
 }
 
 /** Reports interfaces to the directors that are down or have no link. Without such a link, nothing else on this host matters. */
-function judgeLinks(targets: readonly Target[], facts: LocalFacts): Finding[] {
+function judgeLinks(targets: readonly ForwardedService[], facts: LocalFacts): Finding[] {
   const dead = new Set(targets.flatMap(({ vip, rip }) => findDeadLinks(vip, rip, interfacesOf(facts))))
   return [...dead].map(link => {
     const { name, flags } = link
-    const own = listGlobal(link)
+    const own = listGlobalAddresses(link)
     const isUp = flags.includes('UP')
     const place = own.length === 0 ? name : `${name} (${joinWords(own)})`
     const text = say`${place} ${isUp ? 'has no link' : 'is down'}: the directors cannot reach ${thisHost}`
@@ -49,7 +49,7 @@ function judgeLoopback(vips: readonly Vip[], facts: LocalFacts): Finding[] {
   const shown = lost.length === 0 ? '' : `, and it drops packets for ${joinWords(lost)}`
   const text = say`lo is down: programs on ${thisHost} cannot reach each other${shown}`
   const add = repeatFor(
-    lost.map(vip => `${vip}/${fullLength(vip)}`),
+    lost.map(vip => `${vip}/${hostPrefixLength(vip)}`),
     vip => `ip address replace ${vip} dev lo`,
   )
   return [
@@ -65,9 +65,9 @@ function judgeLoopback(vips: readonly Vip[], facts: LocalFacts): Finding[] {
  * Reports an address of the real server that is a duplicate, or whose interface has no ARP.
  * The directors must find this address, for health checks and for clients.
  */
-function judgeOwnAddresses(targets: readonly Target[], facts: LocalFacts): Finding[] {
+function judgeOwnAddresses(targets: readonly ForwardedService[], facts: LocalFacts): Finding[] {
   const rips = new Set(targets.flatMap(({ rip }) => rip ?? []))
-  const held = [...rips].flatMap(rip => holdingsOf(rip, interfacesOf(facts)))
+  const held = [...rips].flatMap(rip => findAddressAssignments(rip, interfacesOf(facts)))
   const twice = held.filter(({ address }) => address.dadFailed)
   const mute = held.filter(({ interface: each }) => each.flags.includes('NOARP') && each.mac !== undefined)
   return [
@@ -78,7 +78,7 @@ function judgeOwnAddresses(targets: readonly Target[], facts: LocalFacts): Findi
         values: { interface: name },
         actions: [
           fix('Remove the address from the other host, such as a cloned machine'),
-          fix('Then run', addAgain(address, prefix, name)),
+          fix('Then run', commandToReaddAddress(address, prefix, name)),
         ],
       })
     }),

@@ -1,5 +1,5 @@
 import { makeReporter } from '#core/finding.ts'
-import { cannotTell, type Rules } from '#core/rule.ts'
+import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 
 export const interfaceRules = {
   'link-down': {
@@ -18,7 +18,7 @@ export const interfaceRules = {
     reads: ['ip address'],
   },
   'addresses-unreadable': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'the check cannot read the addresses or routes of this host',
     reads: ['ip address', 'ip route'],
   },

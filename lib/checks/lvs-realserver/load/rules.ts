@@ -1,5 +1,5 @@
 import { makeReporter } from '#core/finding.ts'
-import { cannotTell, type Rules } from '#core/rule.ts'
+import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 
 export const loadRules = {
   load: {
@@ -9,7 +9,7 @@ export const loadRules = {
     reads: ['load'],
   },
   'load-unreadable': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'with -w or -c: the check cannot read the load',
     reads: ['load'],
   },

@@ -4,7 +4,7 @@ import { gatherPrograms, listProxyProcesses } from '#balancers/proxy/programs.ts
 import { findProxies } from '#balancers/proxy/running.ts'
 import { familyOf } from '#core/address.ts'
 import { keyOfService } from '#core/service.ts'
-import { holdingsOf, type Interface, isLoopback } from '#parsers/host/interface.ts'
+import { findAddressAssignments, type Interface, isLoopback } from '#parsers/host/interface.ts'
 import type { Model } from '#parsers/keepalived/model.ts'
 import { runsScriptAsMaster } from '#parsers/keepalived/notify.ts'
 import { readModel } from '#probe/host/config-model.ts'
@@ -14,8 +14,8 @@ import { type Outcome, success, valueIfOk } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { forFirstReading } from '#probe/share.ts'
 import { gatherPacketFilter } from '#shared/packet-filter/gather.ts'
-import type { LocalFacts, OwnVip, SocketFacts, Target } from '../facts.ts'
-import { findFacing } from '../interfaces/director-links.ts'
+import type { ForwardedService, LocalFacts, OwnVip, SocketFacts } from '../facts.ts'
+import { findDirectorFacingLinks } from '../interfaces/director-links.ts'
 import { trimInterfaces } from '../interfaces/gather.ts'
 import { readLoad } from '../load/gather.ts'
 import type { RealServerOptions } from '../options.ts'
@@ -41,11 +41,11 @@ export async function gatherOnDirector(
     readOwnConfig(options, probes, deadline),
   ])
   const targets = options['local-service'].map(
-    ({ vip, ...service }): Target => ({ method: 'DR', vip, rip: undefined, service }),
+    ({ vip, ...service }): ForwardedService => ({ method: 'DR', vip, rip: undefined, service }),
   )
   const all = interfaces.ok ? interfaces.value : []
   const vips = [...new Set(options['local-service'].map(({ vip }) => vip))]
-  const isLocal = (vip: string): boolean => holdingsOf(vip, all).length > 0
+  const isLocal = (vip: string): boolean => findAddressAssignments(vip, all).length > 0
   const findRole = (vip: string): OwnVip['role'] => {
     if (isLocal(vip)) return 'holder'
     if (isElsewhere) return 'other namespace'
@@ -92,7 +92,7 @@ export async function gatherOnDirector(
  */
 async function addAbsentVips(
   sockets: Outcome<SocketFacts>,
-  targets: readonly Target[],
+  targets: readonly ForwardedService[],
   findRole: (vip: string) => OwnVip['role'],
   probes: Probes,
 ): Promise<Outcome<SocketFacts>> {
@@ -132,7 +132,10 @@ function listLinks(vip: string, model: Model | undefined, all: readonly Interfac
         : [device ?? [], (device ?? ownInterface) === ownInterface ? (main?.value ?? []) : []],
     ),
   )
-  const names = new Set([...configured.flat(), ...holdingsOf(vip, all).map(each => each.interface.name)])
+  const names = new Set([
+    ...configured.flat(),
+    ...findAddressAssignments(vip, all).map(each => each.interface.name),
+  ])
   const isInternal = all.some(each => names.has(each.name) && (isLoopback(each) || each.kind === 'dummy'))
-  return names.size === 0 || isInternal ? findFacing(vip, [], all) : [...names]
+  return names.size === 0 || isInternal ? findDirectorFacingLinks(vip, [], all) : [...names]
 }

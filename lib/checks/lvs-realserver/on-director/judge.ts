@@ -9,7 +9,7 @@ import { thisHost } from '#core/phrase.ts'
 import { shortenKey } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
 import { isWildcard } from '#parsers/host/socket.ts'
-import { readingOf } from '#shared/packet-filter/facts.ts'
+import { firewallIfRead } from '#shared/packet-filter/facts.ts'
 import { describePacketFilter } from '#shared/packet-filter/words.ts'
 import { report as reportConfig } from '../expected/rules.ts'
 import type { LocalFacts } from '../facts.ts'
@@ -28,7 +28,7 @@ import {
 } from '../service/judge.ts'
 import { report as reportSockets } from '../service/rules.ts'
 import { aboutTargets } from '../words.ts'
-import { isUntested, listOwnServices, type OwnService, type Readiness } from './readiness.ts'
+import { isUntested, listOwnServices, type OwnService, type ServiceReadiness } from './readiness.ts'
 import { report } from './rules.ts'
 
 /**
@@ -62,7 +62,7 @@ export function judgeOnDirector(facts: LocalFacts, options: RealServerOptions): 
       .map(reportAsStandby),
     ...(facts.programs ?? []).flatMap(each => judgeProgram(each, circumstances)),
     ...unknown.map(each => ({ ...each, values: { role: 'unknown' as const } })),
-    ...judgeUnseen(services, facts),
+    ...judgeUntestedServices(services, facts),
   ]
   const extras = { details: [describePacketFilter(firewall), ...describeSkipped(facts.programs ?? [])] }
   const text = describeServices(services) || 'the services of this director'
@@ -76,7 +76,7 @@ export function judgeOnDirector(facts: LocalFacts, options: RealServerOptions): 
  * Reports services that could not be tested. Without the VIP, only keepalived.conf shows whether a port must be open.
  * The sockets of another namespace are hidden.
  */
-function judgeUnseen(services: readonly OwnService[], facts: LocalFacts): Finding[] {
+function judgeUntestedServices(services: readonly OwnService[], facts: LocalFacts): Finding[] {
   const unseen = services.filter(({ socket }) => socket === 'unknown')
   const { ownVips = [], ownConfig, ownNamespace, interfaces } = facts
   if (unseen.length === 0 || !interfaces.ok) return []
@@ -132,7 +132,7 @@ function judgeServices(
           addLoggedError(each, facts),
         )),
     ...way.leaving,
-    ...(readingOf(firewall) ? judgePacketFilter(targets, facts, options) : []),
+    ...(firewallIfRead(firewall) ? judgePacketFilter(targets, facts, options) : []),
   ]
   return joinServices(
     found.map(each => ({
@@ -195,7 +195,7 @@ function reportAsStandby({ rule, text, about, values, actions }: Finding): Findi
   })
 }
 
-const words: Readonly<Record<Readiness['socket'], string>> = {
+const socketStateTexts: Readonly<Record<ServiceReadiness['socket'], string>> = {
   open: 'open',
   'VIP only': 'open',
   forwarded: 'forwarded by the firewall',
@@ -207,8 +207,8 @@ const words: Readonly<Record<Readiness['socket'], string>> = {
 }
 
 function describeServices(services: readonly OwnService[]): string {
-  const describe = ({ isHeld, socket }: Readiness): string =>
-    `${words[socket]}${isHeld || isUntested({ socket }) ? '' : ' on this standby'}`
+  const describe = ({ isHeld, socket }: ServiceReadiness): string =>
+    `${socketStateTexts[socket]}${isHeld || isUntested({ socket }) ? '' : ' on this standby'}`
   return [...Map.groupBy(services, describe)]
     .map(([text, same]) => `${joinWords(same.map(({ key }) => shortenKey(key)))} ${text}`)
     .join(', ')

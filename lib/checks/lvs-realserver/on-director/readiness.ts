@@ -3,14 +3,14 @@
  * its role.
  */
 
-import { isOfLoopback } from '#core/address.ts'
+import { isLoopbackAddress } from '#core/address.ts'
 import { keyOfService } from '#core/service.ts'
 import { isWildcard } from '#parsers/host/socket.ts'
-import { readingOf } from '#shared/packet-filter/facts.ts'
-import { findBlockades } from '#shared/packet-filter/packet-to-follow.ts'
-import type { LocalFacts, OwnVip, Target } from '../facts.ts'
+import { firewallIfRead } from '#shared/packet-filter/facts.ts'
+import { findBlockedPackets } from '#shared/packet-filter/packet-to-follow.ts'
+import type { ForwardedService, LocalFacts, OwnVip } from '../facts.ts'
 import { listJourneys } from '../packet-filter/packets-to-follow.ts'
-import { findListening, type Listening } from '../service/listening.ts'
+import { findListening, type ServicePortState } from '../service/listening.ts'
 
 /**
  * The states of the socket of a service. `VIP only`: a request to another address does not reach the service.
@@ -31,19 +31,19 @@ export const socketStates = [
 ] as const
 
 /** The state of one service that a director serves itself. */
-export interface Readiness {
+export interface ServiceReadiness {
   /** The service, as `formatService` writes it. */
   readonly key: string
   readonly isHeld: boolean
   readonly socket: (typeof socketStates)[number]
 }
 
-export interface OwnService extends Readiness {
-  readonly listening: Listening
+export interface OwnService extends ServiceReadiness {
+  readonly listening: ServicePortState
 }
 
 /** True if the sockets of this standby do not show whether it could serve. */
-export function isUntested({ socket }: Pick<Readiness, 'socket'>): boolean {
+export function isUntested({ socket }: Pick<ServiceReadiness, 'socket'>): boolean {
   return socket === 'not started' || socket === 'name server' || socket === 'unknown'
 }
 
@@ -62,17 +62,17 @@ export function listOwnServices(facts: LocalFacts): OwnService[] {
 }
 
 function findState(
-  { target, port, isOpen, openOn }: Listening,
+  { target, port, isOpen, openOn }: ServicePortState,
   { address, role }: OwnVip,
-  forwarded: ReadonlySet<Target>,
-): Readiness['socket'] {
+  forwarded: ReadonlySet<ForwardedService>,
+): ServiceReadiness['socket'] {
   if (role === 'other namespace') return 'unknown'
   if (isOpen && openOn.includes(address)) return 'VIP only'
   if (isOpen && openOn.some(each => isWildcard({ address: each }))) return 'open'
   if (forwarded.has(target)) return 'forwarded'
   if (isOpen) return 'hidden'
   if (role === 'unknown') return 'unknown'
-  if (role !== 'holder' && port.port === 53 && !openOn.every(isOfLoopback)) return 'name server'
+  if (role !== 'holder' && port.port === 53 && !openOn.every(isLoopbackAddress)) return 'name server'
   return role === 'standby with a script' ? 'not started' : 'closed'
 }
 
@@ -80,10 +80,10 @@ function findState(
  * Returns the services that the firewall redirects.
  * A container, or a program on another port, needs no socket on the port of the service.
  */
-function findForwarded(targets: readonly Target[], facts: LocalFacts): Set<Target> {
-  const reading = readingOf(facts.firewall)
+function findForwarded(targets: readonly ForwardedService[], facts: LocalFacts): Set<ForwardedService> {
+  const reading = firewallIfRead(facts.firewall)
   if (reading === undefined) return new Set()
-  const found = findBlockades(reading.ruleset, listJourneys(targets, facts), ({ target }) =>
+  const found = findBlockedPackets(reading.ruleset, listJourneys(targets, facts), ({ target }) =>
     JSON.stringify(target),
   )
   return new Set(

@@ -5,14 +5,14 @@ import { namePorts } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
 import type { Ruleset } from '#parsers/firewall/ruleset.ts'
 import { judgeLimits, reportUnreadable } from '#shared/packet-filter/judge.ts'
-import { type Blockade, findBlockades } from '#shared/packet-filter/packet-to-follow.ts'
+import { type BlockedPackets, findBlockedPackets } from '#shared/packet-filter/packet-to-follow.ts'
 import { describeRule, hintToPass, nameRule, ruleOfStop, variantOfStop } from '#shared/packet-filter/words.ts'
-import { type LocalFacts, servedAddress, type Target } from '../facts.ts'
+import { type ForwardedService, type LocalFacts, servedAddress } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
-import { believeSockets } from '../running/judge.ts'
-import { socketPlaceOf } from '../service/listening.ts'
+import { reconcileWithConnections } from '../running/judge.ts'
+import { socketEndpointOf } from '../service/listening.ts'
 import { aboutTargets, impactOf } from '../words.ts'
-import { listJourneys, placeOf, type ServerJourney } from './packets-to-follow.ts'
+import { listJourneys, parseRedirectEndpoint, type ServerJourney } from './packets-to-follow.ts'
 import { report } from './rules.ts'
 
 type FilterFacts = Pick<
@@ -25,7 +25,7 @@ type FilterFacts = Pick<
  * A firewall that cannot be read is reported only with --firewall.
  */
 export function judgePacketFilter(
-  targets: readonly Target[],
+  targets: readonly ForwardedService[],
   facts: FilterFacts,
   options: Pick<RealServerOptions, 'firewall' | 'state'>,
 ): Finding[] {
@@ -34,12 +34,12 @@ export function judgePacketFilter(
   if (!firewall.ok) return options.firewall ? [reportUnreadable(firewall, options)] : []
   const { ruleset, gap } = firewall.value
   const unread = gap !== undefined && options.firewall ? [reportUnreadable(gap, options)] : []
-  return [...believeSockets(judgeRules(ruleset, targets, facts), facts), ...unread]
+  return [...reconcileWithConnections(judgeRules(ruleset, targets, facts), facts), ...unread]
 }
 
-function judgeRules(ruleset: Ruleset, targets: readonly Target[], facts: FilterFacts): Finding[] {
+function judgeRules(ruleset: Ruleset, targets: readonly ForwardedService[], facts: FilterFacts): Finding[] {
   const journeys = listJourneys(targets, facts)
-  const blockades = findBlockades(ruleset, journeys, subjectOf)
+  const blockades = findBlockedPackets(ruleset, journeys, blockadeKeyOf)
   const found = blockades.flatMap(each => describeBlockade(each, facts) ?? [])
   if (found.length > 0) return found
   const clients = journeys.filter(({ kind }) => kind !== 'health check')
@@ -53,13 +53,13 @@ function judgeRules(ruleset: Ruleset, targets: readonly Target[], facts: FilterF
  * Health checks and clients meet different rules, except behind NAT.
  * One packet of each is enough: if the checks of all directors fail, no rule is about a single one.
  */
-function subjectOf({ target, kind }: ServerJourney): string {
+function blockadeKeyOf({ target, kind }: ServerJourney): string {
   const isCheck = kind === 'health check' && target.method !== 'NAT'
   return `${isCheck ? kind : ''} ${JSON.stringify(target)}`
 }
 
 function namePlace(journeys: readonly ServerJourney[]): string {
-  const ports = namePorts(journeys.flatMap(({ target }) => socketPlaceOf(target).service ?? []))
+  const ports = namePorts(journeys.flatMap(({ target }) => socketEndpointOf(target).service ?? []))
   const addresses = joinWords([
     ...new Set(journeys.flatMap(({ packet }) => packet.address ?? packet.source ?? [])),
   ])
@@ -67,7 +67,7 @@ function namePlace(journeys: readonly ServerJourney[]): string {
 }
 
 function describeBlockade(
-  { stop, journeys }: Blockade<ServerJourney>,
+  { stop, journeys }: BlockedPackets<ServerJourney>,
   facts: FilterFacts,
 ): Finding | undefined {
   const clients = journeys.filter(({ kind }) => kind !== 'health check')
@@ -80,7 +80,7 @@ function describeBlockade(
   const values = { blocks: first.kind, filterRule: nameRule(stop) }
   const rule = ruleOfStop(stop)
   if (stop.how === 'redirected') {
-    const to = placeOf(stop.to, first)
+    const to = parseRedirectEndpoint(stop.to, first)
     const answer = to && facts.redirects?.[to.name]
     if (to === undefined || answer === undefined || answer === 'answers') return undefined
     const problem = answer === 'refuses' ? 'refuses connections' : 'does not answer'

@@ -3,18 +3,18 @@
 import { familyOf, parseAddress } from '#core/address.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { networkOf } from '#core/subnet.ts'
-import type { Stop } from '#parsers/firewall/follow.ts'
+import type { PacketStop } from '#parsers/firewall/follow.ts'
 import type { Packet } from '#parsers/firewall/packet.ts'
-import { contains, spanOf } from '#parsers/firewall/span.ts'
+import { contains, parseAddressRange } from '#parsers/firewall/span.ts'
 import type { Interface } from '#parsers/host/interface.ts'
-import type { Journey } from '#shared/packet-filter/packet-to-follow.ts'
-import { interfacesOf, type LocalFacts, servedAddress, type Target } from '../facts.ts'
+import type { PacketToTrace } from '#shared/packet-filter/packet-to-follow.ts'
+import { type ForwardedService, interfacesOf, type LocalFacts, servedAddress } from '../facts.ts'
 import { hasAddress, isTunnel } from '../interfaces/director-links.ts'
 
 /** A sample packet of a service, with its kind. */
-export interface ServerJourney extends Journey {
+export interface ServerJourney extends PacketToTrace {
   readonly kind: 'request' | 'answer' | 'tunnel' | 'discovery' | 'health check'
-  readonly target: Target
+  readonly target: ForwardedService
 }
 
 /**
@@ -22,7 +22,7 @@ export interface ServerJourney extends Journey {
  * With DR and TUN, the responses come from the VIP. With TUN, the requests arrive inside packets of the director.
  */
 export function listJourneys(
-  targets: readonly Target[],
+  targets: readonly ForwardedService[],
   facts: Pick<LocalFacts, 'facing' | 'interfaces' | 'directors' | 'clients'>,
 ): ServerJourney[] {
   const { facing, directors = [], clients = {} } = facts
@@ -39,11 +39,11 @@ export function listJourneys(
     const isTcp = protocol === 'tcp'
     const outside = method === 'NAT' ? listNetworks(all, address ?? '') : listCheckers(target, clients)
     const known = clients[address ?? '']?.filter(
-      client => !outside.some(each => contains(spanOf(each), spanOf(client))),
+      client => !outside.some(each => contains(parseAddressRange(each), parseAddressRange(client))),
     )
     const incoming = { family, protocol, address, place: 'local', port: service.port, mark: 0 } as const
     const arrival = {
-      in: method === 'TUN' ? tunnels : findEntrances(vip, links, all),
+      in: method === 'TUN' ? tunnels : findIngressInterfaces(vip, links, all),
       outside,
       isUnpacked: method === 'TUN',
     }
@@ -99,7 +99,7 @@ export function listJourneys(
  * A host in the network of the VIP sends to its virtual MAC address.
  * A router elsewhere may send to any address of this host.
  */
-function findEntrances(
+function findIngressInterfaces(
   vip: string,
   links: readonly string[] | undefined,
   interfaces: readonly Interface[],
@@ -116,7 +116,10 @@ function findEntrances(
 }
 
 /** Lists the hosts that use the address of the real server, but not the VIP. They are directors, not clients. */
-function listCheckers({ vip = '', rip = '' }: Target, clients: NonNullable<LocalFacts['clients']>): string[] {
+function listCheckers(
+  { vip = '', rip = '' }: ForwardedService,
+  clients: NonNullable<LocalFacts['clients']>,
+): string[] {
   return (clients[rip] ?? []).filter(each => clients[vip]?.includes(each) === false)
 }
 
@@ -130,7 +133,10 @@ function listNetworks(interfaces: readonly Interface[], rip: string): string[] {
 }
 
 /** Returns the rest of the path of a packet, after a rule has sent it to another port of this host. */
-export function followRedirect({ how, to = '' }: Stop, { packet }: Journey): Journey | undefined {
+export function followRedirect(
+  { how, to = '' }: PacketStop,
+  { packet }: PacketToTrace,
+): PacketToTrace | undefined {
   const [isLocal, port = packet.port] = /^(?:this host|port (\d+))$/.exec(to) ?? []
   if (how !== 'redirected' || isLocal === undefined) return undefined
   return {
@@ -140,7 +146,7 @@ export function followRedirect({ how, to = '' }: Stop, { packet }: Journey): Jou
 }
 
 /** Returns the packets of both directions of a connection from this host to itself. */
-export function followOwnConnection(host: string, port: number): Journey[] {
+export function followOwnConnection(host: string, port: number): PacketToTrace[] {
   const both = {
     family: familyOf(host),
     protocol: 'tcp',
@@ -154,14 +160,14 @@ export function followOwnConnection(host: string, port: number): Journey[] {
     { ...both, port, states: ['new'], flags: ['syn'] },
     { ...both, sourcePort: port, states: ['established'], flags: ['syn', 'ack'] },
   ]
-  return packets.flatMap((packet): Journey[] => [
+  return packets.flatMap((packet): PacketToTrace[] => [
     { hooks: ['output', 'postrouting'], packet: { ...packet, out: ['lo'] } },
     { hooks: ['prerouting', 'input'], packet: { ...packet, in: ['lo'] } },
   ])
 }
 
 /** Parses where a rule sends clients: `192.0.2.30:8080`, `port 3128`. undefined if the check cannot connect to it. */
-export function placeOf(
+export function parseRedirectEndpoint(
   to: string | undefined,
   { target, packet }: ServerJourney,
 ): { readonly name: string; readonly host: string; readonly port: number } | undefined {

@@ -8,7 +8,7 @@ import type { SlowLink } from '#shared/kernel/facts.ts'
 export interface PathFacts {
   readonly ways: readonly ClientPath[]
   /** Interfaces to the directors by which responses to other networks do not leave. */
-  readonly beyond: readonly Beyond[]
+  readonly beyond: readonly DefaultRouteMismatch[]
   /** The connection tracking table, if it is more than half full. */
   readonly conntrack?: { readonly count: number; readonly max: number }
   /** Counters of the kernel that rose between two snapshots. Missing if there was no reason for a second snapshot. */
@@ -89,7 +89,7 @@ export interface ClientPath {
 }
 
 /** An interface to the directors that the default route does not use, so clients of other networks may get no response. */
-export interface Beyond {
+export interface DefaultRouteMismatch {
   readonly family: 4 | 6
   readonly link: string
   /** The interface of the default route; undefined if there is no default route. */

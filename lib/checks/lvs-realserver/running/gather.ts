@@ -2,14 +2,14 @@ import { type Deadline, remaining } from '@lvs/plugin'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { keyOfService } from '#core/service.ts'
 import { selectLocal } from '#probe/host/local-addresses.ts'
-import { readAnswered } from '#probe/host/sockets.ts'
+import { readTcpConnections } from '#probe/host/sockets.ts'
 import { valueIfOk } from '#probe/outcome.ts'
 import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
-import { type Connected, watchingTime } from '#shared/connected-clients.ts'
-import { readingOf } from '#shared/packet-filter/facts.ts'
-import type { LocalFacts, Target } from '../facts.ts'
-import { groupByTunnel, listDevices } from '../tunnel/devices.ts'
+import { type ClientConnections, watchingTime } from '#shared/connected-clients.ts'
+import { firewallIfRead } from '#shared/packet-filter/facts.ts'
+import type { ForwardedService, LocalFacts } from '../facts.ts'
+import { groupByTunnel, listTunnelDevices } from '../tunnel/devices.ts'
 import { judgeUnpacking } from '../tunnel/unpacking.ts'
 
 /**
@@ -27,15 +27,15 @@ export async function addConnected(
     : []
   if (targets.length === 0 || remaining(deadline) < 2 * watchingTime) return facts
   if (!(await seemsBlocked(targets, facts))) return facts
-  const connected: Connected[] = await watchConnections(targets, probes, deadline)
+  const connected: ClientConnections[] = await watchConnections(targets, probes, deadline)
   return connected.length === 0 ? facts : { ...facts, connected }
 }
 
-async function seemsBlocked(targets: readonly Target[], facts: LocalFacts): Promise<boolean> {
+async function seemsBlocked(targets: readonly ForwardedService[], facts: LocalFacts): Promise<boolean> {
   const ports = valueIfOk(facts.fouPorts)
-  if (groupByTunnel(targets).some(sent => judgeUnpacking(sent, listDevices(facts), ports).length > 0))
+  if (groupByTunnel(targets).some(sent => judgeUnpacking(sent, listTunnelDevices(facts), ports).length > 0))
     return true
-  const reading = readingOf(facts.firewall)
+  const reading = firewallIfRead(facts.firewall)
   if (reading === undefined) return false
   const { listJourneys } = await import('../packet-filter/packets-to-follow.ts')
   const { follow } = await import('#parsers/firewall/follow.ts')
@@ -45,12 +45,12 @@ async function seemsBlocked(targets: readonly Target[], facts: LocalFacts): Prom
 }
 
 async function watchConnections(
-  targets: readonly Target[],
+  targets: readonly ForwardedService[],
   probes: Probes,
   deadline: Deadline,
-): Promise<Connected[]> {
+): Promise<ClientConnections[]> {
   const vips = new Set(targets.map(({ vip }) => vip))
-  const read = async () => (await readAnswered(probes))?.filter(({ address }) => vips.has(address))
+  const read = async () => (await readTcpConnections(probes))?.filter(({ address }) => vips.has(address))
   const first = await read()
   if (first === undefined || first.length === 0) return []
   await pause(watchingTime, deadline)

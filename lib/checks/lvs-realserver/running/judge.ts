@@ -1,5 +1,5 @@
 import type { Finding } from '#findings.ts'
-import { believeClients, type Contradiction, contradictFilter } from '#shared/connected-clients.ts'
+import { type Contradiction, contradictFilter, downgradeIfClientsConnect } from '#shared/connected-clients.ts'
 import type { LocalFacts } from '../facts.ts'
 import { realServerRules } from '../rules.ts'
 
@@ -7,11 +7,11 @@ import { realServerRules } from '../rules.ts'
  * Softens findings that new client connections contradict.
  * Working connections outrank what the firewall and the tunnel interfaces imply.
  */
-export function believeSockets(
+export function reconcileWithConnections(
   findings: readonly Finding[],
   { connected }: Pick<LocalFacts, 'connected'>,
 ): Finding[] {
-  return believeClients(findings, connected, realServerRules, findContradiction)
+  return downgradeIfClientsConnect(findings, connected, realServerRules, findContradiction)
 }
 
 /**

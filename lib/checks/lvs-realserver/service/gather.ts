@@ -1,5 +1,5 @@
 import type { Deadline } from '@lvs/plugin'
-import { isOfLoopback } from '#core/address.ts'
+import { isLoopbackAddress } from '#core/address.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { sumOf } from '#core/lists.ts'
@@ -8,30 +8,30 @@ import { type Socket, servesAddress } from '#parsers/host/socket.ts'
 import { noteGap } from '#probe/gaps.ts'
 import { findIdleUnits } from '#probe/host/idle-units.ts'
 import { findPrograms } from '#probe/host/listeners.ts'
-import { readSockets, type SocketReading } from '#probe/host/sockets.ts'
+import { type ListeningSockets, readSockets } from '#probe/host/sockets.ts'
 import { type Outcome, success } from '#probe/outcome.ts'
 import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
 import { forFirstReading } from '#probe/share.ts'
-import { type PortAnswer, type SocketFacts, type Target, waitingSeconds } from '../facts.ts'
-import { findListening, socketPlaceOf } from './listening.ts'
+import { type ForwardedService, type PortProbeResult, type SocketFacts, waitingSeconds } from '../facts.ts'
+import { findListening, socketEndpointOf } from './listening.ts'
 
 /** Number of snapshots of the accept queues during `waitingSeconds`. */
-const looks = 5
+const queueSnapshots = 5
 
 /** Maximum number of test connections to ports without a visible socket. */
-const askedLimit = 20
+const maxProbedPorts = 20
 
 /**
  * Collects the sockets that listen on expected ports. If a TCP port has no socket, one connection from this host shows
  * whether the port is open: the firewall may forward it (containers), and an IPv6 socket may accept IPv4.
  */
 export async function gatherSockets(
-  targets: readonly Target[],
+  targets: readonly ForwardedService[],
   isLocal: (vip: string) => boolean,
   probes: Probes,
   deadline: Deadline,
-  known?: Outcome<SocketReading>,
+  known?: Outcome<ListeningSockets>,
 ): Promise<Outcome<SocketFacts>> {
   const first = known ?? (await readSockets(forFirstReading(probes), deadline))
   if (!first.ok) return first
@@ -45,14 +45,14 @@ export async function gatherSockets(
   if (first.value.withoutSs !== undefined && targets.some(target => isUnclear(target, sockets)))
     noteGap('IPv4 on IPv6 sockets', first.value.withoutSs, probes)
   const invisible = targets.flatMap(target => findInvisible(target, sockets, isLocal) ?? [])
-  const asked = await tryPorts(invisible, askedLimit, probes, deadline)
+  const asked = await tryPorts(invisible, maxProbedPorts, probes, deadline)
   const facts = { from: first.value.from, sockets, asked }
   return success({ ...facts, ...(await findOwners(targets, facts, probes, deadline)) })
 }
 
 /** Finds the programs and systemd units behind the ports that have a problem. */
 async function findOwners(
-  targets: readonly Target[],
+  targets: readonly ForwardedService[],
   facts: SocketFacts,
   probes: Probes,
   deadline: Deadline,
@@ -65,7 +65,7 @@ async function findOwners(
   ])
   const [programs, units] = await Promise.all([
     used.size === 0 ? [] : findPrograms(used, probes, deadline),
-    unused.size === 0 ? [] : findIdleUnits([...unused].slice(0, askedLimit), probes, deadline),
+    unused.size === 0 ? [] : findIdleUnits([...unused].slice(0, maxProbedPorts), probes, deadline),
   ])
   return { ...(programs.length > 0 && { programs }), ...(units.length > 0 && { units }) }
 }
@@ -76,7 +76,7 @@ export async function tryPorts(
   max: number,
   probes: Probes,
   deadline: Deadline,
-): Promise<Record<string, PortAnswer>> {
+): Promise<Record<string, PortProbeResult>> {
   const byName = new Map(endpoints.map(({ host, port }) => [formatEndpoint(host, port), { host, port }]))
   const answers = [...byName].slice(0, max).map(async ([name, target]) => {
     const outcome = await probes.tcp({ target }, deadline)
@@ -85,9 +85,9 @@ export async function tryPorts(
   return Object.fromEntries(await Promise.all(answers))
 }
 
-function listPorts(target: Target): ServicePort[] {
+function listPorts(target: ForwardedService): ServicePort[] {
   const { checkPort } = target
-  const own = socketPlaceOf(target).service
+  const own = socketEndpointOf(target).service
   return [...(own ? [own] : []), ...(checkPort ? [{ protocol: 'TCP', port: checkPort } as const] : [])]
 }
 
@@ -119,8 +119,8 @@ async function watchQueues(
   deadline: Deadline,
 ): Promise<readonly Socket[]> {
   let sockets = first
-  for (let look = 1; look < looks && sockets.some(({ waiting }) => waiting !== undefined); look++) {
-    await pause((waitingSeconds * 1000) / (looks - 1), deadline)
+  for (let look = 1; look < queueSnapshots && sockets.some(({ waiting }) => waiting !== undefined); look++) {
+    await pause((waitingSeconds * 1000) / (queueSnapshots - 1), deadline)
     const now = new Map((await again()).map(each => [placeOf(each), each.waiting ?? 0]))
     sockets = sockets.map(each => withQueue(each, Math.min(each.waiting ?? 0, now.get(placeOf(each)) ?? 0)))
   }
@@ -128,8 +128,8 @@ async function watchQueues(
 }
 
 /** True if a target depends on an IPv6 socket that may or may not accept IPv4. */
-function isUnclear(target: Target, sockets: readonly Socket[]): boolean {
-  const { address, service } = socketPlaceOf(target)
+function isUnclear(target: ForwardedService, sockets: readonly Socket[]): boolean {
+  const { address, service } = socketEndpointOf(target)
   if (address === undefined || service === undefined) return false
   const serving = sockets.map(each => servesAddress(each, { ...service, address }))
   return serving.includes('perhaps') && !serving.includes('yes')
@@ -140,14 +140,14 @@ function isUnclear(target: Target, sockets: readonly Socket[]): boolean {
  * A VIP that is missing here is not used, because another host would answer for it.
  */
 function findInvisible(
-  target: Target,
+  target: ForwardedService,
   sockets: readonly Socket[],
   isLocal: (vip: string) => boolean,
 ): { readonly host: string; readonly port: number } | undefined {
   const { method, vip, rip, redirect } = target
-  const { service } = socketPlaceOf(target)
+  const { service } = socketEndpointOf(target)
   const host = redirect?.address ?? (method !== 'NAT' && vip !== undefined && isLocal(vip) ? vip : rip)
-  if (service?.protocol !== 'TCP' || host === undefined || isOfLoopback(host)) return undefined
+  if (service?.protocol !== 'TCP' || host === undefined || isLoopbackAddress(host)) return undefined
   const isVisible = sockets.some(each => servesAddress(each, { ...service, address: host }) === 'yes')
   return isVisible && !redirect?.isElsewhere ? undefined : { host, port: service.port }
 }

@@ -1,6 +1,6 @@
 import { count, joinWords, plural, quoteWord, say } from '@lvs/plugin/text'
 import { forecast } from '#advice/forecast.ts'
-import { allowAbsent } from '#advice/kernel.ts'
+import { adviseNonlocalBind } from '#advice/kernel.ts'
 import { commandToStart, setSysctls } from '#advice/lasting.ts'
 import { type Action, fix, inspect, runCommand } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
@@ -12,24 +12,24 @@ import { thisHost } from '#core/phrase.ts'
 import { listPorts, namePorts, type ServicePort } from '#core/service.ts'
 import type { Finding, RuleId } from '#findings.ts'
 import { isWildcard, type Socket } from '#parsers/host/socket.ts'
-import type { Unit } from '#probe/host/idle-units.ts'
+import type { InactiveService } from '#probe/host/idle-units.ts'
 import type { ListeningProgram } from '#probe/host/listeners.ts'
 import { hintToRead } from '#shared/packet-filter/facts.ts'
-import { type LocalFacts, type SocketFacts, type Target, waitingSeconds } from '../facts.ts'
+import { type ForwardedService, type LocalFacts, type SocketFacts, waitingSeconds } from '../facts.ts'
 import type { PathFacts } from '../path/facts.ts'
 import { aboutTargets, impactOf } from '../words.ts'
-import { type Listening, socketPlaceOf } from './listening.ts'
+import { type ServicePortState, socketEndpointOf } from './listening.ts'
 import { report } from './rules.ts'
 
 /** Reports closed ports at addresses that this host has: it refuses the clients. */
 export function judgeClosedPorts(
-  ports: readonly Listening[],
+  ports: readonly ServicePortState[],
   sockets: SocketFacts,
   unread?: Pick<LocalFacts, 'redirectDoubt' | 'firewall'>,
 ): Finding[] {
   const closed = ports.filter(({ isOpen }) => !isOpen)
   const byPlace = groupAlike(closed, ({ target, openOn }) =>
-    JSON.stringify([socketPlaceOf(target).address, openOn]),
+    JSON.stringify([socketEndpointOf(target).address, openOn]),
   )
   const found = byPlace.map(same => {
     const ports = listPorts(same.map(({ port }) => port))
@@ -40,7 +40,7 @@ export function judgeClosedPorts(
     const { ports, openOn, checksPass } = alike[0].problem
     const all = alike.flatMap(({ same }) => same)
     const targets = all.map(({ target }) => target)
-    const place = joinWords([...new Set(targets.flatMap(target => socketPlaceOf(target).address ?? []))])
+    const place = joinWords([...new Set(targets.flatMap(target => socketEndpointOf(target).address ?? []))])
     const own = all.map(({ port }) => port)
     const names = namePorts(own)
     const effect = forecast('are refused', checksPass)
@@ -83,7 +83,7 @@ export function judgeClosedPorts(
  * The kernel completes connections for a service that hangs, so a TCP_CHECK of the directors passes.
  */
 export function judgeQueues(
-  targets: readonly Target[],
+  targets: readonly ForwardedService[],
   facts: SocketFacts,
   rises: PathFacts['rises'] = {},
   hasHealthChecks = true,
@@ -100,7 +100,7 @@ export function judgeQueues(
   const reason = program?.suspended ? 'is suspended by a signal' : 'hangs or is overloaded'
   const text = `${waiting} on ${namePorts(full)} for ${waitingSeconds} s: ${nameProgram(program)} ${reason}${effect}`
   const filter = [...new Set(full.map(({ port }) => `sport = :${port}`))].join(' or ')
-  const isHung = (target: Target): boolean => full.some(each => isSocketOf(target, each))
+  const isHung = (target: ForwardedService): boolean => full.some(each => isSocketOf(target, each))
   return [
     report('not-accepted', text, {
       about: aboutTargets(targets.filter(isHung)),
@@ -116,12 +116,12 @@ export function judgeQueues(
   ]
 }
 
-function isSocketOf(target: Target, { protocol, port }: Socket): boolean {
-  const { service } = socketPlaceOf(target)
+function isSocketOf(target: ForwardedService, { protocol, port }: Socket): boolean {
+  const { service } = socketEndpointOf(target)
   return protocol === service?.protocol && port === service.port
 }
 
-function isOnlyForChecks(socket: Socket, targets: readonly Target[]): boolean {
+function isOnlyForChecks(socket: Socket, targets: readonly ForwardedService[]): boolean {
   return (
     targets.some(({ checkPort }) => checkPort === socket.port) &&
     !targets.some(each => isSocketOf(each, socket))
@@ -181,7 +181,11 @@ function explainClosed(
   if (blocked !== undefined && own?.error === undefined) {
     const { program, vips: absent } = blocked
     const reason: string = `: ${program} cannot bind ${joinWords(absent, 3)} without ip_nonlocal_bind`
-    return { unit: own?.unit, reason, actions: [allowAbsent(absent, own && formatRestartCommand(own))] }
+    return {
+      unit: own?.unit,
+      reason,
+      actions: [adviseNonlocalBind(absent, own && formatRestartCommand(own))],
+    }
   }
   if (own !== undefined) {
     const { unit, error } = own
@@ -196,9 +200,9 @@ function explainClosed(
   return { reason: '', actions: [fix('Start the service, or add this port to its settings'), find] }
 }
 
-function describeUnit({ unit, state, seconds }: Unit): string {
+function describeUnit({ unit, state, seconds }: InactiveService): string {
   const ago = seconds === undefined ? undefined : `${describeAge(seconds)} ago`
-  const endings: Record<Unit['state'], string> = {
+  const endings: Record<InactiveService['state'], string> = {
     failed: ago === undefined ? 'has failed' : `failed ${ago}`,
     restarting: 'has failed, and waits for its restart',
     stopped: ago === undefined ? 'was stopped' : `was stopped ${ago}`,
@@ -209,7 +213,7 @@ function describeUnit({ unit, state, seconds }: Unit): string {
   return `${unit} ${endings[state]}`
 }
 
-function formatRestartCommand({ unit, state, isDisabled }: Unit): string {
+function formatRestartCommand({ unit, state, isDisabled }: InactiveService): string {
   const start = commandToStart(
     unit,
     state === 'masked' || state === 'disabled' ? state : isDisabled && 'disabled',
@@ -220,7 +224,7 @@ function formatRestartCommand({ unit, state, isDisabled }: Unit): string {
     : start
 }
 
-function adviseUnit(own: Unit, vips: readonly string[]): Action[] {
+function adviseUnit(own: InactiveService, vips: readonly string[]): Action[] {
   const { unit, state, error = '' } = own
   const again: string = formatRestartCommand(own)
   if (state !== 'failed' && state !== 'restarting') return [runCommand(again)]
@@ -228,7 +232,7 @@ function adviseUnit(own: Unit, vips: readonly string[]): Action[] {
   const absent = /cannot assign requested address/i.test(error)
     ? vips.filter(vip => words.some(word => word === vip || word.replace(/:\d+$/, '') === vip))
     : []
-  if (absent.length > 0) return [allowAbsent(absent, again)]
+  if (absent.length > 0) return [adviseNonlocalBind(absent, again)]
   return [
     inspect('Read why it has failed', `journalctl -n 30 -u ${quoteWord(unit)}`),
     fix('Fix that, then start it', again),

@@ -1,12 +1,12 @@
-import { isOfLoopback } from '#core/address.ts'
+import { isLoopbackAddress } from '#core/address.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import type { ServicePort } from '#core/service.ts'
 import { isWildcard, type Socket, servesAddress } from '#parsers/host/socket.ts'
-import { type SocketFacts, servedAddress, type Target } from '../facts.ts'
+import { type ForwardedService, type SocketFacts, servedAddress } from '../facts.ts'
 
 /** Whether and where the port of a target is open. */
-export interface Listening {
-  readonly target: Target
+export interface ServicePortState {
+  readonly target: ForwardedService
   readonly port: ServicePort
   /** The port is open at the address where clients arrive. */
   readonly isOpen: boolean
@@ -17,7 +17,7 @@ export interface Listening {
 }
 
 /** Returns the address and port at which a socket must accept the clients, after any redirect. */
-export function socketPlaceOf(target: Target): {
+export function socketEndpointOf(target: ForwardedService): {
   readonly address: string | undefined
   readonly service: ServicePort | undefined
 } {
@@ -30,26 +30,26 @@ export function socketPlaceOf(target: Target): {
 }
 
 /** Returns the state of the port of each target whose port is known. */
-export function findListening(targets: readonly Target[], facts: SocketFacts): Listening[] {
+export function findListening(targets: readonly ForwardedService[], facts: SocketFacts): ServicePortState[] {
   return targets.flatMap(target => {
-    const { address, service } = socketPlaceOf(target)
+    const { address, service } = socketEndpointOf(target)
     return service === undefined ? [] : findPort(target, address, service, facts)
   })
 }
 
 function findPort(
-  target: Target,
+  target: ForwardedService,
   address: string | undefined,
   port: ServicePort,
   facts: SocketFacts,
-): Listening {
+): ServicePortState {
   const { rip, checkPort, redirect } = target
   if (redirect?.isElsewhere && address !== undefined) {
     const isOpen = (facts.asked[formatEndpoint(address, port.port)] ?? 'answers') === 'answers'
     return { target, port, isOpen, checksPass: false, openOn: [] }
   }
   const sockets = facts.sockets.filter(each => each.protocol === port.protocol && each.port === port.port)
-  const outward = sockets.filter(each => !isOfLoopback(each.address))
+  const outward = sockets.filter(each => !isLoopbackAddress(each.address))
   const isOpenAt = (at: string) => {
     const answer = facts.asked[formatEndpoint(at, port.port)]
     if (answer === 'answers') return true

@@ -1,5 +1,5 @@
 import { makeReporter } from '#core/finding.ts'
-import { cannotTell, type Rules } from '#core/rule.ts'
+import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 
 export const serviceRules = {
@@ -35,7 +35,7 @@ export const serviceRules = {
     reads: ['sockets', 'units'],
   },
   'sockets-unreadable': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'the check cannot read which ports are open',
     reads: ['sockets'],
   },

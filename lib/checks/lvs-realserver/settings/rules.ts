@@ -1,10 +1,10 @@
 import { type FindingOf, makeReporter } from '#core/finding.ts'
-import { cannotTell, type Rules } from '#core/rule.ts'
+import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import type { Failure } from '#probe/outcome.ts'
 
 export const settingsRules = {
   'settings-unreadable': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'the check cannot read a kernel setting or the default route, or --interface names a missing interface',
     reads: ['sysctls', 'ip route'],
   },

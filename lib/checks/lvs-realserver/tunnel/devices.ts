@@ -1,13 +1,13 @@
 import { addressesOf, familyOf } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { valueIfOk } from '#probe/outcome.ts'
-import { interfacesOf, type LocalFacts, type Target } from '../facts.ts'
+import { type ForwardedService, interfacesOf, type LocalFacts } from '../facts.ts'
 import { isTunnel } from '../interfaces/director-links.ts'
 import { aboutTargets } from '../words.ts'
-import type { Device, Tunnelled } from './unpacking.ts'
+import type { TunnelDevice, TunnelTraffic } from './unpacking.ts'
 
 /** Groups the TUN services by tunnel type, real server address and address families. */
-export function groupByTunnel(targets: readonly Target[]): Tunnelled[] {
+export function groupByTunnel(targets: readonly ForwardedService[]): TunnelTraffic[] {
   const all = targets.flatMap(target => {
     const { method, vip, rip } = target
     if (method !== 'TUN' || vip === undefined) return []
@@ -21,7 +21,7 @@ export function groupByTunnel(targets: readonly Target[]): Tunnelled[] {
   }))
 }
 
-export function listDevices(facts: LocalFacts): Device[] {
+export function listTunnelDevices(facts: LocalFacts): TunnelDevice[] {
   const tunnels = interfacesOf(facts).filter(isTunnel)
   return tunnels.map(({ name, kind, flags, mtu, carries, limits, addresses }) => {
     const setting = facts.rpFilter?.[name]

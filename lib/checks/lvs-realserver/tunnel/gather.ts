@@ -3,11 +3,11 @@ import type { Interface } from '#parsers/host/interface.ts'
 import { readFouPorts } from '#probe/host/iproute.ts'
 import { readSetting } from '#probe/host/sysctl.ts'
 import type { Probes } from '#probe/probes.ts'
-import type { LocalFacts, Target } from '../facts.ts'
+import type { ForwardedService, LocalFacts } from '../facts.ts'
 import { isTunnel } from '../interfaces/director-links.ts'
 
 export async function gatherTunnels(
-  targets: readonly Target[],
+  targets: readonly ForwardedService[],
   interfaces: readonly Interface[],
   probes: Probes,
   deadline: Deadline,

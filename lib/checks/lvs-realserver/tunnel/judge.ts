@@ -3,35 +3,39 @@ import { keepNetwork } from '#advice/lasting.ts'
 import { runCommand } from '#core/action.ts'
 import type { Finding } from '#findings.ts'
 import { valueIfOk } from '#probe/outcome.ts'
-import { interfacesOf, type LocalFacts, type Target } from '../facts.ts'
-import { believeSockets } from '../running/judge.ts'
+import { type ForwardedService, interfacesOf, type LocalFacts } from '../facts.ts'
+import { reconcileWithConnections } from '../running/judge.ts'
 import { reportUnreadableSetting } from '../settings/rules.ts'
-import { groupByTunnel, listDevices } from './devices.ts'
+import { groupByTunnel, listTunnelDevices } from './devices.ts'
 import { report } from './rules.ts'
-import { type Device, judgeUnpacking, selectUsed, type Tunnelled } from './unpacking.ts'
+import { judgeUnpacking, selectUsedTunnels, type TunnelDevice, type TunnelTraffic } from './unpacking.ts'
 
 /** Reports problems of TUN. It needs an interface that decapsulates the packets, and no setting that drops them afterwards. */
-export function judgeTunnels(targets: readonly Target[], facts: LocalFacts): Finding[] {
+export function judgeTunnels(targets: readonly ForwardedService[], facts: LocalFacts): Finding[] {
   const { interfaces, fouPorts } = facts
   if (!interfaces.ok) return []
-  const devices: Device[] = listDevices(facts)
+  const devices: TunnelDevice[] = listTunnelDevices(facts)
   return groupByTunnel(targets).flatMap(sent => [
-    ...believeSockets(judgeUnpacking(sent, devices, valueIfOk(fouPorts)), facts),
-    ...selectUsed(sent, devices).flatMap(each => [
+    ...reconcileWithConnections(judgeUnpacking(sent, devices, valueIfOk(fouPorts)), facts),
+    ...selectUsedTunnels(sent, devices).flatMap(each => [
       ...judgeUnreadable(each, sent, facts),
       ...judgeMtu(each, sent, facts),
     ]),
   ])
 }
 
-function judgeUnreadable({ name }: Device, { inner }: Tunnelled, { rpFilter }: LocalFacts): Finding[] {
+function judgeUnreadable(
+  { name }: TunnelDevice,
+  { inner }: TunnelTraffic,
+  { rpFilter }: LocalFacts,
+): Finding[] {
   const setting = inner === 4 ? rpFilter?.[name] : undefined
   return setting?.ok === false ? [reportUnreadableSetting(`rp_filter of ${name} is unknown`, setting)] : []
 }
 
 function judgeMtu(
-  { name, mtu }: Device,
-  { vips, about, outer: family }: Tunnelled,
+  { name, mtu }: TunnelDevice,
+  { vips, about, outer: family }: TunnelTraffic,
   facts: LocalFacts,
 ): Finding[] {
   const header: number = family === 6 ? 40 : 20
@@ -51,7 +55,7 @@ function judgeMtu(
  * Returns general advice about TUN for the details.
  * This host cannot see whether packets from clients become too large for the tunnel.
  */
-export function adviseOnTunnels(targets: readonly Target[]): string[] {
+export function adviseOnTunnels(targets: readonly ForwardedService[]): string[] {
   const tunnelled = targets.filter(({ method }) => method === 'TUN')
   if (tunnelled.length === 0) return []
   return [

@@ -5,21 +5,21 @@
 
 import { joinWords, type Phrase, plural, quoteWord, say } from '@lvs/plugin/text'
 import { linkRaising, looseRpFilter } from '#advice/kernel.ts'
-import { commandToSet, keepNetwork, keepSysctls, type Setting } from '#advice/lasting.ts'
+import { commandToSet, keepNetwork, keepSysctls, type SysctlSetting } from '#advice/lasting.ts'
 import { type Action, elsewhere, fix, runCommand } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
-import type { About } from '#core/finding.ts'
+import type { ProblemSubjects } from '#core/finding.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Tunnel } from '#core/tunnel.ts'
 import type { Finding } from '#findings.ts'
-import { effective, type InterfaceSetting } from '#parsers/host/arp-settings.ts'
+import { effectiveSetting, type InterfaceSetting } from '#parsers/host/arp-settings.ts'
 import type { FouPort } from '#parsers/host/fou-port.ts'
 import type { Interface } from '#parsers/host/interface.ts'
 import { report as reportPath } from '../path/rules.ts'
 import { report } from './rules.ts'
 
 /** The packets that the directors send to one address of a real server, in one kind of tunnel. */
-export interface Tunnelled {
+export interface TunnelTraffic {
   /** The type of the tunnel; undefined if it is unknown. */
   readonly tunnel: Tunnel | undefined
   /** The address family of the VIPs. */
@@ -28,11 +28,11 @@ export interface Tunnelled {
   readonly rip: string | undefined
   /** Empty for a firewall mark. */
   readonly vips: readonly string[]
-  readonly about: About
+  readonly about: ProblemSubjects
 }
 
 /** A tunnel interface of a real server. */
-export interface Device extends Pick<Interface, 'name' | 'flags' | 'mtu' | 'carries' | 'limits'> {
+export interface TunnelDevice extends Pick<Interface, 'name' | 'flags' | 'mtu' | 'carries' | 'limits'> {
   readonly kind?: string
   readonly addresses: readonly string[]
   /** The rp_filter setting; undefined if it is unknown. */
@@ -47,7 +47,7 @@ interface Fallback {
 }
 
 /** Returns the fallback interface for a type of tunnel. GUE ends in the same interface as IPIP. */
-function findFallback(type: Tunnel['type'], { inner, outer }: Tunnelled): Fallback {
+function findFallback(type: Tunnel['type'], { inner, outer }: TunnelTraffic): Fallback {
   if (type === 'gre' && outer === 6) return { kind: 'ip6gre', module: 'ip6_gre', name: 'ip6gre0' }
   if (type === 'gre') return { kind: 'gre', module: 'ip_gre', name: 'gre0' }
   if (outer === 6) return { kind: 'ip6tnl', module: 'ip6_tunnel', name: 'ip6tnl0' }
@@ -55,12 +55,12 @@ function findFallback(type: Tunnel['type'], { inner, outer }: Tunnelled): Fallba
   return { kind: 'ipip', module: 'ipip', name: 'tunl0' }
 }
 
-function isUp({ flags }: Device): boolean {
+function isUp({ flags }: TunnelDevice): boolean {
   return flags.includes('UP')
 }
 
 /** Returns the interfaces that are meant for these packets, whether they are up or not. */
-function selectFitting(sent: Tunnelled, devices: readonly Device[]): Device[] {
+function selectFitting(sent: TunnelTraffic, devices: readonly TunnelDevice[]): TunnelDevice[] {
   const { tunnel, rip } = sent
   const types: readonly Tunnel['type'][] = tunnel === undefined ? ['ipip', 'gre'] : [tunnel.type]
   const kinds = new Set<string | undefined>(types.map(type => findFallback(type, sent).kind))
@@ -74,9 +74,9 @@ function selectFitting(sent: Tunnelled, devices: readonly Device[]): Device[] {
  * Returns the interfaces that may receive these packets.
  * The kernel prefers one with the local address to one for all addresses.
  */
-function selectReceivers(sent: Tunnelled, devices: readonly Device[]): Device[] {
+function selectReceivers(sent: TunnelTraffic, devices: readonly TunnelDevice[]): TunnelDevice[] {
   const up = selectFitting(sent, devices).filter(isUp)
-  const isShadowed = ({ kind, limits }: Device): boolean =>
+  const isShadowed = ({ kind, limits }: TunnelDevice): boolean =>
     (limits?.local ?? limits?.remote) === undefined &&
     up.some(other => other.kind === kind && other.limits?.remote === undefined && other.limits?.local)
   return sent.rip === undefined ? up : up.filter(each => !isShadowed(each))
@@ -86,7 +86,7 @@ function selectReceivers(sent: Tunnelled, devices: readonly Device[]): Device[] 
  * Returns the interfaces that the directors most likely use. A host may have tunnels for other purposes.
  * One with a VIP is meant for the directors, and one with a fixed peer rarely is.
  */
-export function selectUsed(sent: Tunnelled, devices: readonly Device[]): Device[] {
+export function selectUsedTunnels(sent: TunnelTraffic, devices: readonly TunnelDevice[]): TunnelDevice[] {
   const receivers = selectReceivers(sent, devices)
   const withVip = receivers.filter(({ addresses }) => sent.vips.some(vip => addresses.includes(vip)))
   const forAll = receivers.filter(({ limits }) => limits?.remote === undefined)
@@ -98,19 +98,19 @@ export function selectUsed(sent: Tunnelled, devices: readonly Device[]): Device[
  * Each fix only adds something: another service may use the tunnels and ports that the host has.
  */
 export function judgeUnpacking(
-  sent: Tunnelled,
-  devices: readonly Device[],
+  sent: TunnelTraffic,
+  devices: readonly TunnelDevice[],
   ports: readonly FouPort[] | undefined,
 ): Finding[] {
-  const filtered = selectUsed(sent, devices).map(each => judgeRpFilter(each, sent))
+  const filtered = selectUsedTunnels(sent, devices).map(each => judgeRpFilter(each, sent))
   return [judgePort(sent, ports), judgeDevices(sent, devices), ...filtered].flatMap(each => each ?? [])
 }
 
-function describeLoss({ vips }: Tunnelled, packets: string): Phrase {
+function describeLoss({ vips }: TunnelTraffic, packets: string): Phrase {
   return say`${thisHost} drops all ${packets}${vips.length === 0 ? '' : ` for ${joinWords(vips)}`}`
 }
 
-function judgePort(sent: Tunnelled, ports: readonly FouPort[] | undefined): Finding | undefined {
+function judgePort(sent: TunnelTraffic, ports: readonly FouPort[] | undefined): Finding | undefined {
   const { tunnel, outer, rip, about } = sent
   if (tunnel?.port === undefined || ports === undefined) return undefined
   const { port } = tunnel
@@ -136,7 +136,7 @@ function judgePort(sent: Tunnelled, ports: readonly FouPort[] | undefined): Find
   return report('gue-port-missing', text, { about, values: { port }, actions })
 }
 
-function judgeDevices(sent: Tunnelled, devices: readonly Device[]): Finding | undefined {
+function judgeDevices(sent: TunnelTraffic, devices: readonly TunnelDevice[]): Finding | undefined {
   const { tunnel, inner, about } = sent
   const fallback: Fallback = findFallback(tunnel?.type ?? 'ipip', sent)
   const fitting = selectFitting(sent, devices)
@@ -178,7 +178,7 @@ function judgeDevices(sent: Tunnelled, devices: readonly Device[]): Finding | un
 
 interface RpFilterFix {
   readonly command: string
-  readonly settings: readonly Setting[]
+  readonly settings: readonly SysctlSetting[]
   readonly hasAddress: boolean
 }
 
@@ -189,22 +189,22 @@ interface RpFilterFix {
  * IPv6 has no rp_filter.
  */
 function findRpFilterFix(
-  { name, addresses, rpFilter }: Device,
-  { inner, vips }: Tunnelled,
+  { name, addresses, rpFilter }: TunnelDevice,
+  { inner, vips }: TunnelTraffic,
 ): RpFilterFix | undefined {
-  const value: number = rpFilter === undefined || inner === 6 ? 0 : effective(rpFilter)
+  const value: number = rpFilter === undefined || inner === 6 ? 0 : effectiveSetting(rpFilter)
   const hasAddress: boolean = addresses.some(each => familyOf(each) === 4)
   if (value === 0 || (value !== 1 && hasAddress) || vips.length === 0) return undefined
-  const settings: Setting[] = [looseRpFilter(name)]
+  const settings: SysctlSetting[] = [looseRpFilter(name)]
   const add: string = hasAddress ? '' : `ip address add ${vips[0]}/32 dev ${quoteWord(name)} && `
   return { command: add + commandToSet(settings), settings, hasAddress }
 }
 
-function judgeRpFilter(device: Device, sent: Tunnelled): Finding | undefined {
+function judgeRpFilter(device: TunnelDevice, sent: TunnelTraffic): Finding | undefined {
   const { name, rpFilter } = device
   const found = findRpFilterFix(device, sent)
   if (found === undefined || rpFilter === undefined) return undefined
-  const value: number = effective(rpFilter)
+  const value: number = effectiveSetting(rpFilter)
   const expected: string = found.hasAddress ? '0 or 2' : `0, or 2 and an address on ${name}`
   const text = `${name} drops packets for ${joinWords(sent.vips)}: rp_filter is ${value} (all ${rpFilter.all}, ${name} ${rpFilter.own}), expected ${expected}`
   const action: Action = keepSysctls(runCommand(found.command), found.settings)

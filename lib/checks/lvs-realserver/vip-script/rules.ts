@@ -1,5 +1,5 @@
 import { makeReporter } from '#core/finding.ts'
-import { cannotTell, type Rules } from '#core/rule.ts'
+import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { backupRules } from '#keepalived-config/backup/rules.ts'
 
 const reads = ['vip script'] as const
@@ -13,7 +13,7 @@ export const scriptRules = {
     reads,
   },
   'vip-script-unreadable': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'the check cannot read the script of --vip-script',
     reads,
   },

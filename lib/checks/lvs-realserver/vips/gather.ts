@@ -1,7 +1,7 @@
 import type { Deadline } from '@lvs/plugin'
 import { parseAddress } from '#core/address.ts'
 import { type LocalRoute, localRouteOf, parseLocalRoutes } from '#parsers/host/local-route.ts'
-import { askIp } from '#probe/host/iproute.ts'
+import { queryIp } from '#probe/host/iproute.ts'
 import { type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { LocalFacts } from '../facts.ts'
@@ -19,7 +19,7 @@ export async function readLocalRoutes(
     const own = vips.filter(each => parseAddress(each)?.family === family)
     if (own.length === 0) return undefined
     const argv = [`-${family}`, '-j', 'route', 'show', 'table', 'local', 'type', 'local']
-    const all = await askIp(argv, parseLocalRoutes, probes, deadline)
+    const all = await queryIp(argv, parseLocalRoutes, probes, deadline)
     return all.ok ? success([...new Set(own.flatMap(each => localRouteOf(each, all.value) ?? []))]) : all
   }
   const [four, six] = await Promise.all([read(4), read(6)])

@@ -3,7 +3,7 @@ import { forecast } from '#advice/forecast.ts'
 import { linkRaising, quietArp } from '#advice/kernel.ts'
 import { commandToSet, keepFilterRule, keepNetwork, keepSysctls, keepVips } from '#advice/lasting.ts'
 import { type Action, fix, joinCommands, repeatFor, runCommand } from '#core/action.ts'
-import { addressesOf, fullLength } from '#core/address.ts'
+import { addressesOf, hostPrefixLength } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { placeholder, thisHost } from '#core/phrase.ts'
 import type { ServicePort } from '#core/service.ts'
@@ -16,8 +16,8 @@ import { isArpQuiet } from '../arp/exposure.ts'
 import type { LocalFacts } from '../facts.ts'
 import { isTunnel } from '../interfaces/director-links.ts'
 import type { ClientPath } from '../path/facts.ts'
-import type { Listening } from '../service/listening.ts'
-import { aboutTargets, addAgain, impactOf, nameVips } from '../words.ts'
+import type { ServicePortState } from '../service/listening.ts'
+import { aboutTargets, commandToReaddAddress, impactOf, nameVips } from '../words.ts'
 import { report } from './rules.ts'
 import {
   belongsHere,
@@ -36,13 +36,13 @@ import {
  */
 export function judgeMissingVips(
   vips: readonly Vip[],
-  ports: readonly Listening[],
+  ports: readonly ServicePortState[],
   facts: LocalFacts,
 ): Finding[] {
   const missing = vips.filter(
     each => belongsHere(each) && each.route === 'missing' && !isOnDeadLoopback(each) && !isReceived(each),
   )
-  const describe = (vip: Vip): Absence => {
+  const describe = (vip: Vip): MissingVipState => {
     const own = selectPorts([vip], ports)
     const active = own.filter(({ isOpen, checksPass }) => isOpen || checksPass)
     const closed = active.length === 0 ? own.map(({ port }) => port) : []
@@ -55,7 +55,7 @@ export function judgeMissingVips(
   )
 }
 
-interface Absence {
+interface MissingVipState {
   readonly location: VipStatus
   /** All ports of the VIP, if none is open and no health check passes. */
   readonly closed: readonly ServicePort[]
@@ -64,22 +64,23 @@ interface Absence {
   readonly isPartly: boolean
 }
 
-function selectPorts(vips: readonly Vip[], ports: readonly Listening[]): Listening[] {
+function selectPorts(vips: readonly Vip[], ports: readonly ServicePortState[]): ServicePortState[] {
   const targets = new Set(vips.flatMap(listUnredirected))
   return ports.filter(({ target }) => targets.has(target))
 }
 
 function reportAbsence(
   vips: readonly Vip[],
-  { location, closed, checksPass, isPartly }: Absence,
-  ports: readonly Listening[],
+  { location, closed, checksPass, isPartly }: MissingVipState,
+  ports: readonly ServicePortState[],
   facts: LocalFacts,
 ): Finding {
   const addresses = addressesOf(vips)
   const where = say`${nameVips(addresses)} ${plural(addresses.length, 'is', 'are')} ${describeLocation(location)}`
   const about = aboutTargets(vips.flatMap(listUnredirected))
   const values = { status: location.status, interface: location.interfaces[0] }
-  const settings = !isArpQuiet(facts) && addresses.some(address => fullLength(address) === 32) ? quietArp : []
+  const settings =
+    !isArpQuiet(facts) && addresses.some(address => hostPrefixLength(address) === 32) ? quietArp : []
   const command = [...(settings.length === 0 ? [] : [commandToSet(settings)]), activateVips(vips)].join('; ')
   const restore = (text: string) => keepVips(keepSysctls(fix(text, command), settings))
   const byRule = location.status === 'missing' ? hintToRedirect(ports) : []
@@ -131,11 +132,11 @@ function wouldLoop(vips: readonly string[], { director }: LocalFacts): boolean {
 }
 
 /** Returns the hint to add REDIRECT rules, but only for a few ports: the rules must fit into one line. */
-function hintToRedirect(ports: readonly Listening[]): Action[] {
+function hintToRedirect(ports: readonly ServicePortState[]): Action[] {
   if (ports.length === 0 || ports.length > 3) return []
   const rules = ports.map(({ target, port: { protocol, port }, isOpen }) => {
     const { vip = '', checkPort = target.similarPort } = target
-    const program = fullLength(vip) === 32 ? 'iptables' : 'ip6tables'
+    const program = hostPrefixLength(vip) === 32 ? 'iptables' : 'ip6tables'
     const to = isOpen || checkPort === undefined ? '' : ` --to-ports ${checkPort}`
     return `${program} -t nat -A PREROUTING -p ${protocol.toLowerCase()} -d ${vip} --dport ${port} -j REDIRECT${to}`
   })
@@ -150,7 +151,7 @@ function isOnDeadLoopback({ holdings }: Vip): boolean {
 /** Returns the command after which the kernel accepts packets for these VIPs. */
 function activateVips(vips: readonly Vip[]): string {
   const absent = vips.flatMap(({ address, holdings }) =>
-    holdings.length === 0 ? `${address}/${fullLength(address)}` : [],
+    holdings.length === 0 ? `${address}/${hostPrefixLength(address)}` : [],
   )
   return joinCommands([
     ...(absent.length === 0 ? [] : [repeatFor(absent, vip => `ip address add ${vip} dev lo`)]),
@@ -165,18 +166,18 @@ function activateVip(address: string, holding: Vip['holdings'][number]): string 
   const { prefix } = holding.address
   if (!isLoopback(holding.interface) && !isTunnel(holding.interface))
     return moveToLoopback(address, prefix, name)
-  return isRunning(holding.interface) ? addAgain(address, prefix, name) : linkRaising(name)
+  return isRunning(holding.interface) ? commandToReaddAddress(address, prefix, name) : linkRaising(name)
 }
 
 /** Returns the command that moves a VIP to lo. On other interfaces, this host would answer ARP for it. */
 export function moveToLoopback(vip: string, prefix: number, name: string): string {
-  return `ip address del ${vip}/${prefix} dev ${quoteWord(name)} && ip address replace ${vip}/${fullLength(vip)} dev lo`
+  return `ip address del ${vip}/${prefix} dev ${quoteWord(name)} && ip address replace ${vip}/${hostPrefixLength(vip)} dev lo`
 }
 
 /** Reports VIPs on lo that are not host addresses. On lo, an address with a shorter prefix makes its whole network local. */
 export function judgeNetmasks(vips: readonly Vip[], paths: readonly ClientPath[] = []): Finding[] {
   return vips.filter(belongsHere).flatMap(({ address: vip, holdings }) => {
-    const full = fullLength(vip)
+    const full = hostPrefixLength(vip)
     // `ifconfig lo:1 VIP/32` sets the prefix length 0, for which the kernel adds no IPv4 route.
     const isWide = (prefix: number): boolean => prefix < full && (prefix > 0 || full === 128)
     const wide = holdings.filter(each => isLoopback(each.interface) && isWide(each.address.prefix))

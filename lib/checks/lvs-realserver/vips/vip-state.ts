@@ -2,32 +2,32 @@
 
 import { joinWords, type Phrase, say } from '@lvs/plugin/text'
 import { familyOf } from '#core/address.ts'
-import type { About } from '#core/finding.ts'
+import type { ProblemSubjects } from '#core/finding.ts'
 import { thisHost } from '#core/phrase.ts'
-import { type Holding, holdingsOf, isRunning } from '#parsers/host/interface.ts'
+import { type AddressAssignment, findAddressAssignments, isRunning } from '#parsers/host/interface.ts'
 import { type LocalRoute, localRouteOf } from '#parsers/host/local-route.ts'
-import { interfacesOf, type LocalFacts, type Target } from '../facts.ts'
+import { type ForwardedService, interfacesOf, type LocalFacts } from '../facts.ts'
 import { aboutTargets } from '../words.ts'
 
 /** A VIP of the expected services, and its state on this host. */
 export interface Vip {
   readonly address: string
-  readonly targets: readonly Target[]
+  readonly targets: readonly ForwardedService[]
   /** Interfaces that have the address, in use or not. */
-  readonly holdings: readonly Holding[]
+  readonly holdings: readonly AddressAssignment[]
   /** The route by which the kernel accepts packets for the VIP; `missing`: it does not accept them. */
   readonly route: LocalRoute | 'missing' | 'unknown'
 }
 
 export function listVips(
-  targets: readonly Target[],
+  targets: readonly ForwardedService[],
   facts: Pick<LocalFacts, 'routes' | 'interfaces'>,
 ): Vip[] {
   return [...Map.groupBy(targets, ({ vip }) => vip)].flatMap(([address, own]) => {
     if (address === undefined) return []
     const local = facts.routes[familyOf(address)]
     const route = local?.ok === true ? (localRouteOf(address, local.value) ?? 'missing') : 'unknown'
-    return { address, targets: own, holdings: holdingsOf(address, interfacesOf(facts)), route }
+    return { address, targets: own, holdings: findAddressAssignments(address, interfacesOf(facts)), route }
   })
 }
 
@@ -42,7 +42,7 @@ export function isReceived(vip: Vip): boolean {
 }
 
 /** Returns the services that need the VIP on this host. */
-export function listUnredirected({ targets }: Vip): Target[] {
+export function listUnredirected({ targets }: Vip): ForwardedService[] {
   return targets.filter(({ method, redirect }) => method !== 'NAT' && redirect === undefined)
 }
 
@@ -110,6 +110,6 @@ export function describeLocation({ status, interfaces, network, chain }: VipStat
  * Returns the VIPs and services that a finding about these VIPs concerns.
  * NAT services are left out: their packets for the VIP never reach this host.
  */
-export function aboutVips(vips: readonly Vip[]): About {
+export function aboutVips(vips: readonly Vip[]): ProblemSubjects {
   return aboutTargets(vips.flatMap(({ targets }) => targets.filter(({ method }) => method !== 'NAT')))
 }

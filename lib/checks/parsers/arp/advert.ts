@@ -32,7 +32,7 @@ export function parseAdverts(stdout: string): Advert[] {
 }
 
 /** False if tcpdump has captured more packets than it has printed, or has printed only unknown ones. */
-export function isUnderstood(stdout: string, stderr: string, adverts: readonly Advert[]): boolean {
+export function isCaptureComplete(stdout: string, stderr: string, adverts: readonly Advert[]): boolean {
   const printed = stdout.match(/^\S/gm)?.length ?? 0
   const [, captured = '0'] = /^(\d{1,9}) packets? captured$/m.exec(stderr) ?? []
   return printed >= Number(captured) && (printed === 0 || adverts.length > 0)
@@ -61,7 +61,7 @@ function parsePacket(packet: string): Advert | undefined {
 }
 
 /** A host that sent adverts of one virtual router. */
-export interface Sender extends Omit<Advert, 'version' | 'priority'> {
+export interface AdvertSender extends Omit<Advert, 'version' | 'priority'> {
   /** The priority of its last advert. */
   readonly priority: number
   /** The positions of its adverts among all that were received. */
@@ -72,8 +72,8 @@ const senderLimit = 100
 const advertLimit = 500
 
 /** The senders of adverts, in the order of their first adverts. */
-export function listSenders(adverts: readonly Advert[]): Sender[] {
-  const senders = new Map<string, Sender>()
+export function listSenders(adverts: readonly Advert[]): AdvertSender[] {
+  const senders = new Map<string, AdvertSender>()
   for (const [at, { version: _, ...advert }] of adverts.slice(0, advertLimit).entries()) {
     const key = `${advert.family} ${advert.vrid} ${advert.source} ${advert.mac}`
     const known = senders.get(key)
@@ -87,7 +87,7 @@ export function listSenders(adverts: readonly Advert[]): Sender[] {
  * True if both hosts send at the same time: each sent two adverts after the other had begun.
  * A single one may have crossed the first advert of a new MASTER.
  */
-export function sendAtOnce(one: Sender, other: Sender): boolean {
-  const after = (sender: Sender, begin: number) => sender.places.filter(place => place > begin).length
+export function sendAtOnce(one: AdvertSender, other: AdvertSender): boolean {
+  const after = (sender: AdvertSender, begin: number) => sender.places.filter(place => place > begin).length
   return after(one, other.places[0] ?? 0) >= 2 && after(other, one.places[0] ?? 0) >= 2
 }

@@ -1,5 +1,5 @@
 import { parseMac } from './mac.ts'
-import { type ArpAnswer, makeRound, type Round } from './round.ts'
+import { type ArpAnswer, type ArpRound, makeRound } from './round.ts'
 
 /** The implementations of arping. They do the same, but their options differ. `old-iputils` ignores `-s 0.0.0.0`. */
 export type ArpingKind = 'iputils' | 'old-iputils' | 'habets' | 'busybox'
@@ -12,7 +12,7 @@ export function parseArpingHelp(help: string): Exclude<ArpingKind, 'old-iputils'
 }
 
 /** The first release of iputils that obeys `-s 0.0.0.0`. */
-const firstObeying = 20190324
+const firstIputilsWithZeroSource = 20190324
 
 /**
  * Parses `arping -V`: `arping utility, iputils-s20180629`, `arping from iputils 20240117`.
@@ -21,7 +21,7 @@ const firstObeying = 20190324
 export function parseIputilsVersion(version: string): ArpingKind | undefined {
   const [line, date = '0'] = /\biputils\b(?:[- ]s{0,2}(\d{8})\b)?/.exec(version) ?? []
   if (line === undefined) return undefined
-  return Number(date) >= firstObeying ? 'iputils' : 'old-iputils'
+  return Number(date) >= firstIputilsWithZeroSource ? 'iputils' : 'old-iputils'
 }
 
 export interface ArpingRequest {
@@ -56,7 +56,7 @@ export function arpingArguments(kind: ArpingKind, request: ArpingRequest): strin
  * Parses the output of any of the three arping programs; undefined if it does not show that requests were sent. iputils also
  * prints requests that it receives from the address. They count as responses: their sender claims the address.
  */
-export function parseArping(stdout: string): Round | undefined {
+export function parseArping(stdout: string): ArpRound | undefined {
   const [, probes, packets] = /^(?:Sent (\d{1,9}) probe|(\d{1,9}) packets transmitted)/m.exec(stdout) ?? []
   const number = probes ?? packets
   if (number === undefined && !/^ARPING /m.test(stdout)) return undefined

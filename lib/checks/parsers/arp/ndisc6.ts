@@ -1,5 +1,5 @@
 import { parseMac } from './mac.ts'
-import { makeRound, type Round } from './round.ts'
+import { type ArpRound, makeRound } from './round.ts'
 
 /** Returns the arguments of ndisc6: it sends one solicitation and collects all responses for `wait` milliseconds. */
 export function ndiscArguments(address: string, device: string, wait: number): string[] {
@@ -7,7 +7,7 @@ export function ndiscArguments(address: string, device: string, wait: number): s
 }
 
 /** Reads the output of one call of ndisc6; undefined if it does not show that a solicitation was sent. */
-export function parseNdisc(stdout: string): Round | undefined {
+export function parseNdisc(stdout: string): ArpRound | undefined {
   const lines = stdout.matchAll(/^Target link-layer address: ([0-9A-Fa-f:]{17})\s*$/gm)
   const macs = [...lines].flatMap(([, text = '']) => parseMac(text) ?? [])
   if (macs.length === 0 && !/^(?:Timed out|No response)\.$/m.test(stdout)) return undefined
@@ -21,7 +21,7 @@ export function parseNdisc(stdout: string): Round | undefined {
 }
 
 /** Merges consecutive calls of ndisc6, with one solicitation each, into one round. */
-export function joinRounds(rounds: readonly Round[]): Round {
+export function joinRounds(rounds: readonly ArpRound[]): ArpRound {
   const answers = rounds.flatMap((round, request) => round.answers.map(each => ({ ...each, request })))
   const total = (field: 'sent' | 'replies') => rounds.reduce((sum, each) => sum + (each[field] ?? 0), 0)
   const gap = rounds.find(each => each.gap !== undefined)?.gap

@@ -14,7 +14,7 @@ export interface ArpAnswer {
 }
 
 /** Several requests for one address, and the responses in the order in which they arrived. */
-export interface Round {
+export interface ArpRound {
   /** The number of requests; undefined if the program was killed before it printed that. */
   readonly sent: number | undefined
   /** The responses: at most `answerLimit`, but at least one for each MAC. */
@@ -29,7 +29,7 @@ const answerLimit = 100
 const macLimit = 20
 
 /** Builds a round. It truncates a flood of responses, without losing a MAC that responds late. */
-export function makeRound(answers: readonly ArpAnswer[], sent: number | undefined): Round {
+export function makeRound(answers: readonly ArpAnswer[], sent: number | undefined): ArpRound {
   const known = new Set<string>()
   const kept = answers.filter(({ mac }, at) => {
     const isNew = !known.has(mac) && known.size < macLimit
@@ -44,7 +44,7 @@ export function makeRound(answers: readonly ArpAnswer[], sent: number | undefine
  * Each receives the responses to the others too.
  * So the result has those of the program that received the most, plus those of hosts that it has missed.
  */
-export function joinSimultaneous(rounds: readonly Round[]): Round {
+export function joinSimultaneous(rounds: readonly ArpRound[]): ArpRound {
   const [best, ...others] = rounds.toSorted((one, other) => other.replies - one.replies)
   const answers = [...(best?.answers ?? [])]
   for (const answer of others.flatMap(each => each.answers))
@@ -53,7 +53,7 @@ export function joinSimultaneous(rounds: readonly Round[]): Round {
 }
 
 /** The MACs that answered, each once, in the order of their first answers. */
-export function macsOf({ answers }: Round): string[] {
+export function macsOf({ answers }: ArpRound): string[] {
   return [...new Set(answers.map(({ mac }) => mac))]
 }
 
@@ -62,7 +62,7 @@ export function macsOf({ answers }: Round): string[] {
  * responding before another began, or there are no more responses than requests.
  * Two hosts that both hold the address both respond to each request.
  */
-export function mayHaveMoved({ answers, sent, replies }: Round): boolean {
+export function mayHaveMoved({ answers, sent, replies }: ArpRound): boolean {
   const order = answers.map(({ mac }) => mac)
   const macs = [...new Set(order)]
   if (macs.length < 2) return false
@@ -71,7 +71,7 @@ export function mayHaveMoved({ answers, sent, replies }: Round): boolean {
 }
 
 /** True if two hosts responded with the same MAC, as two MASTERs of one virtual router do: each request got two responses. */
-export function isAnsweredTwice({ answers, sent }: Round, mac: string): boolean {
+export function isAnsweredTwice({ answers, sent }: ArpRound, mac: string): boolean {
   if (sent === undefined || sent < 2) return false
   const own = answers.filter(each => each.mac === mac)
   if (own.some(({ request }) => request === undefined)) return own.length >= 2 * sent

@@ -1,10 +1,10 @@
-import type { Downstream, Replication } from '#core/replication.ts'
+import type { ReplicaSeenByPrimary, Replication } from '#core/replication.ts'
 
 /**
  * What a database reports about its other clients, and about its replication.
  * Each part is absent if the server does not show it.
  */
-export interface Condition {
+export interface DatabaseHealth {
   /** Why the server refuses writes. A node of Galera refuses all statements. */
   readonly refusal?: 'memory' | 'replicas' | 'galera' | undefined
   /** Used and maximum memory in bytes. Set only if the server cannot evict keys. */
@@ -15,18 +15,18 @@ export interface Condition {
   /** The clients that have waited longer than `lockSeconds`, and the longest time. */
   readonly waiting?: { readonly clients: number; readonly seconds: number } | 'no privilege' | undefined
   /** The commits that hang. */
-  readonly stall?: Stall | 'no privilege' | undefined
+  readonly stall?: CommitStall | 'no privilege' | undefined
   /** The settings let each commit wait for more replicas than the server has. An idle server shows that too. */
   readonly lacksSyncReplica?: boolean | undefined
   /** The state of replication. Set only for a replica. */
   readonly replication?: Replication | undefined
   /** The connected replicas. Set only for a primary. */
-  readonly replicas?: readonly Downstream[] | 'no privilege' | undefined
+  readonly replicas?: readonly ReplicaSeenByPrimary[] | 'no privilege' | undefined
   /** The server has not answered these queries. */
   readonly isUnread?: true
 }
 
-export interface Stall {
+export interface CommitStall {
   readonly cause: 'replica' | 'disk' | 'unknown'
   readonly clients: number
 }
@@ -46,10 +46,10 @@ export const secondReadingMs: number = 1_000
  * A server shows the age of a statement, but not of its commit. The commit of a long statement is over a moment later.
  */
 export async function confirmStall(
-  ask: () => Promise<Condition>,
+  ask: () => Promise<DatabaseHealth>,
   wait: (ms: number) => Promise<void>,
-): Promise<Condition> {
-  const first: Condition = await ask()
+): Promise<DatabaseHealth> {
+  const first: DatabaseHealth = await ask()
   if (typeof first.stall !== 'object') return first
   await wait(secondReadingMs)
   return ask()

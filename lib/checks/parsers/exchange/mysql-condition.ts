@@ -2,8 +2,15 @@
  * Queries MySQL or MariaDB for connections, lock waits, hanging commits and replication.
  * The server counts and may log each denied statement, so the grants of the account decide which queries run.
  */
-import { catchUpSeconds, follows, patience, type Replication } from '#core/replication.ts'
-import { type Condition, lockSeconds, readAmount, readSeconds, readUsage, type Stall } from './condition.ts'
+import { catchUpSeconds, follows, type Replication, replicationGraceSeconds } from '#core/replication.ts'
+import {
+  type CommitStall,
+  type DatabaseHealth,
+  lockSeconds,
+  readAmount,
+  readSeconds,
+  readUsage,
+} from './condition.ts'
 
 type Row = Readonly<Record<string, unknown>>
 export type Query = (statement: string) => Promise<readonly Row[]>
@@ -27,7 +34,10 @@ WHERE command IN ('Query', 'Execute') AND state LIKE 'Waiting for %lock' AND use
 const rowWaits: string = `SELECT TIMESTAMPDIFF(SECOND, trx_wait_started, CONVERT_TZ(NOW(), @@time_zone, 'SYSTEM'))
 FROM information_schema.innodb_trx WHERE trx_state = 'LOCK WAIT'`
 
-export async function askMysqlCondition(query: Query, isReadOnly: boolean | undefined): Promise<Condition> {
+export async function askMysqlCondition(
+  query: Query,
+  isReadOnly: boolean | undefined,
+): Promise<DatabaseHealth> {
   const rows: Row[] = [...(await query(variablesQuery)), ...(await query(statusQuery))]
   const variables: Variables = new Map(rows.map(each => [`${each.Variable_name}`.toLowerCase(), each.Value]))
   const connections = readUsage(variables.get('threads_connected'), variables.get('max_connections'))
@@ -39,7 +49,7 @@ export async function askMysqlCondition(query: Query, isReadOnly: boolean | unde
   if (isGalera && variables.get('wsrep_ready') === 'OFF')
     return { connections, refusal: 'galera', replication: { state: 'starting' } }
   const grants: string[] = (await query('SHOW GRANTS')).map(each => `${Object.values(each)[0]}`)
-  const common: Condition = isGranted(grants, ['PROCESS'])
+  const common: DatabaseHealth = isGranted(grants, ['PROCESS'])
     ? { connections, waiting: await askWaiting(query, variables), stall: await askStall(query) }
     : { connections, waiting: 'no privilege', stall: 'no privilege' }
   if (isGalera) return { ...common, replication: readGalera(readAmount(variables.get('wsrep_local_state'))) }
@@ -71,7 +81,7 @@ function lacksSyncReplica(variables: Variables): boolean {
   )
 }
 
-async function askStall(query: Query): Promise<Stall | undefined> {
+async function askStall(query: Query): Promise<CommitStall | undefined> {
   const [row = {}] = await query(stallQuery)
   const clients: number = readAmount(row.clients) ?? 0
   if (readAmount(row.for_disk)) return { cause: 'disk', clients }
@@ -86,7 +96,7 @@ function isGranted(grants: readonly string[], privileges: readonly string[]): bo
     .some(each => each === 'ALL PRIVILEGES' || privileges.includes(each))
 }
 
-async function askWaiting(query: Query, variables: Variables): Promise<Condition['waiting']> {
+async function askWaiting(query: Query, variables: Variables): Promise<DatabaseHealth['waiting']> {
   // Reading the transactions blocks InnoDB for a moment.
   const hasRowWaits: boolean = Boolean(readAmount(variables.get('innodb_row_lock_current_waits')))
   const waits: string = hasRowWaits ? `${tableWaits} UNION ALL ${rowWaits}` : tableWaits
@@ -123,11 +133,11 @@ function readSource(row: Row, uptime: number): Replication {
   const isRunning: boolean = receiver === 'Yes' && applier === 'Yes'
   const hasEnded: boolean = receiver === 'No' || applier === 'No'
   if (hasEnded && code !== undefined) return { state: 'stopped', reason: 'error', code }
-  if (!isRunning && uptime < patience.interrupted) return { state: 'starting' }
+  if (!isRunning && uptime < replicationGraceSeconds.interrupted) return { state: 'starting' }
   if (hasEnded) return { state: 'stopped', reason: 'paused' }
   if (!isRunning) return { state: 'interrupted', reason: 'no link', code }
   const lag: number = readSeconds(row.Seconds_Behind_Master ?? row.Seconds_Behind_Source) ?? 0
   const seconds: number = lag - (readSeconds(row.SQL_Delay) ?? 0)
-  if (seconds < patience.behind) return follows
+  if (seconds < replicationGraceSeconds.behind) return follows
   return uptime < catchUpSeconds ? { state: 'starting' } : { state: 'behind', seconds }
 }

@@ -1,7 +1,7 @@
 /** Parses the greeting of the MySQL protocol handshake, and classifies the errors of the server. */
 
 import { readPacket } from '../greeting/mysql.ts'
-import { describeError, describeForeign, namesAddress, type Standing } from './standing.ts'
+import { describeError, describeForeign, type HandshakeResult, namesAddress } from './standing.ts'
 
 export const quit: string = '\x01\0\0\0\x01'
 const tlsCapability = 0x800
@@ -19,7 +19,7 @@ const hostErrors = { blocked: 1129, unknown: 1130 }
  * Returns whether the server offers TLS, or the error that it sends instead of a greeting; undefined while the packet is
  * incomplete.
  */
-export function readMysqlGreeting(heard: Buffer, ownAddress: string): boolean | Standing | undefined {
+export function readMysqlGreeting(heard: Buffer, ownAddress: string): boolean | HandshakeResult | undefined {
   if (heard.subarray(2, 4).some(byte => byte !== 0)) return describeForeign(heard)
   const body: Buffer | undefined = readPacket(heard)?.body
   if (body === undefined) return undefined
@@ -31,7 +31,7 @@ export function readMysqlGreeting(heard: Buffer, ownAddress: string): boolean | 
   return (body.readUInt16LE(at) & tlsCapability) !== 0
 }
 
-export function classifyMysql(code: number, words: string, ownAddress: string): Standing {
+export function classifyMysql(code: number, words: string, ownAddress: string): HandshakeResult {
   const isOurHost: boolean = Object.values(hostErrors).includes(code) && namesAddress(words, ownAddress)
   if (isOurHost || loginErrors.includes(code)) return describeError('refuses us', words, `${code}`)
   const isGeneral: boolean = generalErrors.includes(code) || code === hostErrors.blocked

@@ -1,11 +1,17 @@
 /** Derives the replication state of the members of a Patroni cluster from their responses to `/health`. */
 
 /** What `/health` of a member shows about replication. Patroni 3.0 has no `replication_state`. */
-import { catchUpSeconds, follows, leastLagBytes, patience, type Replication } from '#core/replication.ts'
+import {
+  catchUpSeconds,
+  follows,
+  leastLagBytes,
+  type Replication,
+  replicationGraceSeconds,
+} from '#core/replication.ts'
 import { readAmount } from './condition.ts'
 
 /** What `/health` of a member shows about replication. Patroni 3.0 has no `replication_state`. */
-export interface Member {
+export interface PatroniMember {
   readonly isReplica: boolean
   readonly isRunning: boolean
   /** The start time of PostgreSQL, in milliseconds since the epoch. */
@@ -25,7 +31,7 @@ export interface Member {
 }
 
 /** Parses the body of `/health`; undefined for the response of another program. */
-export function readMember(body: string): Member | undefined {
+export function readMember(body: string): PatroniMember | undefined {
   try {
     const { patroni, role, state, xlog = {}, tags = {}, replication = [], ...rest } = JSON.parse(body)
     if (typeof patroni !== 'object') return undefined
@@ -50,7 +56,7 @@ export function readMember(body: string): Member | undefined {
   }
 }
 
-export interface NamedMember extends Member {
+export interface NamedMember extends PatroniMember {
   /** The name and the address of the member in the pool. */
   readonly names: readonly string[]
 }
@@ -76,19 +82,21 @@ export function findReplication(
   const age: number = secondsSince(member.replayed || member.started)
   const uptime: number = Math.min(secondsSince(member.started), secondsSince(leader.started))
   if (member.isStreaming || receivers.some(each => isOf(member, each))) {
-    if (member.isExcluded || age < patience.behind || !(lag >= leastLagBytes)) return follows
+    if (member.isExcluded || age < replicationGraceSeconds.behind || !(lag >= leastLagBytes)) return follows
     return uptime < catchUpSeconds ? { state: 'starting' } : { state: 'behind', seconds: age }
   }
   // The member may connect with another name and from another address.
   const hasStranger: boolean = receivers.some(each => !all.some(one => isOf(one, each)))
   // A switchover begins a new timeline.
   const isStale: boolean =
-    lag > 0 && member.timeline === leader.timeline && Math.min(age, uptime) >= patience.interrupted
+    lag > 0 &&
+    member.timeline === leader.timeline &&
+    Math.min(age, uptime) >= replicationGraceSeconds.interrupted
   if (hasStranger && !isStale) return follows
   if (member.isOffline) return { state: 'unknown' }
   return {
     state: 'interrupted',
     reason: 'not at leader',
-    seconds: isStale ? patience.interrupted : undefined,
+    seconds: isStale ? replicationGraceSeconds.interrupted : undefined,
   }
 }

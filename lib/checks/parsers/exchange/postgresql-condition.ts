@@ -5,14 +5,14 @@
 import { parseAddress } from '#core/address.ts'
 import {
   catchUpSeconds,
-  type Downstream,
   follows,
   leastLagBytes,
   maxReplicas,
-  patience,
+  type ReplicaSeenByPrimary,
   type Replication,
+  replicationGraceSeconds,
 } from '#core/replication.ts'
-import { type Condition, lockSeconds, readAmount, readSeconds, readUsage } from './condition.ts'
+import { type DatabaseHealth, lockSeconds, readAmount, readSeconds, readUsage } from './condition.ts'
 
 export type Row = Readonly<Record<string, unknown>>
 
@@ -58,10 +58,10 @@ export const replicasQuery: string = `SELECT host(r.client_addr) AS address, r.s
 FROM pg_stat_replication r JOIN pg_stat_activity a USING (pid) WHERE a.datid IS NULL LIMIT ${maxReplicas}`
 
 /** Parses the row of `conditionQuery` and those of `replicasQuery`. `replicas` is undefined if the server is a replica. */
-export function readPostgresqlCondition(row: Row, replicas: readonly Row[] | undefined): Condition {
+export function readPostgresqlCondition(row: Row, replicas: readonly Row[] | undefined): DatabaseHealth {
   const clients: number | undefined = readAmount(row.waiting)
   if (clients === undefined) return { isUnread: true }
-  const common: Condition = {
+  const common: DatabaseHealth = {
     connections: readUsage(row.connections, row.most),
     waiting: { clients, seconds: readSeconds(row.waited) ?? 0 },
   }
@@ -74,7 +74,7 @@ export function readPostgresqlCondition(row: Row, replicas: readonly Row[] | und
   }
 }
 
-function readCommits(row: Row): Pick<Condition, 'stall' | 'lacksSyncReplica'> {
+function readCommits(row: Row): Pick<DatabaseHealth, 'stall' | 'lacksSyncReplica'> {
   const [needed = 0, present = 0, clients = 0] = [row.sync_needed, row.sync_replicas, row.stalled].map(
     readAmount,
   )
@@ -87,13 +87,14 @@ function readReplication(row: Row): Replication {
   const [uptime = 0, delay = 0, age = 0] = [row.uptime, row.delay, row.age].map(readSeconds)
   if (row.is_paused === 't') return { state: 'stopped', reason: 'paused' }
   if (row.is_streaming !== 't') {
-    if (uptime < patience.interrupted) return { state: 'starting' }
+    if (uptime < replicationGraceSeconds.interrupted) return { state: 'starting' }
     // A replica only connects after it has applied all that it has, and some replicas only read an archive.
     const mayWait: boolean = row.has_streamed !== 't' && (delay > 0 || row.has_archive === 't')
     return mayWait ? { state: 'unknown' } : { state: 'interrupted', reason: 'no link' }
   }
   // With a delay, an old transaction may only show that the primary was idle before the next one.
-  if (delay > 0 || age < patience.behind || (readAmount(row.unapplied) ?? 0) < leastLagBytes) return follows
+  if (delay > 0 || age < replicationGraceSeconds.behind || (readAmount(row.unapplied) ?? 0) < leastLagBytes)
+    return follows
   return uptime < catchUpSeconds ? { state: 'starting' } : { state: 'behind', seconds: age }
 }
 
@@ -101,9 +102,11 @@ function readReplication(row: Row): Replication {
  * Parses a row of `replicasQuery`. The primary cannot distinguish a slow replay from an intended delay.
  * So only the time until the replica has the data counts.
  */
-function readReplica({ address: given, state, lag }: Row): Downstream {
+function readReplica({ address: given, state, lag }: Row): ReplicaSeenByPrimary {
   const address: string = parseAddress(`${given}`)?.text ?? ''
   const seconds: number = readSeconds(lag) ?? 0
   if (state !== 'streaming') return { address, state: 'starting' }
-  return seconds < patience.behind ? { address, ...follows } : { address, state: 'behind', seconds }
+  return seconds < replicationGraceSeconds.behind
+    ? { address, ...follows }
+    : { address, state: 'behind', seconds }
 }

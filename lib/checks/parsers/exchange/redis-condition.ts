@@ -5,14 +5,27 @@
 
 /** The fields of the sections of INFO. */
 import { parseAddress } from '#core/address.ts'
-import { type Downstream, follows, maxReplicas, patience, type Replication } from '#core/replication.ts'
-import { type Condition, isNearLimit, readAmount, readSeconds, readUsage, type Usage } from './condition.ts'
+import {
+  follows,
+  maxReplicas,
+  type ReplicaSeenByPrimary,
+  type Replication,
+  replicationGraceSeconds,
+} from '#core/replication.ts'
+import {
+  type DatabaseHealth,
+  isNearLimit,
+  readAmount,
+  readSeconds,
+  readUsage,
+  type Usage,
+} from './condition.ts'
 
 /** The fields of the sections of INFO. */
-export type Info = ReadonlyMap<string, string>
+export type RedisInfo = ReadonlyMap<string, string>
 
 /** Parses the fields in the responses to `answers` INFO commands. undefined while they are incomplete. */
-export function readInfo(heard: Buffer, answers: number): Info | undefined {
+export function readInfo(heard: Buffer, answers: number): RedisInfo | undefined {
   const text: string = heard.toString('latin1')
   let at: number = 0
   for (let left = answers; left > 0; left--) {
@@ -25,7 +38,7 @@ export function readInfo(heard: Buffer, answers: number): Info | undefined {
 }
 
 /** Derives the health of Redis from INFO. `earlier` has the same fields from a moment ago, to show which counters rise. */
-export function readRedisCondition(info: Info, earlier: Info = info): Condition {
+export function readRedisCondition(info: RedisInfo, earlier: RedisInfo = info): DatabaseHealth {
   const connections: Usage | undefined = readUsage(info.get('connected_clients'), info.get('maxclients'))
   if (!info.has('used_memory')) return { isUnread: true }
   const hasRisen = (key: string): boolean => readCounter(info, key) > readCounter(earlier, key)
@@ -43,7 +56,7 @@ export function readRedisCondition(info: Info, earlier: Info = info): Condition 
  * True if INFO must be read again to see whether an error counter still rises.
  * An old rise does not count, but its cause may last.
  */
-export function needsSecondReading(info: Info): boolean {
+export function needsSecondReading(info: RedisInfo): boolean {
   const { refusal, memory, connections } = readRedisCondition(info)
   const has = (key: string): boolean => readCounter(info, key) > 0
   // INFO does not show how many replicas the server demands.
@@ -55,15 +68,15 @@ export function needsSecondReading(info: Info): boolean {
 }
 
 /** True if the eviction policy can only evict keys that expire. The section `keyspace` counts them. */
-export function evictsVolatile(info: Info): boolean {
+export function evictsVolatile(info: RedisInfo): boolean {
   return info.get('maxmemory') !== '0' && /^volatile/.test(info.get('maxmemory_policy') ?? '')
 }
 
-function readCounter(info: Info, key: string): number {
+function readCounter(info: RedisInfo, key: string): number {
   return readAmount(info.get(key)?.replace(/^count=(\d+).*/, '$1')) ?? 0
 }
 
-function readMemory(info: Info): Usage | undefined {
+function readMemory(info: RedisInfo): Usage | undefined {
   const usage: Usage | undefined = readUsage(info.get('used_memory'), info.get('maxmemory'))
   const hasExpiring = (): boolean =>
     info.entries().some(([key, value]) => /^db\d/.test(key) && /expires=[1-9]/.test(value))
@@ -74,25 +87,25 @@ function readMemory(info: Info): Usage | undefined {
   return { ...usage, used: Math.max(0, usage.used - readCounter(info, 'mem_not_counted_for_evict')) }
 }
 
-function readLink(info: Info): Replication {
+function readLink(info: RedisInfo): Replication {
   if (info.get('master_link_status') === 'up') return follows
   // It is -1 if the link has never been up.
   const seconds: number | undefined = readSeconds(info.get('master_link_down_since_seconds'))
-  const isNew: boolean = Number(info.get('uptime_in_seconds')) < patience.interrupted
+  const isNew: boolean = Number(info.get('uptime_in_seconds')) < replicationGraceSeconds.interrupted
   if (info.get('master_sync_in_progress') === '1' || isNew) return { state: 'starting' }
   return { state: 'interrupted', reason: 'no link', seconds }
 }
 
 /** Parses lines such as `slave0:ip=192.0.2.22,port=6379,state=online,offset=42,lag=0`. */
-function listReplicas(info: Info): Downstream[] {
+function listReplicas(info: RedisInfo): ReplicaSeenByPrimary[] {
   const lines = [...info].filter(([key]) => /^slave\d+$/.test(key)).slice(0, maxReplicas)
-  return lines.map(([, line]): Downstream => {
+  return lines.map(([, line]): ReplicaSeenByPrimary => {
     const find = (key: string): string => new RegExp(`(?:^|,)${key}=([^,]*)`).exec(line)?.[1] ?? ''
     const address: string = parseAddress(find('ip'))?.text ?? ''
     if (find('state') !== 'online') return { address, state: 'starting' }
     // A replica confirms its offset each second. While it loads the first copy, that is 0.
     const seconds: number = readSeconds(find('lag')) ?? 0
-    if (seconds < patience.interrupted) return { address, ...follows }
+    if (seconds < replicationGraceSeconds.interrupted) return { address, ...follows }
     if (find('offset') === '0') return { address, state: 'starting' }
     return { address, state: 'interrupted', reason: 'not at leader', seconds }
   })

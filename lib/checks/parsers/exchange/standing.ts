@@ -1,7 +1,7 @@
 /** The result of a protocol handshake with PostgreSQL, MySQL, Redis or SMTP, and helpers for the parsers that produce it. */
 
-import { admit, withheld } from '../foreign/admit.ts'
-import type { Condition } from './condition.ts'
+import { redactText, withheld } from '../foreign/admit.ts'
+import type { DatabaseHealth } from './condition.ts'
 
 export const protocols = ['postgresql', 'mysql', 'redis', 'smtp'] as const
 export type Protocol = (typeof protocols)[number]
@@ -14,7 +14,7 @@ export const productNames: Readonly<Record<Protocol, string>> = {
 }
 
 /** What the protocol handshake shows about a server. */
-export interface Standing {
+export interface HandshakeResult {
   /**
    * `refuses us`: the error only concerns the login or the host of the check. `unclear`: it may concern all clients.
    * `foreign`: the server speaks another protocol.
@@ -25,21 +25,21 @@ export interface Standing {
   /** Whether the server is read-only. Absent if it does not show that. */
   readonly isReadOnly?: boolean
   /** The health of the database. Set only if it was requested, and the server has accepted the login. */
-  readonly condition?: Condition
+  readonly condition?: DatabaseHealth
 }
 
 /** Parses all that the server has sent since the last request. Returns undefined while that is incomplete. */
-export type Reader<T = Standing> = (heard: Buffer) => T | undefined
+export type HandshakeParser<T = HandshakeResult> = (heard: Buffer) => T | undefined
 
-export const serves: Standing = { kind: 'serves' }
+export const handshakeOk: HandshakeResult = { kind: 'serves' }
 
 /** Builds the result for an error of the server. `code` is shown if the text is unknown, for example because it is translated. */
-export function describeError(kind: Standing['kind'], words: string, code = ''): Standing {
-  const shown: string = admit(words)
+export function describeError(kind: HandshakeResult['kind'], words: string, code = ''): HandshakeResult {
+  const shown: string = redactText(words)
   return { kind, words: shown === withheld && /^[\dA-Z]{4,5}$/.test(code) ? `error ${code}` : shown }
 }
 
-export function describeForeign(heard: Buffer): Standing {
+export function describeForeign(heard: Buffer): HandshakeResult {
   return describeError('foreign', heard.toString('utf8', 0, 100))
 }
 

@@ -2,7 +2,7 @@
 
 import { type Fields, isObject, objectsIn, textIn } from '../host/json.ts'
 import { type FindNamed, listOf, readAddress, readValue } from './nft-condition.ts'
-import { contains, spanOf } from './span.ts'
+import { contains, parseAddressRange } from './span.ts'
 
 /** A rule that drops or rewrites ARP packets about some addresses of this host. Plain JSON. */
 export interface ArpRule {
@@ -16,7 +16,8 @@ export interface ArpRule {
 export function stopsArp(rules: readonly ArpRule[], what: ArpRule['stops'][number], vip: string): boolean {
   return rules.some(
     ({ addresses, not = false, stops }) =>
-      stops.includes(what) && addresses.some(each => contains(spanOf(each), spanOf(vip))) !== not,
+      stops.includes(what) &&
+      addresses.some(each => contains(parseAddressRange(each), parseAddressRange(vip))) !== not,
   )
 }
 

@@ -1,7 +1,7 @@
 /** Indexes of firewall chains and rules, so that packets can be traced quickly through a large ruleset. */
 
 import { type Chain, listPorts, listValues, type Rule, type Ruleset } from './ruleset.ts'
-import { type Span, spanOf } from './span.ts'
+import { type AddressRange, parseAddressRange } from './span.ts'
 
 /** A rule with its position. `allows` is true if the chain has an accepting rule up to this position. */
 export interface IndexedRule {
@@ -35,7 +35,7 @@ export class ChainIndex {
   }
 
   /** Returns the rules that may match packets to this address and port, in their order. */
-  select(address: Span | undefined, port: number | undefined): readonly IndexedRule[] {
+  select(address: AddressRange | undefined, port: number | undefined): readonly IndexedRule[] {
     if ((address === undefined && this.#byAddress.size > 0) || (port === undefined && this.#byPort.size > 0))
       return this.#all
     const own = (this.#byAddress.get(address?.first ?? -1) ?? []).concat(this.#byPort.get(port ?? -1) ?? [])
@@ -103,6 +103,6 @@ function portOf({ conditions }: Rule): number | undefined {
 function addressOf({ conditions }: Rule): number | bigint | undefined {
   const [value, ...others] = listValues(conditions, 'address')
   if (value === undefined || others.length > 0) return undefined
-  const { first, last } = spanOf(value)
+  const { first, last } = parseAddressRange(value)
   return first === last ? first : undefined
 }

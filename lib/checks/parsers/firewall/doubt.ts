@@ -4,22 +4,22 @@
  */
 
 import { follow } from './follow.ts'
-import { type Assume, type Match, matchAll, type Traced } from './match.ts'
+import { type Assume, type Match, matchAll, type TracedPacket } from './match.ts'
 import type { Packet } from './packet.ts'
 import {
   type Chain,
   type Condition,
   type Hook,
-  listFriends,
+  listAllowedSources,
   type Range,
   type Rule,
   type Ruleset,
 } from './ruleset.ts'
-import { contains, spanOf } from './span.ts'
-import { type Assumptions, meetsRules, type PacketPath, Walk, type walkLimits } from './walk.ts'
+import { contains, parseAddressRange } from './span.ts'
+import { type Assumptions, meetsRules, type PacketPath, PacketWalk, type walkLimits } from './walk.ts'
 
 /** The rule, or the policy of a chain, at which the check cannot tell whether a packet passes. */
-export interface Doubt {
+export interface UndecidedRule {
   readonly chain: Chain
   readonly rule?: Rule
   /** The check has given up in this chain because of a limit. */
@@ -30,22 +30,29 @@ export interface Doubt {
  * Returns the rule at which it is undecided whether a packet passes. undefined if the packet of an ordinary client passes,
  * whatever the unknown parts of the rules do. Rules may also let in only some addresses: that is intended.
  */
-export function findDoubt(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet): Doubt | undefined {
+export function findUndecidedRule(
+  ruleset: Ruleset,
+  hooks: readonly Hook[],
+  packet: Packet,
+): UndecidedRule | undefined {
   if (!meetsRules(ruleset, hooks, packet)) return undefined
-  const ordinary = new Walk(ruleset, hooks, packet, ofStranger)
+  const ordinary = new PacketWalk(ruleset, hooks, packet, unlistedClientAssumptions)
   if (ordinary.lost !== undefined) return ordinary.lost
   if (ordinary.ends.length === 0) return undefined
   const doubtful = ordinary.ends.findLast(({ way }) => way.doubt !== undefined)
   if (listPassing(ordinary).length > 0) return doubtful && blame(doubtful.way, doubtful.stop)
   const last = ordinary.ends.at(-1)?.stop
   const paths = listClients(ruleset, packet).flatMap(each =>
-    listPassing(new Walk(ruleset, hooks, each, ofAnyClient)),
+    listPassing(new PacketWalk(ruleset, hooks, each, anyClientAssumptions)),
   )
   if (paths.some(({ doubt }) => doubt === undefined)) return undefined
   return paths[0] === undefined ? last : blame(paths[0], last)
 }
 
-function blame({ doubt, marker, packet }: PacketPath, stop: Doubt | undefined): Doubt | undefined {
+function blame(
+  { doubt, marker, packet }: PacketPath,
+  stop: UndecidedRule | undefined,
+): UndecidedRule | undefined {
   // The check does not know whether the packet enters the chain. The rule that stops it is more informative.
   if (doubt?.rule.text === '') return stop
   const asksForMark = doubt?.rule.conditions.some(({ on }) => on === 'mark')
@@ -57,9 +64,11 @@ function blame({ doubt, marker, packet }: PacketPath, stop: Doubt | undefined): 
  * One rule may allow a sender that another one bans.
  */
 function listClients(ruleset: Ruleset, packet: Packet): readonly Packet[] {
-  const outside = packet.outside?.map(spanOf) ?? []
-  const friends = listFriends(ruleset).filter(
-    each => each.includes(':') === (packet.family === 6) && !outside.some(one => contains(one, spanOf(each))),
+  const outside = packet.outside?.map(parseAddressRange) ?? []
+  const friends = listAllowedSources(ruleset).filter(
+    each =>
+      each.includes(':') === (packet.family === 6) &&
+      !outside.some(one => contains(one, parseAddressRange(each))),
   )
   // The whole network represents the clients that no rule names.
   const clients = [...friends, packet.family === 4 ? '0.0.0.0/0' : '::/0']
@@ -78,12 +87,12 @@ export function isDropped(ruleset: Ruleset, hooks: readonly Hook[], packet: Pack
 
 /** Whether a rule may exempt the packet from connection tracking. */
 export function mayBeUntracked(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet): boolean {
-  return new Walk(ruleset, hooks, packet, ofStranger).passed.some(
+  return new PacketWalk(ruleset, hooks, packet, unlistedClientAssumptions).passed.some(
     path => path.packet.states?.[0] === 'untracked',
   )
 }
 
-function listPassing({ passed, ends }: Walk): PacketPath[] {
+function listPassing({ passed, ends }: PacketWalk): PacketPath[] {
   return [...passed, ...ends.flatMap(({ way, stop }) => (stop.how === 'dropped' ? [] : way))]
 }
 
@@ -121,7 +130,7 @@ const assumeUsualClient: Assume = (condition, packet) => {
   }
 }
 
-function isClientPort({ on }: Condition, { port, sourcePort }: Traced): boolean {
+function isClientPort({ on }: Condition, { port, sourcePort }: TracedPacket): boolean {
   return (on === 'port' ? sourcePort : port) !== undefined
 }
 
@@ -151,11 +160,11 @@ const varying: readonly Condition['on'][] = [
 ]
 
 /** True if the condition tests the destination of a redirected packet, which is one of the addresses of this host. */
-function isOwnAddress({ on }: Condition, { isRedirected }: Traced): boolean {
+function isOwnAddress({ on }: Condition, { isRedirected }: TracedPacket): boolean {
   return on === 'address' && isRedirected === true
 }
 
-function isUnknown(condition: Condition, packet: Traced): boolean {
+function isUnknown(condition: Condition, packet: TracedPacket): boolean {
   if (isOwnAddress(condition, packet)) return true
   if (varying.includes(condition.on) || matchAll([condition], packet, assumeUsualClient) !== 'maybe')
     return false
@@ -163,10 +172,10 @@ function isUnknown(condition: Condition, packet: Traced): boolean {
   return (condition.on !== 'port' && condition.on !== 'source port') || isClientPort(condition, packet)
 }
 
-const ofAnyClient: Assumptions = { assume: assumeUsualClient, isUnknown }
+const anyClientAssumptions: Assumptions = { assume: assumeUsualClient, isUnknown }
 
 /** The assumptions for a client whose address no rule names. */
-const ofStranger: Assumptions = {
+const unlistedClientAssumptions: Assumptions = {
   assume: (condition, packet) =>
     condition.on === 'source' || (condition.on === 'address' && !isOwnAddress(condition, packet))
       ? 'no'

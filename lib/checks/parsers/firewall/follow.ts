@@ -2,17 +2,17 @@
 
 import type { Packet } from './packet.ts'
 import type { Hook, Ruleset } from './ruleset.ts'
-import { type FilterPosition, meetsRules, type Stop, Walk } from './walk.ts'
+import { type FilterPosition, meetsRules, type PacketStop, PacketWalk } from './walk.ts'
 
-export type { FilterPosition, Stop }
+export type { FilterPosition, PacketStop }
 
 /**
  * Follows a packet through the hooks. Returns a stop only if the packet ends there whatever the unknown conditions are.
  * So undefined means that it passes, or may pass. `findDoubt` distinguishes these two.
  */
-export function follow(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet): Stop | undefined {
+export function follow(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet): PacketStop | undefined {
   if (!meetsRules(ruleset, hooks, packet)) return undefined
-  const { passed, ends, hasGivenUp } = new Walk(ruleset, hooks, packet)
+  const { passed, ends, hasGivenUp } = new PacketWalk(ruleset, hooks, packet)
   if (passed.length > 0 || hasGivenUp) return undefined
   // Without bare acknowledgements, short answers still arrive.
   if (packet.flags?.join() === 'ack' && !follow(ruleset, hooks, { ...packet, flags: ['psh', 'ack'] }))
@@ -24,18 +24,22 @@ export function follow(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet)
 
 /** False only if the packet passes whatever the unknown conditions are. */
 export function mayStop(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet): boolean {
-  const { ends, hasGivenUp } = new Walk(ruleset, hooks, packet)
+  const { ends, hasGivenUp } = new PacketWalk(ruleset, hooks, packet)
   return ends.length > 0 || hasGivenUp
 }
 
 /** Returns the first rule that may change an address or a port of the packet. */
-export function findTranslation(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet): Stop | undefined {
-  return new Walk(ruleset, hooks, packet).ends.find(({ stop }) => stop.how !== 'dropped')?.stop
+export function findTranslation(
+  ruleset: Ruleset,
+  hooks: readonly Hook[],
+  packet: Packet,
+): PacketStop | undefined {
+  return new PacketWalk(ruleset, hooks, packet).ends.find(({ stop }) => stop.how !== 'dropped')?.stop
 }
 
 /** True if the packet meets so many rules that `follow` gives up. */
 export function exceedsLimit(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet): boolean {
-  return new Walk(ruleset, hooks, packet).hasGivenUp
+  return new PacketWalk(ruleset, hooks, packet).hasGivenUp
 }
 
 /** Returns the rule that gives a packet its last firewall mark, and this mark; undefined unless both are certain. */
@@ -44,7 +48,7 @@ export function followMark(
   hooks: readonly Hook[],
   packet: Packet,
 ): (FilterPosition & { readonly mark: number }) | undefined {
-  const { passed, hasGivenUp } = new Walk(ruleset, hooks, packet)
+  const { passed, hasGivenUp } = new PacketWalk(ruleset, hooks, packet)
   const [path] = passed
   const mark = path?.packet.mark
   const isCertain = mark !== undefined && !hasGivenUp && passed.every(each => each.packet.mark === mark)

@@ -2,19 +2,19 @@
 
 import type { Packet } from './packet.ts'
 import type { Condition, Hook, TextField } from './ruleset.ts'
-import { contains, isWhole, type Span, spanOf } from './span.ts'
+import { type AddressRange, contains, isWhole, parseAddressRange } from './span.ts'
 
 /** Whether a condition matches a packet. A field that is unknown may have any value. */
 export type Match = 'yes' | 'no' | 'maybe'
 
 /** A function that decides a condition which the packet leaves open, without regard to its `not`. */
-export type Assume = (condition: Condition, packet: Traced) => Match
+export type Assume = (condition: Condition, packet: TracedPacket) => Match
 
 /** A packet with its addresses also as numbers, because each rule needs them. */
-export interface Traced extends Packet {
-  readonly to: Span | undefined
-  readonly from: Span | undefined
-  readonly except: readonly Span[]
+export interface TracedPacket extends Packet {
+  readonly to: AddressRange | undefined
+  readonly from: AddressRange | undefined
+  readonly except: readonly AddressRange[]
 }
 
 const noInterface = ['']
@@ -23,7 +23,7 @@ const noInterface = ['']
  * Prepares a packet for matching.
  * All results have the same fields in the same order: with `...packet`, V8 would need several times longer for each rule.
  */
-export function trace(packet: Packet, hooks: readonly Hook[] = []): Traced {
+export function toTracedPacket(packet: Packet, hooks: readonly Hook[] = []): TracedPacket {
   const { family, protocol, source, outside, address, place, sourcePort, port, out, states, flags, type } =
     packet
   const { mark, rate, bytes, connections, isUnlucky, isUnpacked, isRedirected, length, skipsNat, notTo } =
@@ -53,13 +53,13 @@ export function trace(packet: Packet, hooks: readonly Hook[] = []): Traced {
     length,
     skipsNat,
     mayBeMasked: packet.mayBeMasked,
-    to: address === undefined ? undefined : spanOf(address),
-    from: source === undefined ? undefined : spanOf(source),
-    except: outside?.map(spanOf) ?? [],
-  } satisfies Record<keyof Traced, unknown>
+    to: address === undefined ? undefined : parseAddressRange(address),
+    from: source === undefined ? undefined : parseAddressRange(source),
+    except: outside?.map(parseAddressRange) ?? [],
+  } satisfies Record<keyof TracedPacket, unknown>
 }
 
-export function matchAll(conditions: readonly Condition[], packet: Traced, assume?: Assume): Match {
+export function matchAll(conditions: readonly Condition[], packet: TracedPacket, assume?: Assume): Match {
   let result: Match = 'yes'
   for (const condition of conditions) {
     const match = matchOne(condition, packet, assume)
@@ -69,14 +69,14 @@ export function matchAll(conditions: readonly Condition[], packet: Traced, assum
   return result
 }
 
-function matchOne(condition: Condition, packet: Traced, assume: Assume | undefined): Match {
+function matchOne(condition: Condition, packet: TracedPacket, assume: Assume | undefined): Match {
   const known = matchValues(condition, packet, assume)
   const match = known === 'maybe' && assume !== undefined ? assume(condition, packet) : known
   if (condition.not !== true || match === 'maybe') return match
   return match === 'yes' ? 'no' : 'yes'
 }
 
-function matchValues(condition: Condition, packet: Traced, assume: Assume | undefined): Match {
+function matchValues(condition: Condition, packet: TracedPacket, assume: Assume | undefined): Match {
   switch (condition.on) {
     case 'port':
     case 'length':
@@ -130,7 +130,7 @@ function anyOf(matches: readonly Match[]): Match {
 
 type TextCondition = Extract<Condition, { readonly on: TextField }>
 
-function matchText(condition: TextCondition, packet: Traced): Match {
+function matchText(condition: TextCondition, packet: TracedPacket): Match {
   const { on, values } = condition
   switch (on) {
     case 'family':
@@ -170,25 +170,25 @@ function isNamed(name: string, value: string): boolean {
   return value.endsWith('*') ? name.startsWith(value.slice(0, -1)) : name === value
 }
 
-function matchUnknownAddress({ notTo }: Traced, values: readonly string[]): Match {
+function matchUnknownAddress({ notTo }: TracedPacket, values: readonly string[]): Match {
   const isExcluded =
     notTo !== undefined && values.every(each => notTo.has(each.replace(/(?<=\.\d+)\/32$|\/128$/, '')))
   return isExcluded ? 'no' : 'maybe'
 }
 
 /** Matches an unknown source address. A client may have any address, except those of some networks. */
-function matchClients({ except }: Traced, spans: readonly Span[]): Match {
+function matchClients({ except }: TracedPacket, spans: readonly AddressRange[]): Match {
   if (spans.some(isWhole)) return 'yes'
   return spans.every(span => except.some(each => contains(each, span))) ? 'no' : 'maybe'
 }
 
-function isAmong(address: Span, condition: TextCondition): boolean {
+function isAmong(address: AddressRange, condition: TextCondition): boolean {
   return spansOf(condition).some(span => contains(span, address))
 }
 
 /** Caches the addresses of a condition as numbers, because each packet needs them again. */
-const known = new WeakMap<TextCondition, readonly Span[]>()
+const known = new WeakMap<TextCondition, readonly AddressRange[]>()
 
-function spansOf(condition: TextCondition): readonly Span[] {
-  return known.getOrInsertComputed(condition, () => condition.values.map(spanOf))
+function spansOf(condition: TextCondition): readonly AddressRange[] {
+  return known.getOrInsertComputed(condition, () => condition.values.map(parseAddressRange))
 }

@@ -57,9 +57,9 @@ export function meetsNat({ states, skipsNat }: Packet): boolean {
   return !skipsNat && states?.every(state => state === 'new') === true
 }
 
-export const into: readonly Hook[] = ['prerouting', 'input']
+export const inboundHooks: readonly Hook[] = ['prerouting', 'input']
 
-export const out: readonly Hook[] = ['output', 'postrouting']
+export const outboundHooks: readonly Hook[] = ['output', 'postrouting']
 
 export const betweenDirectors = { states: ['new'], mark: 0, skipsNat: true } as const
 

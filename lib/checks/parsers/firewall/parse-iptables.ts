@@ -2,8 +2,8 @@ import { nameProtocol } from './protocols.ts'
 import {
   type Action,
   always,
-  type Base,
   type Chain,
+  type ChainBase,
   type Condition,
   type Hook,
   never,
@@ -68,7 +68,7 @@ export function parseIptablesSave(
   return table === '' ? all : undefined
 }
 
-function readBase(table: string, name: string, policy: string | undefined): Base | undefined {
+function readBase(table: string, name: string, policy: string | undefined): ChainBase | undefined {
   const hook = hooks[name]
   if (hook === undefined || policy === '-') return undefined
   const isNat = table === 'nat'

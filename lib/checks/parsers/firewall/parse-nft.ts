@@ -3,8 +3,8 @@ import { type ArpRule, readNftArpRule } from './arp-rules.ts'
 import { listOf } from './nft-condition.ts'
 import { readRule } from './nft-rule.ts'
 import {
-  type Base,
   type Chain,
+  type ChainBase,
   type Condition,
   type Hook,
   type Rule,
@@ -21,7 +21,7 @@ const familiesOf: Readonly<Record<string, readonly (4 | 6)[]>> = {
 }
 const hooks: readonly string[] = ['prerouting', 'input', 'forward', 'output', 'postrouting'] satisfies Hook[]
 
-export interface NftReading {
+export interface ParsedNftRuleset {
   /** Returns the chains, without those that iptables-save has shown, such as `ip filter INPUT`. */
   readonly readRuleset: (shown?: ReadonlySet<string>) => Ruleset
   /** The base chains, which are attached to a hook. A table without one has no effect. */
@@ -35,7 +35,7 @@ export interface NftReading {
 }
 
 /** Parses the output of `nft -j list ruleset`, or of a part of it (libnftables-json(5)); undefined for any other text. */
-export function parseNftRuleset(text: string): NftReading | undefined {
+export function parseNftRuleset(text: string): ParsedNftRuleset | undefined {
   const chains: Fields[] = []
   const sets = new Map<string, unknown>()
   const withMatches = new Set<string>()
@@ -195,7 +195,7 @@ function hasForeignName({ family, name, hook }: Fields): boolean {
 /** The priority offset for the hooks of devices and bridges, which come before and after all those of IP. */
 const outer = 1e10
 
-function readBase({ family, hook, type, prio, policy }: Fields): Base | undefined {
+function readBase({ family, hook, type, prio, policy }: Fields): ChainBase | undefined {
   const name = textIn(hook) ?? ''
   const isBridge = family === 'bridge'
   const isFirst = name === 'ingress' || (isBridge && (name === 'prerouting' || name === 'input'))

@@ -13,7 +13,7 @@ export function hasQueues(ruleset: Ruleset): boolean {
  * Replaces each action for a queue that no program reads with a drop, as the kernel does.
  * That happens when an intrusion detection system has ended.
  */
-export function dropUnread(ruleset: Ruleset, read: ReadonlySet<number>): Ruleset {
+export function dropUnreadQueues(ruleset: Ruleset, read: ReadonlySet<number>): Ruleset {
   const decide = (action: Action): Action =>
     action.do === 'queue' && !read.has(action.number) ? { do: 'drop' } : action
   return ruleset.map(chain => ({

@@ -13,11 +13,11 @@ export interface Chain {
   readonly name: string
   readonly families: readonly (4 | 6)[]
   /** The hook to which this base chain is attached; undefined if only other chains lead here. */
-  readonly base?: Base
+  readonly base?: ChainBase
   readonly rules: readonly Rule[]
 }
 
-export interface Base {
+export interface ChainBase {
   readonly hook: Hook
   /** Chains with a lower number come first. */
   readonly priority: number
@@ -132,18 +132,18 @@ export function listSources(
 }
 
 const friends = new WeakMap<Ruleset, readonly string[]>()
-const fewFriends = 10
+const maxAllowedSources = 10
 
 /** Returns the senders that rules name for another reason than a ban. Empty if they are many. */
-export function listFriends(ruleset: Ruleset): readonly string[] {
+export function listAllowedSources(ruleset: Ruleset): readonly string[] {
   return friends.getOrInsertComputed(ruleset, () => {
     const found = new Set<string>()
     listSources(ruleset, (value, isNegated, { actions }) => {
-      if (found.size <= fewFriends && (isNegated || !actions.some(each => each.do === 'drop')))
+      if (found.size <= maxAllowedSources && (isNegated || !actions.some(each => each.do === 'drop')))
         found.add(value)
       return false
     })
-    return found.size > fewFriends ? [] : [...found]
+    return found.size > maxAllowedSources ? [] : [...found]
   })
 }
 

@@ -1,21 +1,21 @@
-import { parsePlain, toBits } from '../keepalived/values/address.ts'
+import { parseAddressWithoutZone, toBits } from '../keepalived/values/address.ts'
 
 /** A range of addresses from `first` to `last`. They are numbers, because those of IPv4 are compared thousands of times. */
-export interface Span {
+export interface AddressRange {
   readonly family: 4 | 6
   readonly first: number | bigint
   readonly last: number | bigint
 }
 
 /** Parses `192.0.2.10`, `192.0.2.0/24`, `192.0.2.0/255.255.255.0` or `192.0.2.1-192.0.2.9`, and the same forms of IPv6. */
-export function spanOf(text: string): Span {
+export function parseAddressRange(text: string): AddressRange {
   return text.includes(':') ? spanOf6(text) : spanOf4(text)
 }
 
 const whole4 = 2 ** 32 - 1
 const whole6 = (1n << 128n) - 1n
 
-function spanOf4(text: string): Span {
+function spanOf4(text: string): AddressRange {
   // Most are single addresses, which iptables writes with their length.
   const single = text.endsWith('/32') ? text.slice(0, -3) : text
   if (!/[/-]/.test(single)) return { family: 4, first: toNumber(single), last: toNumber(single) }
@@ -41,23 +41,23 @@ function toNumber(address: string): number {
   return sum * 256 + byte
 }
 
-function spanOf6(text: string): Span {
+function spanOf6(text: string): AddressRange {
   const [from = '', to] = text.split('-')
   const [network = '', mask = '128'] = from.split('/')
   const addresses = [network, to ?? network, /^\d{1,3}$/.test(mask) ? network : mask]
   // No comparison with NaN is true, so an invalid text contains nothing.
-  if (!addresses.every(parsePlain)) return { family: 6, first: Number.NaN, last: Number.NaN }
+  if (!addresses.every(parseAddressWithoutZone)) return { family: 6, first: Number.NaN, last: Number.NaN }
   const first = toBits(network)
   if (to !== undefined) return { family: 6, first, last: toBits(to) }
   const hosts = mask.includes(':') ? whole6 ^ toBits(mask) : whole6 >> BigInt(mask)
   return { family: 6, first, last: first | hosts }
 }
 
-export function contains(outer: Span, inner: Span): boolean {
+export function contains(outer: AddressRange, inner: AddressRange): boolean {
   return outer.family === inner.family && outer.first <= inner.first && inner.last <= outer.last
 }
 
 /** True if the range covers all addresses of its family. */
-export function isWhole({ family, first, last }: Span): boolean {
+export function isWhole({ family, first, last }: AddressRange): boolean {
   return first === (family === 4 ? 0 : 0n) && last === (family === 4 ? whole4 : whole6)
 }

@@ -2,8 +2,8 @@
 
 import { mapReached } from './chain-index.ts'
 import { meetsNat, type Packet } from './packet.ts'
-import { type Chain, type Condition, listFriends, type Rule, type Ruleset } from './ruleset.ts'
-import { isWhole, type Span, spanOf } from './span.ts'
+import { type Chain, type Condition, listAllowedSources, type Rule, type Ruleset } from './ruleset.ts'
+import { type AddressRange, isWhole, parseAddressRange } from './span.ts'
 
 /** Maximum length of a list of addresses. Longer ones, such as those of banned clients, are shortened. */
 const limit = 50
@@ -11,7 +11,7 @@ const limit = 50
 /** Returns the chains that one of these packets may reach, with the rules that may match. The facts contain no others. */
 export function trimRuleset(ruleset: Ruleset, packets: readonly Packet[]): Ruleset {
   const trimFrom = (isNat: boolean, meeting: readonly Packet[]): ReadonlyMap<Chain, readonly Rule[]> => {
-    const selection = new Selection(packets, meeting, listFriends(ruleset))
+    const selection = new RuleTrimmer(packets, meeting, listAllowedSources(ruleset))
     const bases = ruleset.filter(({ base }) => base?.isNat === isNat)
     return mapReached(ruleset, bases, ({ rules }) => rules.flatMap(rule => selection.trim(rule) ?? []))
   }
@@ -23,24 +23,25 @@ export function trimRuleset(ruleset: Ruleset, packets: readonly Packet[]): Rules
   })
 }
 
-class Selection {
-  readonly #addresses: Numbers
-  readonly #sources: Numbers
-  readonly #ports: Numbers
-  readonly #outside: readonly Span[]
+class RuleTrimmer {
+  readonly #addresses: SortedNumbers
+  readonly #sources: SortedNumbers
+  readonly #ports: SortedNumbers
+  readonly #outside: readonly AddressRange[]
   /** Caches the results for large sets, because many rules may use the same one. */
   readonly #foreign = new Map<Condition, boolean>()
 
   /** `meeting` are those of the packets that meet these rules. `friends` are senders whose bans matter too. */
   constructor(packets: readonly Packet[], meeting: readonly Packet[], friends: readonly string[]) {
-    const bits = (text: string | undefined) => (text === undefined ? undefined : spanOf(text).first)
-    this.#addresses = new Numbers([...new Set(meeting.map(({ address }) => address))].map(bits))
-    this.#sources = new Numbers(
+    const bits = (text: string | undefined) =>
+      text === undefined ? undefined : parseAddressRange(text).first
+    this.#addresses = new SortedNumbers([...new Set(meeting.map(({ address }) => address))].map(bits))
+    this.#sources = new SortedNumbers(
       [...new Set(packets.map(({ source }) => source)), ...friends].flatMap(each => bits(each) ?? []),
     )
     const hasPort = ({ protocol }: Packet) => ['tcp', 'udp', 'sctp'].includes(protocol)
-    this.#ports = new Numbers(meeting.filter(hasPort).map(({ port }) => port))
-    this.#outside = [...new Set(packets.flatMap(({ outside = [] }) => outside))].map(spanOf)
+    this.#ports = new SortedNumbers(meeting.filter(hasPort).map(({ port }) => port))
+    this.#outside = [...new Set(packets.flatMap(({ outside = [] }) => outside))].map(parseAddressRange)
   }
 
   trim(rule: Rule): Rule | undefined {
@@ -62,7 +63,7 @@ class Selection {
   }
 
   #isAddressed(value: string): boolean {
-    const { first, last } = spanOf(value)
+    const { first, last } = parseAddressRange(value)
     return this.#addresses.isAnyIn(first, last)
   }
 
@@ -70,7 +71,7 @@ class Selection {
     if (condition.on !== 'source' || condition.not === true) return false
     const test = () =>
       condition.values.every(value => {
-        const span = spanOf(value)
+        const span = parseAddressRange(value)
         return !isWhole(span) && !this.#sources.isAnyIn(span.first, span.last)
       })
     return condition.values.length > limit ? this.#foreign.getOrInsertComputed(condition, test) : test()
@@ -92,7 +93,7 @@ class Selection {
 }
 
 /** Sorted numbers, to find one in a range quickly. If one of them is unknown, any range may contain it. */
-class Numbers {
+class SortedNumbers {
   readonly #isOpen: boolean
   readonly #sorted: readonly (number | bigint)[]
 

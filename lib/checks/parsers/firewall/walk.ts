@@ -5,12 +5,12 @@
 
 import { limits } from '#core/limits.ts'
 import { ChainIndex, findChain, type IndexedRule } from './chain-index.ts'
-import { type Assume, matchAll, type Traced, trace } from './match.ts'
+import { type Assume, matchAll, type TracedPacket, toTracedPacket } from './match.ts'
 import { meetsNat, type Packet } from './packet.ts'
 import type { Action, Chain, Condition, Hook, Rule, Ruleset } from './ruleset.ts'
 
 /** The rule or policy at which a packet is dropped or translated. */
-export interface Stop {
+export interface PacketStop {
   /** `dropped`; `redirected` to another address or port; `masked`: its source is replaced. */
   readonly how: 'dropped' | 'redirected' | 'masked'
   readonly chain: Chain
@@ -31,7 +31,7 @@ export interface FilterPosition {
 
 /** One path that a packet may take. It forks at each rule that may match or not. */
 export interface PacketPath {
-  readonly packet: Traced
+  readonly packet: TracedPacket
   /** The rule that has changed the mark last. */
   readonly marker?: FilterPosition
   /** The last rule on this path that the check does not understand. */
@@ -41,11 +41,11 @@ export interface PacketPath {
 /** How a walk treats the conditions that the packet does not decide. */
 export interface Assumptions {
   readonly assume: Assume
-  readonly isUnknown: (condition: Condition, packet: Traced) => boolean
+  readonly isUnknown: (condition: Condition, packet: TracedPacket) => boolean
 }
 
 /** The paths that have left a chain early: by an accept, or by a return. */
-interface Course {
+interface ChainExits {
   readonly accepted: PacketPath[]
   readonly returned: PacketPath[]
 }
@@ -59,13 +59,13 @@ export const walkLimits = { rules: limits.metRules, depth: 64, ways: 32 }
 const general: readonly Condition['on'][] = ['family', 'protocol', 'in', 'out', 'source']
 
 /** Follows all paths of one packet through the hooks. */
-export class Walk {
+export class PacketWalk {
   readonly #ruleset: Ruleset
   readonly #assumptions: Assumptions | undefined
   #met = 0
   #isBeforeTracking = false
   /** The paths that end at a stop, in the order of their rules. */
-  readonly ends: { readonly way: PacketPath; stop: Stop }[] = []
+  readonly ends: { readonly way: PacketPath; stop: PacketStop }[] = []
   /** The chain in which the walk has given up. */
   lost?: { readonly chain: Chain; readonly exceeded: keyof typeof walkLimits }
   /** The paths that pass all hooks. */
@@ -74,7 +74,7 @@ export class Walk {
   constructor(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet, assumptions?: Assumptions) {
     this.#ruleset = ruleset
     this.#assumptions = assumptions
-    let paths: readonly PacketPath[] = [{ packet: trace(packet, hooks) }]
+    let paths: readonly PacketPath[] = [{ packet: toTracedPacket(packet, hooks) }]
     for (const hook of hooks)
       for (const chain of listBases(ruleset, hook, packet.family)) paths = this.#enter(chain, paths)
     this.passed = paths
@@ -104,7 +104,7 @@ export class Walk {
     accepted: PacketPath[],
     depth: number,
   ): readonly PacketPath[] {
-    const course: Course = { accepted, returned: [] }
+    const course: ChainExits = { accepted, returned: [] }
     let paths = entering
     const { to, port } = paths[0]?.packet ?? {}
     const index = indexes.getOrInsertComputed(chain, () => new ChainIndex(chain))
@@ -127,7 +127,7 @@ export class Walk {
     entry: IndexedRule,
     chain: Chain,
     path: PacketPath,
-    course: Course,
+    course: ChainExits,
     depth: number,
   ): readonly PacketPath[] | undefined {
     const { rule } = entry
@@ -154,12 +154,12 @@ export class Walk {
     entry: IndexedRule,
     chain: Chain,
     path: PacketPath,
-    course: Course,
+    course: ChainExits,
     depth: number,
   ): readonly PacketPath[] {
     const { rule } = entry
     const { packet } = path
-    const end = (how: Stop['how'], ending: PacketPath, to?: string) =>
+    const end = (how: PacketStop['how'], ending: PacketPath, to?: string) =>
       this.ends.push({ way: ending, stop: makeStop(entry, chain, packet, how, to) })
     const next = 'chain' in action ? findChain(this.#ruleset, chain.table, action.chain) : undefined
     if (next !== undefined) {
@@ -212,10 +212,10 @@ export class Walk {
 function makeStop(
   { rule, allows }: IndexedRule,
   chain: Chain,
-  packet: Traced,
-  how: Stop['how'],
+  packet: TracedPacket,
+  how: PacketStop['how'],
   to?: string,
-): Stop {
+): PacketStop {
   // A rule that names the sender is a ban, not the end of a list of allowed packets.
   const isBan = packet.from !== undefined && rule.conditions.some(({ on, not }) => on === 'source' && !not)
   const isMissing = allows && !isBan && rule.conditions.every(({ on }) => general.includes(on))

@@ -23,7 +23,7 @@ let vocabulary: ReadonlySet<string> | undefined
  * `isOwnWord` is for a program that begins each message with its own words: they pass up to the first unknown one.
  * `declared` has the websites and directories that the configuration of the program names.
  */
-export function admit(
+export function redactText(
   text: string,
   isOwnWord?: (word: string) => boolean,
   declared?: ReadonlySet<string>,
@@ -85,19 +85,19 @@ export function isPlainWord(word: string): boolean {
 }
 
 /** Redacts a message of a tool that the check has run, such as ssh or nft, and puts it in quotes. */
-export function admitMessage(text: string): string {
-  return `'${admit(text, isPlainWord)}'`
+export function redactToolMessage(text: string): string {
+  return `'${redactText(text, isPlainWord)}'`
 }
 
 /** Redacts a command line to its program. A first word with `=` sets a variable, so it is redacted too. */
-export function admitCommand(command: string): string {
+export function redactCommandLine(command: string): string {
   const [program = '', ...rest] = command.trim().split(/\s+/)
   if (!/^[\p{L}\p{N}_./+-]+$/u.test(program)) return withheld
   return rest.length === 0 ? program : `${program} ${withheld}`
 }
 
 /** Redacts a URL to its host, and its path as far as that consists of short words. The login and the query never pass. */
-export function admitUrl(url: string): string {
+export function redactForeignUrl(url: string): string {
   const bare: string | undefined = removeLogin(url)
   if (bare === undefined) return withheld
   const [, origin = '', rest = ''] = /^((?:[a-z]{1,10}:)?\/\/[\w.:[\]-]*(?=[/?#]|$))?(.*)/s.exec(bare) ?? []
@@ -107,9 +107,11 @@ export function admitUrl(url: string): string {
 }
 
 /** Redacts an HTTP status such as `503 Service Unavailable`. A server may write anything after the number. */
-export function admitStatus(status: string): string {
+export function redactHttpStatus(status: string): string {
   const [, code = '', reason = ''] = /^(\d*) ?(.*)/s.exec(status) ?? []
-  return `OK${httpReasons}`.includes(reason) ? status : `${code} ${admit(reason)}`.replace(/ \u2026$/, '')
+  return `OK${httpReasons}`.includes(reason)
+    ? status
+    : `${code} ${redactText(reason)}`.replace(/ \u2026$/, '')
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Reduces the error messages of programs to the few words that may leave their host. */
-import { admit, findDeclared, withheld } from './admit.ts'
+import { findDeclared, redactText, withheld } from './admit.ts'
 
 export const unknownError: string = 'an unknown error'
 
@@ -17,7 +17,7 @@ export function nameError(line: string, declared?: ReadonlySet<string>): string 
     .replace(/, client: .*/s, '')
     .replace(/"(?:.*"|.*)/s, quoted => (isOfRequest ? keepDeclared(quoted) : quoted))
     .replace(/\[(\/[^[\]]+:\d+)\] ?:/, '$1:')
-  const shown: string = admit(message, undefined, declared)
+  const shown: string = redactText(message, undefined, declared)
   return shown === withheld ? unknownError : shown.replace(/ \u2026$/, '')
 }
 

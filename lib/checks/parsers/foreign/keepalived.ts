@@ -1,5 +1,5 @@
 import { looksLikeKeyword } from '../keepalived/file/known-words.ts'
-import { admit, admitCommand, isPlainWord, withheld } from './admit.ts'
+import { isPlainWord, redactCommandLine, redactText, withheld } from './admit.ts'
 
 /** Messages that may be shown in full: keepalived fills them only with names, numbers and the path of a program. */
 const sentences: RegExp = new RegExp(
@@ -21,14 +21,14 @@ const sentences: RegExp = new RegExp(
  * Redacts a message of keepalived, which quotes whole lines of its configuration, and the commands of scripts with their
  * arguments.
  */
-export function admitOfKeepalived(message: string): string {
+export function redactKeepalivedMessage(message: string): string {
   if (sentences.test(message)) return message
   const [, instance = '', rest = ''] = /^(\([\w.-]{1,60}\):? )?(.*)/s.exec(message) ?? []
   const [, before, command = ''] = /^(.{0,100}?\bscript) '?(\/.*?)'?$/is.exec(rest) ?? []
-  const shown: string = admit(before ?? rest, isOwnWord)
+  const shown: string = redactText(before ?? rest, isOwnWord)
   return (
     instance +
-    (before === undefined || shown.endsWith(withheld) ? shown : `${shown} ${admitCommand(command)}`)
+    (before === undefined || shown.endsWith(withheld) ? shown : `${shown} ${redactCommandLine(command)}`)
   )
 }
 

@@ -1,7 +1,7 @@
 /** Recognises a server by its greeting, and ends the connection in the shortest way that causes no error. */
 
 import { isMysql, replyToMysql } from './mysql.ts'
-import type { Turn } from './turn.ts'
+import type { ClientTurn } from './turn.ts'
 
 /** The protocols that greet with a line: how the greeting begins, its last line, and what a client sends to leave. */
 const protocols: readonly { readonly begins: RegExp; readonly ends: RegExp; readonly send: string }[] = [
@@ -16,11 +16,11 @@ const protocols: readonly { readonly begins: RegExp; readonly ends: RegExp; read
 ]
 
 /** The number of bytes needed to distinguish the protocols. */
-const shortest = 5
+const minGreetingBytes = 5
 
 /** Returns what to send after a greeting; undefined while it is incomplete. A server with an unknown greeting gets nothing. */
-export function replyToGreeting(heard: Buffer): Turn | undefined {
-  if (heard.length < shortest) return heard.includes('\n') && !heard.includes(0) ? {} : undefined
+export function replyToGreeting(heard: Buffer): ClientTurn | undefined {
+  if (heard.length < minGreetingBytes) return heard.includes('\n') && !heard.includes(0) ? {} : undefined
   if (isMysql(heard)) return replyToMysql(heard)
   const text: string = heard.toString('latin1')
   const protocol = protocols.find(({ begins }) => begins.test(text))

@@ -4,7 +4,7 @@
  * So this client logs in without a password. It has no name either: fail2ban bans an address that fails with a name.
  */
 
-import type { Turn } from './turn.ts'
+import type { ClientTurn } from './turn.ts'
 
 const protocolVersion = 10
 const capabilities = { longPassword: 1, protocol41: 0x200, secureConnection: 0x8000, pluginAuth: 0x80000 }
@@ -26,11 +26,11 @@ export function isMysql(heard: Buffer): boolean {
   return heard.readUIntLE(1, 3) === 0 && heard[4] === protocolVersion
 }
 
-export function replyToMysql(heard: Buffer): Turn | undefined {
+export function replyToMysql(heard: Buffer): ClientTurn | undefined {
   return readPacket(heard) && { send: writePacket(1, writeLogin()), next: replyToAnswer }
 }
 
-function replyToAnswer(heard: Buffer): Turn | undefined {
+function replyToAnswer(heard: Buffer): ClientTurn | undefined {
   const packet = readPacket(heard)
   if (packet === undefined) return undefined
   const { number, body } = packet

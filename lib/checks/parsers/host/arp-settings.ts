@@ -11,7 +11,7 @@ export interface ArpSettings {
   readonly announce: InterfaceSetting
 }
 
-export function effective({ all, own }: InterfaceSetting): number {
+export function effectiveSetting({ all, own }: InterfaceSetting): number {
   return Math.max(all, own)
 }
 

@@ -6,7 +6,7 @@ import { firewallGap } from '#core/firewall-gap.ts'
  * The expected form of a whole text of the kernel or of a program.
  * Parsers skip lines that they do not need, so they cannot detect another form.
  */
-export interface Format {
+export interface OutputFormat {
   /** What is not checked without this source. */
   readonly subject: string
   /** The kind of that gap. */
@@ -21,7 +21,7 @@ export interface Format {
 }
 
 /** Returns why a text does not have this format, as the predicate of a sentence: `is empty`. undefined if the format fits. */
-export function findMismatch(text: string, { title, line, mayBeEmpty }: Format): string | undefined {
+export function findMismatch(text: string, { title, line, mayBeEmpty }: OutputFormat): string | undefined {
   if (text === '') return mayBeEmpty ? undefined : 'is empty'
   const head = title === undefined ? '' : title.exec(text)?.[0]
   if (head === undefined) return 'has an unknown format'
@@ -120,4 +120,4 @@ export const formats = {
     line: /(?:master|backup) sync daemon \(mcast=[^,]+, syncid=\d/,
     mayBeEmpty: true,
   },
-} as const satisfies Record<string, Format>
+} as const satisfies Record<string, OutputFormat>

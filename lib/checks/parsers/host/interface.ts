@@ -63,13 +63,16 @@ export interface InterfaceAddress {
 }
 
 /** An address and the interface that has it. */
-export interface Holding {
+export interface AddressAssignment {
   readonly interface: Interface
   readonly address: InterfaceAddress
 }
 
 /** All interfaces that have the address, whatever its prefix length. */
-export function holdingsOf(address: string, interfaces: readonly Interface[]): Holding[] {
+export function findAddressAssignments(
+  address: string,
+  interfaces: readonly Interface[],
+): AddressAssignment[] {
   return interfaces.flatMap(each =>
     each.addresses.filter(held => held.address === address).map(held => ({ interface: each, address: held })),
   )

@@ -29,7 +29,7 @@ export const defaultConfigs = [
 ] as const
 
 /** Options of keepalived 1.2 to 2.3 that take a value, by letter and by name (its core/main.c). */
-const valued: Readonly<Record<string, keyof KeepalivedArguments | undefined>> = {
+const optionsWithValue: Readonly<Record<string, keyof KeepalivedArguments | undefined>> = {
   f: 'config',
   'use-file': 'config',
   i: 'configId',
@@ -48,7 +48,7 @@ const valued: Readonly<Record<string, keyof KeepalivedArguments | undefined>> = 
 const otherValued: readonly string[] = ['S', 'log-facility', 'A', 'snmp-agent-socket', 'u', 'umask']
 /** Options that have a value only if it is attached to the letter. */
 const maybeValued: readonly string[] = ['g', 'M', 't']
-const errands = new Set(['t', 'config-test', 'v', 'version', 'h', 'help', 'signum', 'T', 'genhash'])
+const oneShotOptions = new Set(['t', 'config-test', 'v', 'version', 'h', 'help', 'signum', 'T', 'genhash'])
 
 /** Reads the arguments of keepalived as getopt_long(3) does, and ignores all others. */
 export function readKeepalivedArguments(words: readonly string[]): KeepalivedArguments {
@@ -60,7 +60,7 @@ export function readKeepalivedArguments(words: readonly string[]): KeepalivedArg
     const options = word.startsWith('--') ? readLong(word) : readLetters(word)
     for (const { name, value } of options) {
       flags.add(name)
-      const key = Object.hasOwn(valued, name) ? valued[name] : undefined
+      const key = Object.hasOwn(optionsWithValue, name) ? optionsWithValue[name] : undefined
       const takesValue = key !== undefined || otherValued.includes(name)
       const given = value ?? (takesValue ? words[++at] : undefined)
       if (key !== undefined && given !== undefined && given !== '') found[key] = given
@@ -73,7 +73,7 @@ export function readKeepalivedArguments(words: readonly string[]): KeepalivedArg
     only: isVrrp === isCheckers ? undefined : isVrrp ? 'vrrp' : 'checkers',
     ownLog: ['g', 'log-file', 'G', 'no-syslog'].some(flag => flags.has(flag)) ? true : undefined,
     logsToConsole: flags.has('l') || flags.has('log-console') ? true : undefined,
-    isErrand: [...flags].some(flag => errands.has(flag)),
+    isErrand: [...flags].some(flag => oneShotOptions.has(flag)),
   }
 }
 
@@ -89,9 +89,9 @@ function readLong(word: string): Option[] {
 }
 
 const longNames = [
-  ...Object.keys(valued),
+  ...Object.keys(optionsWithValue),
   ...otherValued,
-  ...errands,
+  ...oneShotOptions,
   'vrrp',
   'check',
   'log-file',
@@ -111,7 +111,7 @@ function readLetters(word: string): Option[] {
   for (let at = 1; at < word.length; at++) {
     const name = word[at] ?? ''
     const rest = word.slice(at + 1)
-    const mayHave = Object.hasOwn(valued, name) || [...otherValued, ...maybeValued].includes(name)
+    const mayHave = Object.hasOwn(optionsWithValue, name) || [...otherValued, ...maybeValued].includes(name)
     options.push(mayHave && rest !== '' ? { name, value: rest } : { name })
     if (mayHave) break
   }

@@ -62,7 +62,7 @@ export function findMount(path: string, mounts: readonly Mount[]): Mount | undef
  * Matches the directories in which container engines keep their own files.
  * The names change with each container, and only root may enter.
  */
-const ofEngines =
+const containerEnginePaths =
   /\/(?:docker|containers|containerd|kubelet)\/(?:overlay|btrfs|storage|pods|io\.|containers|rootfs)/
 
 /**
@@ -92,5 +92,5 @@ export function findHostSide(
   ofHost: readonly Mount[],
 ): string | undefined {
   const name = findMount(path, own)?.isDeleted ? undefined : translatePath(path, own, ofHost)
-  return name === undefined || ofEngines.test(name) ? undefined : name
+  return name === undefined || containerEnginePaths.test(name) ? undefined : name
 }

@@ -1,7 +1,7 @@
-import { type Family, families, systems } from '#core/systems.ts'
+import { type DistributionFamily, families, systems } from '#core/systems.ts'
 
 /** Parses /etc/os-release for the family of the distribution. ID counts first, then the closest relative in ID_LIKE. */
-export function parseFamily(text: string): Family | undefined {
+export function parseFamily(text: string): DistributionFamily | undefined {
   const ids: readonly string[] = ['ID', 'ID_LIKE'].flatMap(
     name =>
       new RegExp(`^${name}=(.*)`, 'm')

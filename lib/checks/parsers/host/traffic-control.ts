@@ -1,5 +1,5 @@
 /** A queueing discipline, as `tc qdisc show` prints it. The JSON of tc is incomplete in many versions. */
-export interface Queue {
+export interface Qdisc {
   readonly kind: string
   readonly device: string
   /** `root`, or the class above it: `1:10`. */
@@ -9,7 +9,7 @@ export interface Queue {
   readonly options: string
 }
 
-export function parseQueues(text: string): Queue[] {
+export function parseQdiscs(text: string): Qdisc[] {
   const lines = text.matchAll(/^qdisc (\S+) (\S+) dev (\S+) (?:root|parent (\S+))(.*)$/gm)
   return Array.from(lines, ([, kind = '', handle = '', device = '', parent = 'root', options = '']) => ({
     kind,

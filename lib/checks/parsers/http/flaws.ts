@@ -1,5 +1,5 @@
 /** The violations of HTTP/1 that curl or browsers tolerate, each with the text that reports it. */
-export const flaws = {
+export const httpViolations = {
   'line-ends': 'lines do not end with CR LF',
   'before-status': 'blanks or empty lines come before the status line',
   'status-line': 'the status line is not like HTTP/1.1 200 OK',
@@ -16,4 +16,4 @@ export const flaws = {
   'chunk-size': 'the size of a chunk has extra characters',
 } as const
 
-export type Flaw = keyof typeof flaws
+export type HttpViolation = keyof typeof httpViolations

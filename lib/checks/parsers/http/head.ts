@@ -1,5 +1,5 @@
 /** Parses the status line and the headers of HTTP/1. Texts have one character for each byte. */
-import type { Flaw } from './flaws.ts'
+import type { HttpViolation } from './flaws.ts'
 
 export type Header = [name: string, value: string]
 
@@ -26,7 +26,7 @@ export function skipPreamble(text: string): string {
 }
 
 /** Parses a status line, and adds its violations to `flaws`; undefined if the line is not a status line. */
-export function readStatusLine(line: string, flaws: Set<Flaw>): Head | undefined {
+export function readStatusLine(line: string, flaws: Set<HttpViolation>): Head | undefined {
   const parts = /^HTTP\/(0\.9|1\.\d|[23](?:\.0)?)[ \t]+([1-9]\d\d)(?!\d)[ \t]*/i.exec(line)
   if (parts === null) return undefined
   if (!/^HTTP\/1\.[01] \d{3}(?: |$)/.test(line)) flaws.add('status-line')
@@ -36,7 +36,7 @@ export function readStatusLine(line: string, flaws: Set<Flaw>): Head | undefined
 }
 
 /** Adds a line to the headers, or to the value of the last one. Like a browser, it skips a line without a colon. */
-export function addHeaderLine(line: string, headers: Header[], flaws: Set<Flaw>): void {
+export function addHeaderLine(line: string, headers: Header[], flaws: Set<HttpViolation>): void {
   const isFolded = isBlank(line[0])
   const last = headers.at(-1)
   const colon = line.indexOf(':')
@@ -53,7 +53,7 @@ export function addHeaderLine(line: string, headers: Header[], flaws: Set<Flaw>)
 }
 
 /** Finds the end of the body as curl does: chunks have priority, and the last length counts. undefined if that one is invalid. */
-export function findFraming({ status, headers }: Head, flaws: Set<Flaw>): Framing | undefined {
+export function findFraming({ status, headers }: Head, flaws: Set<HttpViolation>): Framing | undefined {
   if (status === 204 || status === 304) return 0
   const listValues = (name: string) => headers.filter(each => each[0] === name).map(each => each[1])
   const lengths = listValues('content-length')

@@ -1,5 +1,5 @@
 /** Parses a response of HTTP/1 as it arrives. docs/dev/adr/0002-http-clients.md explains why no library does that. */
-import type { Flaw } from './flaws.ts'
+import type { HttpViolation } from './flaws.ts'
 import { addHeaderLine, findFraming, type Head, readStatusLine, skipPreamble } from './head.ts'
 
 /** The maximum number of headers, and the maximum bytes of their lines. Trailers and early hints count too. */
@@ -25,7 +25,7 @@ type Stage = 'status' | 'headers' | 'body' | 'chunk size' | 'chunk' | 'chunk end
 const [lf, cr] = [0x0a, 0x0d]
 
 export class ResponseParser {
-  readonly #flaws: Set<Flaw>
+  readonly #flaws: Set<HttpViolation>
   readonly #listener: Listener
   readonly #limits: HeadLimits
   #stage: Stage = 'status'
@@ -40,7 +40,7 @@ export class ResponseParser {
   #bytesSinceBody = 0
 
   /** The parser adds the violations of the response to `flaws`. */
-  constructor(listener: Listener, limits: HeadLimits, flaws: Set<Flaw>) {
+  constructor(listener: Listener, limits: HeadLimits, flaws: Set<HttpViolation>) {
     this.#flaws = flaws
     this.#listener = listener
     this.#limits = limits

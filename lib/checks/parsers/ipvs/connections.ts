@@ -23,7 +23,7 @@ export interface Connection {
  * Seconds for which the kernel keeps a connection after the last packet of its client (tcp_timeouts in ip_vs_proto_tcp.c).
  * ipvsadm --set changes those of ESTABLISHED and FIN_WAIT.
  */
-export const usualTimes: Readonly<Record<string, number>> = {
+export const defaultStateTimeouts: Readonly<Record<string, number>> = {
   SYN_RECV: 60,
   ESTABLISHED: 900,
   FIN_WAIT: 120,
@@ -33,11 +33,11 @@ export const usualTimes: Readonly<Record<string, number>> = {
   CLOSE: 10,
 }
 /** Seconds after which a lost connection proves nothing: somebody may have fixed the cause. */
-export const recently = 30
+export const recentConnectionSeconds = 30
 
 /** True if the client of the connection has sent a packet in the last half minute. */
 export function isRecent({ state, left }: Connection): boolean {
-  return (usualTimes[state] ?? left) - left < recently
+  return (defaultStateTimeouts[state] ?? left) - left < recentConnectionSeconds
 }
 
 const opened: ReadonlySet<string> = new Set([
@@ -54,12 +54,12 @@ export function hasHandshake({ state }: Connection): boolean {
 }
 
 /** Estimates the timeout of each state. If somebody has changed it, the youngest connection in that state shows the real one. */
-export function findTimes(connections: readonly Connection[]): ReadonlyMap<string, number> {
+export function estimateStateTimeouts(connections: readonly Connection[]): ReadonlyMap<string, number> {
   const longest = new Map<string, number>()
   for (const { state, left } of connections) longest.set(state, Math.max(left, longest.get(state) ?? 0))
   return new Map(
     [...longest].map(([state, left]) => {
-      const usual = usualTimes[state] ?? left
+      const usual = defaultStateTimeouts[state] ?? left
       const isUsual =
         !['ESTABLISHED', 'FIN_WAIT'].includes(state) ||
         (left <= usual && left > Math.max(usual / 2, usual - 60))
@@ -69,11 +69,15 @@ export function findTimes(connections: readonly Connection[]): ReadonlyMap<strin
 }
 
 /**
- * Returns the states whose timeout `findTimes` can only guess, with that guess.
+ * Returns the states whose timeout `estimateStateTimeouts` can only guess, with that guess.
  * Somebody has changed the timeout, or all these connections are idle: one snapshot cannot distinguish that.
  */
-export function findGuessedTimes(connections: readonly Connection[]): ReadonlyMap<string, number> {
-  return new Map([...findTimes(connections)].filter(([state, time]) => time !== (usualTimes[state] ?? time)))
+export function findGuessedTimeouts(connections: readonly Connection[]): ReadonlyMap<string, number> {
+  return new Map(
+    [...estimateStateTimeouts(connections)].filter(
+      ([state, time]) => time !== (defaultStateTimeouts[state] ?? time),
+    ),
+  )
 }
 
 export function keyOf({ client, port, virtual }: Connection): string {
@@ -99,7 +103,10 @@ const line = new RegExp(
  * Returns the connections that are new in the second snapshot. The check only reads the start of a long list.
  * Behind the last known connection, old ones may have moved into it, so these are ignored.
  */
-export function selectNew(first: readonly Connection[], second: readonly Connection[]): Connection[] {
+export function selectNewConnections(
+  first: readonly Connection[],
+  second: readonly Connection[],
+): Connection[] {
   const known = new Set(first.map(keyOf))
   const end: number = second.findLastIndex(each => known.has(keyOf(each)))
   return second.slice(0, end + 1).filter(each => !known.has(keyOf(each)))
@@ -153,7 +160,7 @@ export function parseFlows(text: string): string[] {
 }
 
 /** Formats `C000020A 0050` as `192.0.2.10:80`, and an address without a port as `192.0.2.10`. */
-export function formatPlace(place: string): string {
+export function formatHexEndpoint(place: string): string {
   const [host = '', port] = place.split(' ')
   const read = readHexEndpoint(`${host.includes(':') ? `[${host}]` : host}:${port ?? '0000'}`)
   return formatEndpoint(read.address, port === undefined ? undefined : read.port)

@@ -1,16 +1,16 @@
 import { formatEndpoint } from '#core/endpoint.ts'
 import { formatService, type Protocol, type Service } from '#core/service.ts'
 import { readEndpoint, readMark } from './field.ts'
-import { type Forwarded, toForwarded } from './statistics.ts'
+import { type IpvsTrafficCounters, toIpvsTrafficCounters } from './statistics.ts'
 import { TableError } from './table-error.ts'
 
 /** The counters of a virtual server, since it was added to the table. */
 export interface ServiceCounters {
-  readonly traffic: Forwarded
+  readonly traffic: IpvsTrafficCounters
   /** The connections of each real server, by `192.0.2.21:80`. */
   readonly connections: ReadonlyMap<string, number>
   /** All counters of each real server. */
-  readonly servers: ReadonlyMap<string, Forwarded>
+  readonly servers: ReadonlyMap<string, IpvsTrafficCounters>
 }
 
 const title =
@@ -22,12 +22,12 @@ export function parseServiceCounters(text: string): ReadonlyMap<string, ServiceC
   const head = title.exec(text)?.[0]
   if (head === undefined || !text.endsWith('\n')) return undefined
   const services = new Map<string, ServiceCounters>()
-  let current: { connections: Map<string, number>; servers: Map<string, Forwarded> } | undefined
+  let current: { connections: Map<string, number>; servers: Map<string, IpvsTrafficCounters> } | undefined
   try {
     for (const line of text.slice(head.length).split('\n').slice(0, -1)) {
       const [, kind, place = '', ipv6, numbers = ''] = row.exec(line) ?? []
       if (kind === undefined) return undefined
-      const traffic = toForwarded(numbers.trim().split(/ +/).map(Number))
+      const traffic = toIpvsTrafficCounters(numbers.trim().split(/ +/).map(Number))
       if (kind.endsWith('->')) {
         if (current === undefined) return undefined
         const { address, port } = readEndpoint(place)

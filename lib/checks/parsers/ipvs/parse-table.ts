@@ -30,7 +30,7 @@ export interface TableProblem {
 }
 
 /** A whole table, or its first problem. Half a table would be misleading. */
-export type TableReading =
+export type TableParseResult =
   | { readonly table: Table; readonly problem?: undefined }
   | { readonly table?: undefined; readonly problem: TableProblem }
 
@@ -41,7 +41,7 @@ const commands = { proc: '/proc/net/ip_vs', save: 'ipvsadm -Sn', list: 'ipvsadm 
  * format. No format marks its end, so a text that was cut off exactly at the end of a line looks like a shorter table.
  * `source` is the format, if it is known: only then can an empty text be an empty table.
  */
-export function parseTable(text: string, source?: Table['source']): TableReading {
+export function parseTable(text: string, source?: Table['source']): TableParseResult {
   const position = { line: 0 }
   try {
     return { table: readTable(text.startsWith('\ufeff') ? text.slice(1) : text, source, position) }
@@ -149,7 +149,7 @@ const saveIt = fix('Save the table', 'ipvsadm -Sn')
 const listing = /^ +Total Incoming Outgoing|^Timeout \(tcp|^(?:master|backup) sync daemon/m
 
 /** Texts that people save by mistake: a pattern for the beginning, a description, and what to do. */
-const shapes: readonly (readonly [RegExp, string, Action])[] = [
+const commonWrongInputs: readonly (readonly [RegExp, string, Action])[] = [
   [
     /Can't initialize ipvs: Permission denied|you must be root/,
     'only root can read the table with ipvsadm',
@@ -184,7 +184,7 @@ function refuseForeign(text: string): void {
   const start = text.slice(0, 2_000)
   // A real table skips the patterns, because compiling them takes a millisecond.
   if (start.split('\n', 2)[1]?.startsWith('Prot LocalAddress:Port Scheduler Flags')) return
-  const found = shapes.find(([shape]) => shape.test(start))
+  const found = commonWrongInputs.find(([shape]) => shape.test(start))
   if (found !== undefined) throw new TableError(found[1], found[2])
 }
 

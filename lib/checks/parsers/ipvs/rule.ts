@@ -9,7 +9,7 @@ import { type RuleContext, readHost, readNumber, readRuleEndpoint } from './rule
 import type { TableServer, TableService } from './table.ts'
 import { TableError } from './table-error.ts'
 
-export interface Rule {
+export interface IpvsadmRule {
   /** The shortest name of the command: `-A`, `--set`. */
   readonly command: string
   /** The virtual server that the rule names. */
@@ -78,7 +78,7 @@ const patterns: Readonly<Record<string, RegExp>> = {
 }
 
 /** The options of a rule, as far as they have been read. Their order matters: `-r` takes its default port from an earlier `-t`. */
-interface Values {
+interface ParsedRuleOptions {
   readonly given: Map<string, RuleOption>
   readonly numbers: Map<string, number>
   service?: Service
@@ -88,7 +88,7 @@ interface Values {
 }
 
 /** Parses one ipvsadm rule; undefined for an empty line. Throws a TableError if the meaning of the line is unclear. */
-export function readRule(line: string, context: RuleContext): Rule | undefined {
+export function readRule(line: string, context: RuleContext): IpvsadmRule | undefined {
   // config_stream.c skips this word wherever it stands.
   const words: string[] = splitWords(line.replaceAll('\r', ' ')).filter(word => word !== 'ipvsadm')
   if (words.length === 0) return undefined
@@ -99,7 +99,7 @@ export function readRule(line: string, context: RuleContext): Rule | undefined {
   const allowed =
     commands.get(command) ??
     fail(`unknown command ${quote(words[0]?.split('=')[0] ?? '')}, expected -A or -a`)
-  const values: Values = { given: new Map(), numbers: new Map(), family: 4 }
+  const values: ParsedRuleOptions = { given: new Map(), numbers: new Map(), family: 4 }
   readValue([command, role], values, context)
   for (const option of options) {
     if (commands.has(option[0]) || /^-[hvR]$/.test(option[0])) fail(`${option[0]} is a second command`)
@@ -148,7 +148,7 @@ function readCommand(options: Iterator<RuleOption, undefined>): RuleOption | und
 
 const protocols: Readonly<Record<string, Protocol>> = { '-t': 'TCP', '-u': 'UDP', '--sctp-service': 'SCTP' }
 
-function readValue(option: RuleOption, values: Values, context: RuleContext): void {
+function readValue(option: RuleOption, values: ParsedRuleOptions, context: RuleContext): void {
   const [name, value = ''] = option
   const { given, service } = values
   const key: string = alternatives[name] ?? name
@@ -189,9 +189,9 @@ function readValue(option: RuleOption, values: Values, context: RuleContext): vo
 function readEntry(
   command: string,
   service: Service,
-  values: Values,
+  values: ParsedRuleOptions,
   context: RuleContext,
-): NonNullable<Rule['entry']> {
+): NonNullable<IpvsadmRule['entry']> {
   const { given, numbers, granularity = service.family === 6 ? 128 : 32 } = values
   const scheduler: string = given.get('-s')?.[1] || 'wlc'
   const [timeout, onePacket] = [numbers.get('-p'), given.has('-o')]
@@ -227,7 +227,7 @@ function readFlags(list: string | undefined, scheduler: string, context: RuleCon
 
 function readServer(
   endpoint: NumericEndpoint,
-  { given, numbers }: Values,
+  { given, numbers }: ParsedRuleOptions,
   context: RuleContext,
 ): TableServer {
   const method: string | undefined = given.get('-g')?.[0]

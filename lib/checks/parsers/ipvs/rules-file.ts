@@ -4,7 +4,7 @@ import { explainLookalike, quote, toAscii } from '@lvs/plugin/text'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { formatService } from '#core/service.ts'
 import { finishDrafts, type ServiceDraft } from './drafts.ts'
-import { correctSaved, type Rule, readRule, removeShellSyntax } from './rule.ts'
+import { correctSaved, type IpvsadmRule, readRule, removeShellSyntax } from './rule.ts'
 import { OptionError } from './rule-options.ts'
 import type { RuleContext } from './rule-values.ts'
 import { schedulers } from './schedulers.ts'
@@ -23,7 +23,7 @@ export interface RulesProblem {
   readonly hasName?: boolean
 }
 
-export interface Rules {
+export interface ParsedRulesFile {
   /** The table that the author has meant. Without problems, it is the table that ipvsadm loads. */
   readonly services: readonly TableService[]
   /** The first problem with each effect. */
@@ -68,7 +68,7 @@ const maxLineLength: number = 4_000
  * Simulates how ipvsadm loads a rules file, and returns the table with the problems.
  * `byShell` is true if a shell runs the file: it knows comments and paths, and continues after each mistake.
  */
-export function parseRulesFile(text: string, host: RulesHost, byShell = false): Rules {
+export function parseRulesFile(text: string, host: RulesHost, byShell = false): ParsedRulesFile {
   const table = new Map<string, ServiceDraft>()
   // The table has these virtual servers, but the kernel has refused them.
   const refused = new Set<string | undefined>()
@@ -127,7 +127,7 @@ export function parseRulesFile(text: string, host: RulesHost, byShell = false): 
 }
 
 /** Parses a rule, and returns its error instead of throwing it. With `isStrict`, it refuses all that ipvsadm refuses. */
-function tryRule(line: string, host: RulesHost, isStrict: boolean): Rule | TableError | undefined {
+function tryRule(line: string, host: RulesHost, isStrict: boolean): IpvsadmRule | TableError | undefined {
   const refuse = (text: string): void => {
     if (isStrict) throw new TableError(text)
   }
@@ -173,7 +173,7 @@ const refusedAddress: RegExp =
  * `otherSchedulers` are those that this kernel is known to have, besides the schedulers of Linux.
  */
 function applyRule(
-  { command, entry, server, engine }: Rule,
+  { command, entry, server, engine }: IpvsadmRule,
   table: Map<string, ServiceDraft>,
   otherSchedulers: readonly string[],
 ): string | undefined {

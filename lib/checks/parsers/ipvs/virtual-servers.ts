@@ -3,15 +3,15 @@
  * checks evaluate.
  */
 
-import { isOfLoopback } from '#core/address.ts'
-import type { Mark } from '#core/mark.ts'
+import { isLoopbackAddress } from '#core/address.ts'
+import type { LineMark } from '#core/mark.ts'
 import type { Model, Origin, RealServer, Target, VirtualServer } from '../keepalived/model.ts'
 import type { TableServer, TableService } from './table.ts'
 
 /** Converts one virtual server. `file` is the path of the rules file, or of the kernel's table. */
 export function toVirtualServer(entry: TableService, origin: Origin, file: string): VirtualServer {
   const { service, scheduler, flags = [], onePacket = false, persistence } = entry
-  const mark: Mark = { file, line: 0, column: 0, length: 0 }
+  const mark: LineMark = { file, line: 0, column: 0, length: 0 }
   const { family } = service
   const target: Target =
     service.kind === 'fwmark'
@@ -51,14 +51,14 @@ export function toVirtualServer(entry: TableService, origin: Origin, file: strin
  */
 function findFallback(servers: readonly TableServer[]): TableServer | undefined {
   const { local = [], others = [] } = Object.groupBy(servers, ({ address }) =>
-    isOfLoopback(address) ? 'local' : 'others',
+    isLoopbackAddress(address) ? 'local' : 'others',
   )
   const [only, second] = local
   if (only === undefined || second !== undefined || others.length === 0) return undefined
   return only.weight === 0 || others.every(({ weight }) => weight === 0) ? only : undefined
 }
 
-function toRealServer(server: TableServer, origin: Origin, mark: Mark): RealServer {
+function toRealServer(server: TableServer, origin: Origin, mark: LineMark): RealServer {
   const { family, address, port, forward, tunnel, weight, upper = 0, lower = 0 } = server
   const method = forward === 'Local' ? 'DR' : forward
   const isPlain: boolean = tunnel?.type === 'ipip' && tunnel.checksum === undefined

@@ -1,13 +1,13 @@
 /** The settings of a VRRP instance that decide its elections: priority, preemption, trackers and timing. */
 
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 
 export const maxTrackers = 30
 /** Matches a word that may be shown as the program of a script. Arguments and variables may contain secrets. */
 export const plainProgram = /^[\w./+-]{1,200}$/
 
 /** All that decides whether an instance wins the election against that of another director, including what its sync group adds. */
-export interface Candidate {
+export interface ElectionSettings {
   readonly priority: number
   readonly nopreempt?: true
   /** Seconds for which the instance accepts a MASTER with a lower priority. */
@@ -23,7 +23,7 @@ export interface Candidate {
     readonly starts?: string
   }
   /** The timing details. Only the simulation needs them, so the response of an agent lacks them. */
-  readonly conduct?: Conduct
+  readonly conduct?: InstanceBehaviour
 }
 
 /** Something that an instance tracks. An interface is only listed if it has a weight. */
@@ -48,14 +48,14 @@ export interface Tracker {
 }
 
 /** How an instance behaves over time, with the defaults of global_defs and the corrections of strict mode. */
-export interface Conduct {
+export interface InstanceBehaviour {
   /** All trackers, also the interfaces that keepalived tracks by itself. */
-  readonly watches: readonly Watch[]
+  readonly watches: readonly DetailedTracker[]
   /** down_timer_adverts: a BACKUP takes over if so many adverts are missing. */
   readonly downAdverts: number
   readonly switches: readonly Switch[]
   /** The line of preempt_delay. */
-  readonly delayMark?: Mark
+  readonly delayMark?: LineMark
   /** Keywords that change the elections of the instance in a way that the simulation does not know. */
   readonly unmodelled: readonly string[]
 }
@@ -74,9 +74,9 @@ export const switches = [
 export type Switch = (typeof switches)[number]
 
 /** A tracker with the details that the simulation needs. */
-export interface Watch extends Tracker {
+export interface DetailedTracker extends Tracker {
   /** The position of its weight in the file, or else of the line that tracks it. */
-  readonly mark: Mark
+  readonly mark: LineMark
   /** For a script: the successful runs that end a failure. init_fail has no effect: track_script resets it. */
   readonly rise?: number
 
@@ -90,17 +90,17 @@ export interface Watch extends Tracker {
 }
 
 /** Reduces detailed trackers to their short form. Interfaces without an effective weight are left out. */
-export function listTrackers(watches: readonly Watch[]): Tracker[] {
+export function listTrackers(watches: readonly DetailedTracker[]): Tracker[] {
   return watches
     .filter(({ kind, weight, ignoredFor }) => kind !== 'interface' || (weight !== 0 && !ignoredFor))
     .map(({ mark, rise, looksFor, downDelay, upDelay, isOfGroup, ...tracker }) => tracker)
 }
 
-export type NotifyScript = NonNullable<Candidate['notify']>
+export type NotifyScript = NonNullable<ElectionSettings['notify']>
 
 /** The first script that keepalived runs when one of these instances becomes MASTER. */
 export function findScript(
-  instances: readonly { readonly candidate?: Candidate | undefined }[],
+  instances: readonly { readonly candidate?: ElectionSettings | undefined }[],
 ): NotifyScript | undefined {
   return instances.find(({ candidate }) => candidate?.notify)?.candidate?.notify
 }

@@ -1,9 +1,9 @@
 import type { Level } from '@lvs/plugin'
-import type { Links, Rule } from '#core/rule.ts'
-import type { Refusal } from '../log/tracking.ts'
+import type { CausalLinks, Rule } from '#core/rule.ts'
+import type { ScriptRefusal } from '../log/tracking.ts'
 
 /** A problem in keepalived.conf that a check can report. */
-export interface ConfigRule extends Links, Pick<Rule, 'basis' | 'formerId' | 'clients' | 'traits'> {
+export interface ConfigRule extends CausalLinks, Pick<Rule, 'basis' | 'formerId' | 'clients' | 'traits'> {
   readonly state: Level
   /** When the problem is reported, as a clause. */
   readonly when: string
@@ -14,7 +14,7 @@ export interface ConfigRule extends Links, Pick<Rule, 'basis' | 'formerId' | 'cl
   /** The VRRP process or the parent ends when it reads the file. */
   readonly isFatal?: true
   /** What keepalived would log about this script. */
-  readonly refusal?: Refusal
+  readonly refusal?: ScriptRefusal
 }
 
 /** A table of rules as it is written. The default of `basis` is `lint`. */
@@ -24,4 +24,4 @@ export type ConfigRules = Readonly<Record<string, Omit<ConfigRule, 'basis'> & Pa
 export const losesBlocks = {
   breaks: ['adverts', 'other'],
   explains: ['virtual-server-stray', 'real-server-stray'],
-} as const satisfies Links
+} as const satisfies CausalLinks

@@ -1,7 +1,7 @@
 import type { Phrase } from '@lvs/plugin/text'
 import type { Action } from '#core/action.ts'
-import type { About } from '#core/finding.ts'
-import type { Mark } from '#core/mark.ts'
+import type { ProblemSubjects } from '#core/finding.ts'
+import type { LineMark } from '#core/mark.ts'
 import type { Values } from '#core/values.ts'
 import type { ParserRule } from './rules.ts'
 
@@ -10,19 +10,19 @@ export interface Diagnostic<Rule extends string = ParserRule, Text extends Phras
   readonly rule: Rule
   /** One sentence, subject first, no full stop. */
   readonly text: Text
-  readonly mark?: Mark
+  readonly mark?: LineMark
   /** What to write or run. */
   readonly hint?: readonly Action[]
   /** The fix keeps the value that keepalived uses, although other fixes of this rule do not. */
   readonly keepsValue?: true
   /** Other positions that belong to the problem, each with its part in it. */
-  readonly related?: readonly { readonly mark: Mark; readonly text: string }[]
+  readonly related?: readonly { readonly mark: LineMark; readonly text: string }[]
   /** Where the effect of the problem begins: diagnostics of later lines may be mere consequences. */
-  readonly from?: Mark
+  readonly from?: LineMark
   /** Positions in the blocks that the problem concerns. Default: its mark and the related ones. */
-  readonly affected?: readonly Mark[]
+  readonly affected?: readonly LineMark[]
   /** What the problem concerns, in place of the lists that its blocks would give. */
-  readonly about?: About
+  readonly about?: ProblemSubjects
   readonly values?: Values
   /** keepalived exits because of it, although it survives other problems of the same rule. */
   readonly isFatal?: boolean

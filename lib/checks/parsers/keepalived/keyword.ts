@@ -1,9 +1,9 @@
 /** The types of the keyword tables, which describe how keepalived parses each keyword of keepalived.conf. */
 
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import type { Diagnostic } from './diagnostic.ts'
 import type { Report } from './report.ts'
-import type { Process, Statement } from './tree.ts'
+import type { KeepalivedProcessRole, Statement } from './tree.ts'
 
 /** The keywords of one block by name. Case matters. `Draft` collects the settings of the block. */
 export type Keywords<Draft = never> = Readonly<Record<string, Keyword<Draft>>>
@@ -83,7 +83,7 @@ export type Take<Draft> =
 
 /** A keyword outside all blocks. Only these processes read its block; the others only count its braces. */
 export interface RootKeyword<Draft = never> extends Keyword<Draft> {
-  readonly processes: readonly Process[]
+  readonly processes: readonly KeepalivedProcessRole[]
 }
 export type RootKeywords<Draft = never> = Readonly<Record<string, RootKeyword<Draft>>>
 
@@ -101,7 +101,7 @@ export interface BlockDraft {
 /** A value, and the position where it is written. */
 export interface Written<T> {
   readonly value: T
-  readonly mark: Mark
+  readonly mark: LineMark
 }
 
 /** Builds the row of a keyword that needs a value: keepalived exits if it is missing. */

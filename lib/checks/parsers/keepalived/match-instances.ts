@@ -23,7 +23,7 @@ function findFamily({ vips, unicastSource, unicastPeers }: DescribedInstance): 4
  * renamed instance is found by its VRID, one with a mistyped VRID by its name or its VIPs.
  * Names of interfaces come last, because they may differ between two hosts.
  */
-const likenesses: readonly ((instance: DescribedInstance) => string | undefined)[] = [
+const pairingKeys: readonly ((instance: DescribedInstance) => string | undefined)[] = [
   each => `${findFamily(each)} ${each.routerId?.value} ${each.name} ${each.interface?.value}`,
   each => `${findFamily(each)} ${each.routerId?.value} ${each.name}`,
   each => `${findFamily(each)} ${each.routerId?.value} ${joinVips(each)}`,
@@ -45,7 +45,7 @@ export function matchInstances(
 ): Matched {
   const pairs: InstancePair[] = []
   let [ownOnly, peerOnly] = [own, peer]
-  for (const likeness of likenesses) {
+  for (const likeness of pairingKeys) {
     const found = matchBy(likeness, ownOnly, peerOnly)
     pairs.push(...found)
     const taken = new Set(found.flat())

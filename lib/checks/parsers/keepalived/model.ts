@@ -1,8 +1,8 @@
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import type { Protocol } from '#core/service.ts'
 import type { Tunnel } from '#core/tunnel.ts'
 import type { Timeouts } from '../ipvs/limits.ts'
-import type { Candidate } from './candidate.ts'
+import type { ElectionSettings } from './candidate.ts'
 
 /**
  * The configuration in keepalived.conf, with keepalived's defaults and corrections. Only data, no functions.
@@ -27,7 +27,7 @@ export interface Model {
 /** A value, and the position where it is written. Without a mark, it is keepalived's default. */
 export interface Sourced<T> {
   readonly value: T
-  readonly mark?: Mark
+  readonly mark?: LineMark
 }
 
 export interface GlobalModel {
@@ -83,12 +83,12 @@ export interface Vip {
   readonly label: string | undefined
   /** The VIP is in virtual_ipaddress_excluded: keepalived binds it, but adverts do not contain it. */
   readonly excluded: boolean
-  readonly mark: Mark
+  readonly mark: LineMark
 }
 
 export interface VrrpInstance {
   readonly name: string
-  readonly mark: Mark
+  readonly mark: LineMark
   readonly interface: Sourced<string> | undefined
   readonly state: Sourced<'MASTER' | 'BACKUP'>
   readonly routerId: Sourced<number> | undefined
@@ -97,13 +97,13 @@ export interface VrrpInstance {
   readonly advertInterval: Sourced<number>
   readonly version: Sourced<2 | 3>
   readonly authentication:
-    | { readonly type: 'PASS' | 'AH'; readonly password: string; readonly mark: Mark }
+    | { readonly type: 'PASS' | 'AH'; readonly password: string; readonly mark: LineMark }
     | undefined
   /** auth_hmac: the instance signs its adverts, and verifies those of others. Absent: keepalived does not use it. */
   readonly hmac?: Hmac
   /** All words that may be keys of auth_hmac, or parts of them. No output may contain them. */
   readonly hmacSecrets?: readonly string[]
-  readonly nopreempt: Mark | undefined
+  readonly nopreempt: LineMark | undefined
   readonly strict: boolean
   /** Why the instance drops packets to its VIPs; undefined if it accepts them. */
   readonly drops: Sourced<'no_accept' | 'strict mode'> | undefined
@@ -119,7 +119,7 @@ export interface VrrpInstance {
   readonly vips: readonly Vip[]
   readonly trackScripts: readonly TrackedScript[]
   readonly trackInterfaces: readonly TrackedInterface[]
-  readonly candidate?: Candidate
+  readonly candidate?: ElectionSettings
 }
 
 export interface TrackedInterface extends Sourced<string> {
@@ -129,7 +129,7 @@ export interface TrackedInterface extends Sourced<string> {
 
 /** An auth_hmac block that keepalived uses. It contains secrets. */
 export interface Hmac {
-  readonly mark: Mark
+  readonly mark: LineMark
   readonly keys: readonly HmacKey[]
   /** The id of the key that signs. */
   readonly activeKey: number
@@ -141,7 +141,7 @@ export interface Hmac {
 
 export interface HmacKey {
   readonly id: number
-  readonly mark: Mark
+  readonly mark: LineMark
   /** The key, to compare it with that of another director. undefined if it is in a file of its own. */
   readonly bytes: string | undefined
   /** The path of the file with the key. */
@@ -156,7 +156,7 @@ export interface TrackedScript extends Sourced<string> {
 
 export interface SyncGroup {
   readonly name: string
-  readonly mark: Mark
+  readonly mark: LineMark
   readonly members: readonly Sourced<string>[]
   /** The scripts that the group tracks. Their failure concerns all members. */
   readonly trackScripts: readonly TrackedScript[]
@@ -175,21 +175,21 @@ export interface Script {
   readonly timeout?: number
   /** The account that runs the program; undefined means script_user. */
   readonly account?: Account
-  readonly mark: Mark
+  readonly mark: LineMark
 }
 
 /** A user and a group by name: keepalived does not accept numbers. */
 export interface Account {
   readonly user: string
   readonly group?: string
-  readonly mark?: Mark
+  readonly mark?: LineMark
 }
 
 /** An interface, and the instance or keyword that names it: `VI_1`, `static_routes`. */
 export interface NamedInterface {
   readonly name: string
   readonly by: string
-  readonly mark: Mark
+  readonly mark: LineMark
 }
 
 export type Method = 'DR' | 'NAT' | 'TUN'
@@ -201,7 +201,7 @@ export type Origin = 'rules file' | 'table'
 export interface VirtualServer {
   /** As written: `192.0.2.10 80`, `fwmark 5`, `group WEB`. */
   readonly name: string
-  readonly mark: Mark
+  readonly mark: LineMark
   /** Absent for a virtual server of keepalived.conf. */
   readonly origin?: Origin
   /** An address or a mark has one target. A group has one for each entry, and a range stays one target. */
@@ -229,7 +229,7 @@ export interface VirtualServer {
         readonly method: Method
         readonly tunnel?: Tunnel
         readonly inhibit: boolean
-        readonly mark: Mark
+        readonly mark: LineMark
       }
     | undefined
   readonly realServers: readonly RealServer[]
@@ -243,9 +243,9 @@ export type Target =
       readonly first: string
       readonly last: string
       readonly port: number
-      readonly mark: Mark
+      readonly mark: LineMark
     }
-  | { readonly kind: 'fwmark'; readonly family: 4 | 6; readonly fwmark: number; readonly mark: Mark }
+  | { readonly kind: 'fwmark'; readonly family: 4 | 6; readonly fwmark: number; readonly mark: LineMark }
 
 export interface RealServer {
   readonly family: 4 | 6
@@ -270,7 +270,7 @@ export interface RealServer {
   readonly upper: number
   readonly lower: number
   readonly checkers: readonly Checker[]
-  readonly mark: Mark
+  readonly mark: LineMark
 }
 
 /**
@@ -279,7 +279,7 @@ export interface RealServer {
 export interface Checker {
   /** `TCP_CHECK`, `HTTP_GET`, `SSL_GET`, `SMTP_CHECK`, `DNS_CHECK`, `MISC_CHECK`, `BFD_CHECK`, `UDP_CHECK`, `PING_CHECK`, `FILE_CHECK`. */
   readonly type: string
-  readonly mark: Mark
+  readonly mark: LineMark
   readonly address: string | undefined
   readonly port: number | undefined
   readonly timeout: number | undefined
@@ -293,7 +293,7 @@ export interface Checker {
   /** The host name in the request of HTTP_GET and SSL_GET. */
   readonly virtualHost?: string
   /** What the checker sends and expects. Absent if it only connects, or sends nothing. It may contain secrets. */
-  readonly question?: Question
+  readonly question?: HealthCheckRequest
   /** Where the connections of the checker come from. Absent: the kernel chooses. */
   readonly source?: CheckerSource
 }
@@ -306,7 +306,7 @@ export interface CheckerSource {
 }
 
 /** What a health check sends, and which response it expects. */
-export type Question =
+export type HealthCheckRequest =
   | {
       readonly kind: 'http'
       readonly protocol: '1.0' | '1.0c' | '1.1'

@@ -5,9 +5,9 @@ import { mergeDiagnostics } from './merge.ts'
 import type { IncludeRequest, Sources } from './sources.ts'
 import { expand } from './syntax/expand.ts'
 import { reread, toWords } from './syntax/lex.ts'
-import { readAs } from './syntax/reading.ts'
+import { parseAsProcess } from './syntax/reading.ts'
 import { explainStructure } from './syntax/structure.ts'
-import type { Process, Tree } from './tree.ts'
+import type { KeepalivedProcessRole, Tree } from './tree.ts'
 import { changesOf, newestVersion } from './version.ts'
 
 export interface ParseOptions {
@@ -22,8 +22,8 @@ export interface ParseOptions {
 }
 
 /** The result of parsing, also for broken files: the trees as far as they can be read, and all problems. */
-export interface Parsed {
-  readonly trees: Readonly<Record<Process, Tree>>
+export interface ParsedSyntax {
+  readonly trees: Readonly<Record<KeepalivedProcessRole, Tree>>
   /** The problems, in the order of the lines. A problem that several processes find is listed once. */
   readonly diagnostics: readonly Diagnostic[]
   /** Includes that the sources do not contain yet: read them and parse again. */
@@ -39,7 +39,7 @@ export interface Parsed {
 const processes = ['parent', 'vrrp', 'checker', 'bfd'] as const
 
 /** Reads a configuration as keepalived's processes do. Never throws. The time is linear in the length of the input. */
-export function parse(sources: Sources, options: ParseOptions): Parsed {
+export function parse(sources: Sources, options: ParseOptions): ParsedSyntax {
   const { configId, version = newestVersion, keywords = rootKeywords } = options
   const changes = changesOf(version)
   const { lines, diagnostics, wanted, conditions } = expand(sources, configId, version)
@@ -47,13 +47,13 @@ export function parse(sources: Sources, options: ParseOptions): Parsed {
   const written = lines.map(toWords)
   const copied = reread(written, changes)
   const readings = processes.map(process =>
-    readAs(process, process === 'parent' ? written : copied, keywords, version),
+    parseAsProcess(process, process === 'parent' ? written : copied, keywords, version),
   )
   const trees = Object.fromEntries(readings.map(({ process, statements }) => [process, { statements }]))
   const remarks = readings.flatMap(reading => reading.remarks.map(({ diagnostic }) => diagnostic))
   const all = [...diagnostics, ...explainStructure(lines, readings, keywords), ...remarks]
   return {
-    trees: trees as Record<Process, Tree>,
+    trees: trees as Record<KeepalivedProcessRole, Tree>,
     diagnostics: mergeDiagnostics(all),
     wanted,
     conditions,

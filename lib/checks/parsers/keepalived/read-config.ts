@@ -1,4 +1,4 @@
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import type { Diagnostic } from './diagnostic.ts'
 import { createLines, type Lines } from './file/lines.ts'
 import { lintFiles, unreadableFiles } from './file/lint.ts'
@@ -90,7 +90,7 @@ export function filesOf(sources: Sources): SourceFile[] {
 /** Returns the lines of all these configurations. The secrets of each are hidden in all of them. */
 export function linesOf(
   configs: readonly Pick<Config, 'files' | 'read'>[],
-  diagnostics: readonly { readonly rule: string; readonly mark?: Mark | undefined }[] = [],
+  diagnostics: readonly { readonly rule: string; readonly mark?: LineMark | undefined }[] = [],
 ): Lines {
   return createLines(
     configs.map(({ files }) => files),

@@ -3,9 +3,9 @@ import { readGlobals } from './global/globals.ts'
 import { bfdKeywords } from './keywords/bfd.ts'
 import { mergeDiagnostics } from './merge.ts'
 import type { Model } from './model.ts'
-import { type Parsed, type ParseOptions, parse } from './parse.ts'
+import { type ParsedSyntax, type ParseOptions, parse } from './parse.ts'
 import { readLines } from './reader.ts'
-import { collect } from './report.ts'
+import { createDiagnosticCollector } from './report.ts'
 import type { ConfigFiles, Sources } from './sources.ts'
 import { findRepaired, foldConsequences } from './syntax/consequences.ts'
 import type { Tree } from './tree.ts'
@@ -20,7 +20,7 @@ export interface ReadConfig {
    * Problems in lines, blocks and values, and between them. Each is listed once, in the order in which it was found.
    */
   readonly diagnostics: readonly Diagnostic[]
-  readonly parsed: Parsed
+  readonly parsed: ParsedSyntax
 }
 
 /** Files that have not changed since an earlier check, with what they contain. */
@@ -87,7 +87,7 @@ function readWithConsequences(sources: Sources, options: ParseOptions): ReadConf
 /** Finds the problems of the bfd_instance blocks, in the tree of the BFD process. */
 function lintBfd(tree: Tree, version: string): Diagnostic[] {
   const rule = 'bfd-value'
-  const { diagnostics, report } = collect(
+  const { diagnostics, report } = createDiagnosticCollector(
     { value: rule, misread: rule, again: rule, deprecated: rule },
     version,
   )

@@ -1,6 +1,6 @@
 import { clean, shorten } from '@lvs/plugin/text'
 import { type Action, fix } from '#core/action.ts'
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import type { Diagnostic } from './diagnostic.ts'
 import type { ParserRule } from './rules.ts'
 import type { Statement, Word } from './tree.ts'
@@ -26,7 +26,7 @@ interface CommonRules {
 export interface Report {
   (
     rule: ParserRule,
-    mark: Mark | undefined,
+    mark: LineMark | undefined,
     text: string,
     hint?: string | readonly Action[],
     ...related: readonly Note[]
@@ -37,7 +37,7 @@ export interface Report {
 }
 
 /** Creates an empty list of diagnostics, and the function that adds to it. */
-export function collect(
+export function createDiagnosticCollector(
   rules: CommonRules,
   version: string,
 ): { readonly diagnostics: Diagnostic[]; readonly report: Report } {
@@ -69,11 +69,11 @@ export function quoted({ text }: Word): string {
 }
 
 /** Returns the place of the value, or of the keyword if it has no value. */
-export function valueMark({ words: [keyword, value] }: Statement): Mark {
+export function valueMark({ words: [keyword, value] }: Statement): LineMark {
   return (value ?? keyword).mark
 }
 
 /** Returns a note for the first of two lines or blocks that are the same setting. */
-export function noteFirst(mark: Mark): Note {
+export function noteFirst(mark: LineMark): Note {
   return { mark, text: 'the first one' }
 }

@@ -3,7 +3,7 @@ import { bfdRules } from './rules/bfd.ts'
 import { fileRules } from './rules/file.ts'
 import { globalRules } from './rules/global.ts'
 import { harmlessRules } from './rules/harmless.ts'
-import { meaningRules } from './rules/meaning.ts'
+import { semanticRules } from './rules/meaning.ts'
 import { syntaxRules } from './rules/syntax.ts'
 import { virtualServerRules } from './rules/virtual-server.ts'
 import { vrrpRules } from './rules/vrrp.ts'
@@ -17,7 +17,7 @@ export const parserRules = addDefaultBasis({
   ...vrrpRules,
   ...virtualServerRules,
   ...bfdRules,
-  ...meaningRules,
+  ...semanticRules,
 })
 
 export type ParserRule = keyof typeof parserRules

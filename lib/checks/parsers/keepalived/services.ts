@@ -4,10 +4,10 @@ import type { DescribedModel, DescribedVirtualServer } from './configuration.ts'
 import type { Model, SyncDaemon } from './model.ts'
 import { fromBits, toBits } from './values/address.ts'
 
-type Fronts = Pick<DescribedVirtualServer, 'targets' | 'protocol'>
+type TargetsWithProtocol = Pick<DescribedVirtualServer, 'targets' | 'protocol'>
 
 /** Yields the services that the kernel has for a virtual server, one by one: a range may contain thousands. */
-export function* servicesOf({ targets, protocol }: Fronts): Generator<Service> {
+export function* servicesOf({ targets, protocol }: TargetsWithProtocol): Generator<Service> {
   for (const target of targets) {
     if (target.kind === 'fwmark') {
       yield { kind: 'fwmark', family: target.family, mark: target.fwmark }
@@ -61,7 +61,7 @@ export function listNeededVips(model: Model): string[] {
  * It compares with the ends of each range, because ranges may be too large to enumerate.
  */
 export function serves(
-  { targets, protocol }: Fronts,
+  { targets, protocol }: TargetsWithProtocol,
   {
     host,
     port,

@@ -1,15 +1,15 @@
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 
 /**
  * keepalived runs up to four processes. Each reads the whole configuration with its own set of keywords. To skip the
  * blocks of the others it only counts braces, so a missing brace affects each process differently.
  */
-export type Process = 'parent' | 'vrrp' | 'checker' | 'bfd'
+export type KeepalivedProcessRole = 'parent' | 'vrrp' | 'checker' | 'bfd'
 
 /** One word of a statement, without its quotes. */
 export interface Word {
   readonly text: string
-  readonly mark: Mark
+  readonly mark: LineMark
 }
 
 export function textOf(words: readonly Word[]): string {
@@ -40,7 +40,7 @@ export interface Block {
   readonly kind: 'statements' | 'values' | 'skipped'
   readonly statements: readonly Statement[]
   /** The closing brace; undefined if the configuration ends before it. */
-  readonly close: Mark | undefined
+  readonly close: LineMark | undefined
 }
 
 /** The configuration as one of keepalived's processes sees it. */

@@ -7,7 +7,7 @@ export interface TwinMarks {
   readonly peer: number
 }
 
-interface Marked {
+interface FwmarkService {
   readonly family: 4 | 6
   readonly mark: number
   readonly addresses: string
@@ -24,7 +24,7 @@ interface Marked {
  */
 export function findTwinMarks(own: DescribedModel, peer: DescribedModel): TwinMarks[] {
   const [here, there] = [listMarks(own), listMarks(peer)]
-  const selectSurplus = (some: readonly Marked[], others: readonly Marked[]): Marked[] =>
+  const selectSurplus = (some: readonly FwmarkService[], others: readonly FwmarkService[]): FwmarkService[] =>
     some.filter(each => !others.some(({ family, mark }) => family === each.family && mark === each.mark))
   const free = Map.groupBy(selectSurplus(there, here), ({ addresses }) => addresses)
   return [...Map.groupBy(selectSurplus(here, there), ({ addresses }) => addresses)].flatMap(
@@ -33,21 +33,21 @@ export function findTwinMarks(own: DescribedModel, peer: DescribedModel): TwinMa
 }
 
 /** Pairs the marks of two directors. All of them lead to the same addresses. */
-function pairUp(here: readonly Marked[], there: readonly Marked[]): TwinMarks[] {
+function pairUp(here: readonly FwmarkService[], there: readonly FwmarkService[]): TwinMarks[] {
   // If only one file has NAT, only that one has ports.
   const ignoresPorts: boolean =
     here.length === 1 && there.length === 1 && [...here, ...there].some(({ keepsPort }) => keepsPort)
-  const keyOf = ({ servers }: Marked): string => (ignoresPorts ? '' : servers)
+  const keyOf = ({ servers }: FwmarkService): string => (ignoresPorts ? '' : servers)
   const free = Map.groupBy(there, keyOf)
   return here.flatMap(each => {
-    const twin: Marked | undefined = free.get(keyOf(each))?.shift()
+    const twin: FwmarkService | undefined = free.get(keyOf(each))?.shift()
     return twin === undefined ? [] : { family: each.family, own: each.mark, peer: twin.mark }
   })
 }
 
-function listMarks({ virtualServers }: DescribedModel): Marked[] {
+function listMarks({ virtualServers }: DescribedModel): FwmarkService[] {
   return virtualServers.flatMap(({ targets, realServers }) =>
-    targets.flatMap((target): Marked | [] => {
+    targets.flatMap((target): FwmarkService | [] => {
       if (target.kind !== 'fwmark') return []
       const { family, fwmark: mark } = target
       return {

@@ -4,18 +4,18 @@
  */
 
 import { countBytes, cutBytes } from '#core/bytes.ts'
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import type { BlockDraft, Value, ValueRules, Written } from './keyword.ts'
 import { type Note, quoted, valueMark } from './report.ts'
 import type { ParserRule } from './rules.ts'
 import type { Statement, Word } from './tree.ts'
-import { type NumberReading, readBoolean, readDecimal, readInt, readUnsigned } from './values/numbers.ts'
+import { type NumberParseResult, readBoolean, readDecimal, readInt, readUnsigned } from './values/numbers.ts'
 import type { ChangeName } from './version.ts'
 
 /** Where to store a value: in a field of the draft, or with a function if it affects more than one field. */
 type Into<Draft, T> =
   | { [Name in keyof Draft]-?: Written<T> extends Draft[Name] ? Name : never }[keyof Draft]
-  | ((draft: Draft, value: T, mark: Mark, keyword: string) => void)
+  | ((draft: Draft, value: T, mark: LineMark, keyword: string) => void)
 
 function keep<Draft extends object, T>(
   draft: Draft,
@@ -39,7 +39,7 @@ export function inBlock({ owner }: Pick<Owner, 'owner'>): string {
 /** Reports that keepalived ignores a line. Returns false, because nothing was stored. */
 export function refuseLine(
   draft: Owner,
-  mark: Mark,
+  mark: LineMark,
   problem: string,
   hint?: string,
   rule: ParserRule = draft.report.rules.value,
@@ -52,7 +52,7 @@ export function refuseLine(
 export function reportIgnored(
   { owner, report }: Owner,
   rule: ParserRule,
-  mark: Mark,
+  mark: LineMark,
   problem: string,
   hint?: string,
   ...related: readonly Note[]
@@ -70,7 +70,7 @@ export function takeNumber(
   draft: Owner,
   keyword: string,
   { mark, text: written }: Word,
-  reading: NumberReading,
+  reading: NumberParseResult,
   { strict, instead, zeroIsOne, zeroIsUsual }: ValueRules = {},
   hint?: string,
 ): number | undefined {
@@ -132,7 +132,7 @@ export function changedBy<Draft extends BlockDraft>(
 
 function number<Draft extends BlockDraft>(
   expected: string,
-  read: (word: Word) => NumberReading,
+  read: (word: Word) => NumberParseResult,
   into: Into<Draft, number> | undefined,
 ): Value<Draft> {
   return oneWord<Draft>(expected, (draft, word, keyword, rules) => {

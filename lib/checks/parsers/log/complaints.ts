@@ -6,7 +6,7 @@
 
 import { messagePlace } from '../keepalived/file/message-place.ts'
 import type { JudgedLines } from '../keepalived/judged-lines.ts'
-import { isHarmless } from '../keepalived/keywords/foreign.ts'
+import { isIgnorableKeyword } from '../keepalived/keywords/foreign.ts'
 import { beginsComment } from '../keepalived/syntax/foreign-comment.ts'
 import type { LogLine } from './event.ts'
 
@@ -18,7 +18,10 @@ export interface JudgedConfig {
 }
 
 /** Stands in for a configuration that the check cannot read, or that keepalived may have loaded long ago. It has no verdicts. */
-export const unseenConfig: JudgedConfig = { judgeLine: () => undefined, modified: Number.POSITIVE_INFINITY }
+export const unavailableConfig: JudgedConfig = {
+  judgeLine: () => undefined,
+  modified: Number.POSITIVE_INFINITY,
+}
 
 /** Matches a log message about a line of the configuration. It excludes an extra opening brace, which always loses a block. */
 const complaint: RegExp = new RegExp(
@@ -37,5 +40,5 @@ export function isHarmlessComplaint({ text, time = 0 }: LogLine, config: JudgedC
   if (config.modified <= time + tolerance) return verdict === 'advice'
   // The lines may have moved. If nobody loads the new file, config-not-loaded reports that.
   if (unknownWord === undefined) return verdict !== 'mistake'
-  return isHarmless(unknownWord) || beginsComment(unknownWord)
+  return isIgnorableKeyword(unknownWord) || beginsComment(unknownWord)
 }

@@ -1,13 +1,13 @@
 import type { Phrase } from '@lvs/plugin/text'
 import type { Action } from '#core/action.ts'
-import type { About } from '#core/finding.ts'
+import type { ProblemSubjects } from '#core/finding.ts'
 import type { LogChild, LogError, LogLine } from './event.ts'
 
 /** Computes a value from the groups of a matched pattern. The groups are already safe and short enough for the output. */
 type Describe<T = string> = (...groups: (string | undefined)[]) => T
 
 /** Values from keepalived.conf that the hints of a log error need, as words for the shell. */
-export interface Configured {
+export interface LogHintContext {
   /** The interface of the instance in the log line, or `any`. */
   readonly device: string
   readonly vip: string | undefined
@@ -15,7 +15,7 @@ export interface Configured {
   readonly modules: readonly string[]
 }
 
-export type LogAction = Action | ((configured: Configured) => Action)
+export type LogAction = Action | ((configured: LogHintContext) => Action)
 
 /** One kind of error in the log: how to recognize its lines, how long it lasts, and how to report it. */
 export interface LogErrorKind {
@@ -38,7 +38,7 @@ export interface LogErrorKind {
   /** The instance, interface or script concerned: each subject is its own log error. Default: the first group. */
   readonly subject?: Describe
   /** Maps the subject to the part of the cluster that it names. Without this, the log error concerns the whole director. */
-  readonly about?: (subject: string) => About
+  readonly about?: (subject: string) => ProblemSubjects
   /** Lines with the same identity count once and complete each other, for example two lines about the end of a process. */
   readonly identity?: Describe
   /** Minimum number of lines for a report. */

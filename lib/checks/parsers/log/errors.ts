@@ -5,30 +5,30 @@
 
 import { clean, quoteWord, shorten } from '@lvs/plugin/text'
 import { inspect } from '#core/action.ts'
-import type { About } from '#core/finding.ts'
-import { admitCommand } from '../foreign/admit.ts'
-import { admitOfKeepalived } from '../foreign/keepalived.ts'
-import { isHarmlessComplaint, type JudgedConfig, unseenConfig } from './complaints.ts'
+import type { ProblemSubjects } from '#core/finding.ts'
+import { redactCommandLine } from '../foreign/admit.ts'
+import { redactKeepalivedMessage } from '../foreign/keepalived.ts'
+import { isHarmlessComplaint, type JudgedConfig, unavailableConfig } from './complaints.ts'
 import { configErrors } from './config-errors.ts'
-import type { Configured, LogErrorKind } from './error-kind.ts'
+import type { LogErrorKind, LogHintContext } from './error-kind.ts'
 import type { LogError, LogLine } from './event.ts'
-import { followCourse, type Present } from './fault-duration.ts'
+import { createStatusResolver, type LogAnalysisContext } from './fault-duration.ts'
 import { faultErrors } from './fault-errors.ts'
 import {
   addLine,
-  type Bundle,
-  describe,
   findMaster,
   isExplained,
+  type LogErrorGroup,
   type LogErrorMatch,
-  refresh,
+  refreshRejections,
   subjectOf,
+  toLogError,
 } from './group-lines.ts'
 import { hmacErrors } from './hmac-errors.ts'
 import { kernelErrors } from './kernel-errors.ts'
 import { processErrors, readLog } from './process-errors.ts'
 import { rejectionErrors } from './rejection-errors.ts'
-import { readSign } from './signs.ts'
+import { parseRoleEvent } from './signs.ts'
 import { aboutInstance } from './subjects.ts'
 import { followTransitions } from './transitions.ts'
 import { vrrpErrors } from './vrrp-errors.ts'
@@ -55,7 +55,7 @@ export const logErrorKinds: readonly LogErrorKind[] = [
 ]
 
 /** Returns the instance, interface, tracker or service that a log error concerns. */
-export function aboutLogError({ id, subject }: Pick<LogError, 'id' | 'subject'>): About {
+export function aboutLogError({ id, subject }: Pick<LogError, 'id' | 'subject'>): ProblemSubjects {
   return subject === undefined ? {} : (logErrorKinds.find(kind => kind.id === id)?.about?.(subject) ?? {})
 }
 
@@ -85,14 +85,14 @@ const lookAhead = 20
  */
 export function findLogErrors(
   lines: readonly LogLine[],
-  present: Present = { now: lines.at(-1)?.time ?? 0 },
+  present: LogAnalysisContext = { now: lines.at(-1)?.time ?? 0 },
   recent: ReadonlySet<LogLine> = new Set(lines),
 ): readonly LogError[] {
-  const bundles = new Map<string, Bundle>()
+  const bundles = new Map<string, LogErrorGroup>()
   const find = cacheMatches(present.config)
   for (const [at, line] of lines.entries()) {
     removeEnded(bundles, line)
-    refresh(bundles, line)
+    refreshRejections(bundles, line)
     const match = find(line)
     if (match === undefined || (match.kind.lasts === undefined && !recent.has(line))) continue
     if (!isConfirmed(match.kind, lines, at)) continue
@@ -101,14 +101,17 @@ export function findLogErrors(
     if (known !== undefined || bundles.size < maxBundles) bundles.set(key, addLine(known, match, line))
   }
   const all = [...bundles.values()]
-  const courseOf = followCourse(lines, present)
+  const courseOf = createStatusResolver(lines, present)
   const reported = all.flatMap(bundle => {
     if (bundle.count < (bundle.kind.atLeast ?? 1) || isExplained(bundle, all)) return []
     const course = courseOf(bundle)
     if (course === 'over') return []
     // Only one of the two messages about other VIPs contains the sender.
     const sender = bundle.kind.id === 'other-vips' ? findMaster(lines, bundle) : undefined
-    const logError = describe({ ...bundle, sender: bundle.sender ?? sender }, findConfigured(bundle, present))
+    const logError = toLogError(
+      { ...bundle, sender: bundle.sender ?? sender },
+      findHintContext(bundle, present),
+    )
     return [course === 'unsure' ? { ...logError, unsure: true as const } : logError]
   })
   const rank = ({ state }: LogError) => (state === 'critical' ? 0 : 1)
@@ -119,7 +122,10 @@ export function findLogErrors(
  * Returns the configured values for the hints of a log error.
  * If the line does not name its instance, the interface is only known if all instances use the same one.
  */
-function findConfigured({ subject }: Bundle, { interfaces, vips, schedulers = [] }: Present): Configured {
+function findHintContext(
+  { subject }: LogErrorGroup,
+  { interfaces, vips, schedulers = [] }: LogAnalysisContext,
+): LogHintContext {
   const [instance = ''] = subject.split(' ')
   const [first, ...others] = new Set(interfaces?.values())
   return {
@@ -130,13 +136,13 @@ function findConfigured({ subject }: Bundle, { interfaces, vips, schedulers = []
 }
 
 /** A log error that is logged again within so many milliseconds has not ended. */
-const sameOutbreak = 60_000
+const sameOnsetMs = 60_000
 
 /** Returns an entry for each time that a log error began, even if it is over. */
-export function listOutbreaks(lines: readonly LogLine[]): readonly LogError[] {
-  const open = new Map<string, Bundle>()
+export function listLogErrorOnsets(lines: readonly LogLine[]): readonly LogError[] {
+  const open = new Map<string, LogErrorGroup>()
   const found: LogError[] = []
-  const find = cacheMatches(unseenConfig)
+  const find = cacheMatches(unavailableConfig)
   for (const [at, line] of lines.entries()) {
     removeEnded(open, line)
     const match = find(line)
@@ -145,12 +151,12 @@ export function listOutbreaks(lines: readonly LogLine[]): readonly LogError[] {
       continue
     const key = `${match.kind.id} ${subjectOf(match)}`
     const known = open.get(key)
-    const lasts = known !== undefined && (line.time ?? 0) - (known.time ?? 0) <= sameOutbreak
+    const lasts = known !== undefined && (line.time ?? 0) - (known.time ?? 0) <= sameOnsetMs
     const bundle = addLine(lasts ? known : undefined, match, line)
     if (known === undefined && open.size >= maxBundles) open.clear()
     open.set(key, bundle)
     const needed = match.kind.atLeast ?? 1
-    if (bundle.count === needed && !(lasts && known.count === needed)) found.push(describe(bundle))
+    if (bundle.count === needed && !(lasts && known.count === needed)) found.push(toLogError(bundle))
   }
   return found
 }
@@ -178,13 +184,13 @@ export function isKnownLine(line: LogLine): boolean {
  * Returns a line of keepalived without quoted text that may be secret, so that it can be saved.
  * The result still parses to the same role, tracker or log error.
  */
-export function admitLine(line: LogLine): string {
+export function redactLogLine(line: LogLine): string {
   const match: LogErrorMatch | undefined = findKind(line)
   if (match !== undefined) return match.admitted ?? line.text
   const { text } = line
   const isFixed =
-    readSign(line) ?? followTransitions()(line) ?? [harmless, ...endings].find(each => each.test(text))
-  return isFixed ? text : admitOfKeepalived(text)
+    parseRoleEvent(line) ?? followTransitions()(line) ?? [harmless, ...endings].find(each => each.test(text))
+  return isFixed ? text : redactKeepalivedMessage(text)
 }
 
 function findKind(line: LogLine): LogErrorMatch | undefined {
@@ -199,7 +205,7 @@ function findKind(line: LogLine): LogErrorMatch | undefined {
       const { said, command, sender } = found.groups ?? {}
       const raw: string | undefined = said ?? command
       if (raw === undefined) return { kind, groups: found.slice(1).map(tidy), sender }
-      const shown: string = said === undefined ? admitCommand(raw) : admitOfKeepalived(raw)
+      const shown: string = said === undefined ? redactCommandLine(raw) : redactKeepalivedMessage(raw)
       const groups = found.slice(1).map(each => tidy(each === raw ? shown : each))
       const whole: string = said === undefined ? line.text : found[0]
       return { kind, groups, sender, admitted: whole.replace(raw, () => shown) }
@@ -213,7 +219,7 @@ function tidy(group: string | undefined): string | undefined {
   return group && shorten(clean(group), 160)
 }
 
-function removeEnded(bundles: Map<string, Bundle>, { source, text }: LogLine): void {
+function removeEnded(bundles: Map<string, LogErrorGroup>, { source, text }: LogLine): void {
   if (bundles.size === 0) return
   for (const ending of endings) {
     const found = ending.exec(text)

@@ -4,7 +4,7 @@ import type { Phrase } from '@lvs/plugin/text'
 import type { Action, Hint } from '#core/action.ts'
 
 /** The cause of a change, as the log shows it before that change. Plain JSON: an agent sends it to the monitoring host. */
-export interface Cause {
+export interface LoggedCause {
   /** The kind of cause, such as `script` or `link`. A later agent may send kinds that this version does not have. */
   readonly kind: string
   /** The cause in words, such as `the tracked script chk failed`. A number of times and a host may follow. */
@@ -37,7 +37,7 @@ export interface LogLine {
 }
 
 /** A part of the log that could not be read. */
-export interface Unread {
+export interface UnreadLogPart {
   /** The name of the part, such as `the kernel's log`. */
   readonly what: string
   /** The reason, as in a Failure. */
@@ -47,7 +47,7 @@ export interface Unread {
 }
 
 /** Lines that may be from keepalived, but that the check could not read or understand. */
-export interface Gap {
+export interface LogGap {
   readonly text: string
   readonly hint?: Hint
   /** The latest possible time of these lines, in milliseconds since the epoch. */
@@ -57,14 +57,14 @@ export interface Gap {
 }
 
 /** The reason why new messages of keepalived do not reach the log, which then only shows the past. */
-export interface Silence {
+export interface LoggingFailure {
   readonly cause: 'read-only' | 'full' | 'no syslog' | 'no messages' | 'filtered'
   readonly text: string
   readonly hint: readonly Action[]
 }
 
 /** The lines that were read from a log, and how complete they are. */
-export interface LogReading {
+export interface LogReadResult {
   /** The source in words: `the journal`, `/var/log/syslog`, `/var/log/syslog and /var/log/syslog.1`. */
   readonly from: string
   /** Oldest first. */
@@ -77,14 +77,14 @@ export interface LogReading {
   /** The log has older lines than these times, but too many to read. */
   readonly cutAt?: { readonly keepalived?: number; readonly kernel?: number }
   /** The newest gap in the log. */
-  readonly gap?: Gap
+  readonly gap?: LogGap
   /** False if the log contains no line of keepalived at all: keepalived may write to another log. */
   readonly knowsKeepalived: boolean
-  readonly unread: readonly Unread[]
+  readonly unread: readonly UnreadLogPart[]
   /** The namespace of the journal. */
   readonly namespace?: string
   /** A setting of systemd that keeps the messages of keepalived from this log. */
-  readonly filter?: Silence
+  readonly filter?: LoggingFailure
   /** Set if the log is the output of a container, not a file of syslog. */
   readonly isOfContainer?: true
   /** Process ids of keepalived in the log, also in lines that are older than requested. */
@@ -119,7 +119,7 @@ export interface ServerChange {
   /** `[192.0.2.10]:tcp:80`, `FWM 1`. */
   readonly virtualServer: string
   /** The health check that has failed before a removal. */
-  readonly cause?: Cause
+  readonly cause?: LoggedCause
 }
 
 /** One or more log lines about the same problem. Plain JSON, so that it can be part of the facts. */

@@ -6,13 +6,13 @@
 import { isNewer } from '../keepalived/version.ts'
 import type { JudgedConfig } from './complaints.ts'
 import type { LogLine, VrrpState } from './event.ts'
-import { type Bundle, maxPauseMs } from './group-lines.ts'
-import { ofInstance } from './instance-line.ts'
+import { type LogErrorGroup, maxPauseMs } from './group-lines.ts'
+import { instanceLinePattern } from './instance-line.ts'
 import { findReloads } from './reloads.ts'
 import { findTransitions } from './transitions.ts'
 
 /** What the analysis needs besides the log: the current time, and facts from keepalived.conf. */
-export interface Present {
+export interface LogAnalysisContext {
   /** Milliseconds since the epoch. */
   readonly now: number
   /** Seconds between the adverts of each instance. Default: 1. */
@@ -31,21 +31,24 @@ export interface Present {
 }
 
 /** Whether a log error still lasts. `unsure`: keepalived has logged its beginning, and would not log its end. */
-type Course = 'lasts' | 'unsure' | 'over'
+type LogErrorStatus = 'lasts' | 'unsure' | 'over'
 
 /**
  * Number of advert intervals without a new line after which an error is over. Two directors that are MASTER keep each other
  * from sending: each advert that arrives restarts the timer for the next own one, even if keepalived rejects it.
  * So one of them may be silent for several intervals.
  */
-const adverts = 10
+const maxSilentAdverts = 10
 /** The shorter limit that applies after the instance has accepted an advert: the other MASTER should then be BACKUP. */
-const easedAdverts = 3
+const maxSilentAdvertsAfterAccept = 3
 /** Milliseconds that a line may be late. */
 const slack = 2_000
 
 /** Returns a function that decides whether a log error still lasts. */
-export function followCourse(lines: readonly LogLine[], present: Present): (bundle: Bundle) => Course {
+export function createStatusResolver(
+  lines: readonly LogLine[],
+  present: LogAnalysisContext,
+): (bundle: LogErrorGroup) => LogErrorStatus {
   let roles: ReadonlyMap<string, VrrpState> | undefined
   const version = findVersion(lines)
   const isSince233 = version === undefined ? undefined : !isNewer('2.3.3', version)
@@ -75,7 +78,7 @@ export function followCourse(lines: readonly LogLine[], present: Present): (bund
  * keeps running.
  */
 function isFalseAlarm(
-  { kind, groups, since = 0 }: Bundle,
+  { kind, groups, since = 0 }: LogErrorGroup,
   version: string,
   lines: readonly LogLine[],
 ): boolean {
@@ -89,19 +92,19 @@ function isFalseAlarm(
  * An error that comes and goes may have longer pauses.
  */
 function isSilent(
-  { time, pause, eased }: Bundle,
+  { time, pause, eased }: LogErrorGroup,
   lasts: 'adverts' | 'rejected' | number,
   instance: string,
-  { now, intervals }: Present,
+  { now, intervals }: LogAnalysisContext,
 ): boolean {
   if (time === undefined) return false
   const interval = intervals?.get(instance) ?? 1
-  const usual = (typeof lasts === 'number' ? lasts : adverts * interval) * 1000 + slack
+  const usual = (typeof lasts === 'number' ? lasts : maxSilentAdverts * interval) * 1000 + slack
   if (pause > usual) return now - time > Math.min(maxPauseMs, 3 * pause)
-  return now - time > (eased === true ? easedAdverts * interval * 1000 + slack : usual)
+  return now - time > (eased === true ? maxSilentAdvertsAfterAccept * interval * 1000 + slack : usual)
 }
 
-const timeout = ofInstance('Receive advertisement timeout')
+const timeout = instanceLinePattern('Receive advertisement timeout')
 
 /** Returns when an instance last missed the adverts of its MASTER. */
 function findTimeout(lines: readonly LogLine[], instance: string): number | undefined {

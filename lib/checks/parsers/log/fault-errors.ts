@@ -1,15 +1,17 @@
 import { type Phrase, quoteWord, say } from '@lvs/plugin/text'
 import { type Action, daemon, fix, inspect, runAfter, runCommand } from '#core/action.ts'
-import type { About } from '#core/finding.ts'
+import type { ProblemSubjects } from '#core/finding.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { LogErrorKind } from './error-kind.ts'
 import type { LogError } from './event.ts'
-import { ofInstance } from './instance-line.ts'
+import { instanceLinePattern } from './instance-line.ts'
 import { newProcess, untilReload } from './reloads.ts'
 import { aboutInterface, aboutTracker } from './subjects.ts'
 
 /** Matches a line that ends a FAULT: the instance leaves that state, or keepalived starts again. */
-const ending = new RegExp(`${ofInstance('Entering (?:MASTER|BACKUP) STATE').source}|${newProcess.source}`)
+const ending = new RegExp(
+  `${instanceLinePattern('Entering (?:MASTER|BACKUP) STATE').source}|${newProcess.source}`,
+)
 
 /**
  * Log messages that say why an instance is in FAULT state, if the cause is neither a tracked script nor visible on this
@@ -22,15 +24,17 @@ export const faultErrors: readonly LogErrorKind[] = [
     lasts: 'until ended',
     endedBy: ending,
     patterns: [
-      ofInstance(
+      instanceLinePattern(
         String.raw`(?:entering FAULT state \()?(tracked file) (\S{1,200}) (?:now FAULT state|has status)`,
       ),
-      ofInstance(String.raw`entering FAULT state \((tracked process) (\S{1,200}) quorum not achieved`),
-      ofInstance(String.raw`Tracked (BFD) instance (\S{1,200}) is DOWN`),
-      ofInstance(String.raw`entering FAULT state \(no (IPv[46]) address for interface`),
-      ofInstance(String.raw`entering FAULT state \((interface) (\S{1,40}) down\)`),
-      ofInstance(String.raw`entering FAULT state \((src) address not configured`),
-      ofInstance('Cannot use unicast without any (peers)'),
+      instanceLinePattern(
+        String.raw`entering FAULT state \((tracked process) (\S{1,200}) quorum not achieved`,
+      ),
+      instanceLinePattern(String.raw`Tracked (BFD) instance (\S{1,200}) is DOWN`),
+      instanceLinePattern(String.raw`entering FAULT state \(no (IPv[46]) address for interface`),
+      instanceLinePattern(String.raw`entering FAULT state \((interface) (\S{1,40}) down\)`),
+      instanceLinePattern(String.raw`entering FAULT state \((src) address not configured`),
+      instanceLinePattern('Cannot use unicast without any (peers)'),
     ],
     text: (_, kind = '', name = '') => texts[kind]?.(name) ?? `its interface has no ${kind} address`,
     hint: (_, kind = '', name = '') =>
@@ -92,7 +96,7 @@ const hints: Readonly<Record<string, (name: string) => Action[]>> = {
 }
 
 /** Returns the tracker or interface that an error of `faultErrors` names as the cause. */
-export function aboutFaultCause({ id, subject, logged: [kind = '', name] = [] }: LogError): About {
+export function aboutFaultCause({ id, subject, logged: [kind = '', name] = [] }: LogError): ProblemSubjects {
   if (id === 'tracking-lost') return aboutTracker(subject ?? '')
   if (name === undefined) return {}
   return kind === 'interface' ? aboutInterface(name) : aboutTracker(name)

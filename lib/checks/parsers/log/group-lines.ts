@@ -1,8 +1,8 @@
 /** Groups the log lines of one kind of error and one subject, and turns each group into a `LogError`. */
 
-import type { Configured, LogErrorKind } from './error-kind.ts'
+import type { LogErrorKind, LogHintContext } from './error-kind.ts'
 import type { LogError, LogLine } from './event.ts'
-import { ofInstance, sender } from './instance-line.ts'
+import { instanceLinePattern, sender } from './instance-line.ts'
 
 export type Groups = readonly (string | undefined)[]
 
@@ -16,7 +16,7 @@ export interface LogErrorMatch {
 }
 
 /** Lines of one kind about one subject. Times in milliseconds since the epoch. */
-export interface Bundle extends LogErrorMatch {
+export interface LogErrorGroup extends LogErrorMatch {
   readonly subject: string
   readonly count: number
   /** Identities that were counted already. */
@@ -40,7 +40,11 @@ export function subjectOf({ kind, groups }: LogErrorMatch): string {
 }
 
 /** Adds a line to `known`, the group of the earlier lines with the same kind and subject, or starts a new group. */
-export function addLine(known: Bundle | undefined, match: LogErrorMatch, { time }: LogLine): Bundle {
+export function addLine(
+  known: LogErrorGroup | undefined,
+  match: LogErrorMatch,
+  { time }: LogLine,
+): LogErrorGroup {
   const { kind, groups, sender } = match
   const passed = time === undefined || known?.time === undefined ? 0 : time - known.time
   const isRepeated = kind.lasts !== undefined && kind.lasts !== 'until ended'
@@ -67,7 +71,7 @@ export function addLine(known: Bundle | undefined, match: LogErrorMatch, { time 
   }
 }
 
-export function isExplained(bundle: Bundle, all: readonly Bundle[]): boolean {
+export function isExplained(bundle: LogErrorGroup, all: readonly LogErrorGroup[]): boolean {
   return Object.entries(bundle.kind.explainedBy ?? {}).some(([id, whose]) =>
     all.some(other => {
       if (other.kind.id !== id) return false
@@ -79,16 +83,16 @@ export function isExplained(bundle: Bundle, all: readonly Bundle[]): boolean {
 const atOnce = 10_000
 
 /** True if all lines of the error are within `atOnce` milliseconds of the other error. */
-function isAtOnce(bundle: Bundle, other: Bundle): boolean {
+function isAtOnce(bundle: LogErrorGroup, other: LogErrorGroup): boolean {
   const times = [bundle.since, bundle.time, other.since, other.time]
   if (times.includes(undefined)) return false
   const [since = 0, time = 0, otherSince = 0, otherTime = 0] = times
   return since >= otherSince - atOnce && time <= otherTime + atOnce
 }
 
-export function describe(
-  bundle: Bundle,
-  configured: Configured = { device: 'any', vip: undefined, modules: [] },
+export function toLogError(
+  bundle: LogErrorGroup,
+  configured: LogHintContext = { device: 'any', vip: undefined, modules: [] },
 ): LogError {
   const { kind, subject, groups, sender, count, since, time } = bundle
   const hint = typeof kind.hint === 'function' ? kind.hint(...groups) : kind.hint
@@ -110,7 +114,7 @@ export function describe(
 }
 
 /** Matches a line that names the sender of an advert. With --log-detail, a BACKUP logs it even if it rejects the advert. */
-const received = ofInstance(
+const received = instanceLinePattern(
   String.raw`(?:Master received advert from|master set to|master changed from \S{1,60} to) ${sender}`,
 )
 
@@ -118,7 +122,10 @@ const received = ofInstance(
  * Updates the time of errors about rejected adverts if the line shows another advert of the same sender.
  * Such an error lasts as long as the adverts arrive.
  */
-export function refresh(bundles: Map<string, Bundle>, { source, text, time }: LogLine): void {
+export function refreshRejections(
+  bundles: Map<string, LogErrorGroup>,
+  { source, text, time }: LogLine,
+): void {
   const found = bundles.size === 0 || source !== 'keepalived' ? null : received.exec(text)
   if (found === null || time === undefined) return
   for (const [key, bundle] of bundles) {
@@ -136,7 +143,7 @@ const sameAdvert = 3_000
  */
 export function findMaster(
   lines: readonly LogLine[],
-  { subject, since }: Pick<Bundle, 'subject' | 'since'>,
+  { subject, since }: Pick<LogErrorGroup, 'subject' | 'since'>,
 ): string | undefined {
   for (const { source, text, time } of lines.toReversed()) {
     if (since !== undefined && time !== undefined && time < since - sameAdvert) return undefined

@@ -2,7 +2,7 @@ import { say } from '@lvs/plugin/text'
 import { daemon, elsewhere, fix, inspect } from '#core/action.ts'
 import { hostAt } from '#core/phrase.ts'
 import type { LogErrorKind } from './error-kind.ts'
-import { from, ofInstance, sender, thisDirector } from './instance-line.ts'
+import { from, instanceLinePattern, sender, thisDirector } from './instance-line.ts'
 import { compareFiles, findSender, orOtherCluster, rejection, rejectsAdverts } from './rejection-errors.ts'
 import { untilReload } from './reloads.ts'
 
@@ -24,7 +24,9 @@ export const hmacErrors: readonly LogErrorKind[] = [
     id: 'signing-off',
     state: 'critical',
     ...untilReload,
-    patterns: [ofInstance(String.raw`auth_hmac active_key (\d+) is not defined, disabling extension`)],
+    patterns: [
+      instanceLinePattern(String.raw`auth_hmac active_key (\d+) is not defined, disabling extension`),
+    ],
     text: (name, key) =>
       `${name} does not sign its adverts: active_key ${key === '0' ? 'is missing' : `${key} has no valid key`}`,
     hint: [check],
@@ -43,14 +45,14 @@ export const hmacErrors: readonly LogErrorKind[] = [
   {
     id: 'signature-missing',
     ...rejection,
-    patterns: [ofInstance(`missing authentication trailer from ${sender}`)],
+    patterns: [instanceLinePattern(`missing authentication trailer from ${sender}`)],
     text: (name, address) => say`${rejectsAdverts(name, address)}: they are not signed with auth_hmac`,
     hint: (_, address) => [compare, orOtherCluster(address)],
   },
   {
     id: 'advert-too-long',
     ...rejection,
-    patterns: [ofInstance(String.raw`vrrp packet${from} too long, length (\d+) and expect (\d+)`)],
+    patterns: [instanceLinePattern(String.raw`vrrp packet${from} too long, length (\d+) and expect (\d+)`)],
     text: (name, address, ...lengths) =>
       isSigned(lengths)
         ? say`${rejectsAdverts(name, address)}: they are signed with auth_hmac, but ${thisDirector} does not use it`
@@ -63,8 +65,8 @@ export const hmacErrors: readonly LogErrorKind[] = [
     id: 'signature-invalid',
     ...rejection,
     patterns: [
-      ofInstance(`invalid authentication H?MAC from ${sender}`),
-      ofInstance(`malformed authentication trailer from ${sender}`),
+      instanceLinePattern(`invalid authentication H?MAC from ${sender}`),
+      instanceLinePattern(`malformed authentication trailer from ${sender}`),
     ],
     text: (name, address) =>
       say`${rejectsAdverts(name, address)}: the key of auth_hmac differs, or the version of keepalived`,
@@ -76,7 +78,7 @@ export const hmacErrors: readonly LogErrorKind[] = [
   {
     id: 'signing-key-unknown',
     ...rejection,
-    patterns: [ofInstance(String.raw`unknown authentication key id (\d+) from ${sender}`)],
+    patterns: [instanceLinePattern(String.raw`unknown authentication key id (\d+) from ${sender}`)],
     text: (name, key = '', address) =>
       say`${rejectsAdverts(name, address)}: they are signed with key ${key}, which is missing from auth_hmac here`,
     hint: (_, key) => [fix(`Add key ${key} to auth_hmac on this director`), compare],
@@ -85,7 +87,7 @@ export const hmacErrors: readonly LogErrorKind[] = [
     id: 'clocks-differ',
     ...rejection,
     patterns: [
-      ofInstance(
+      instanceLinePattern(
         String.raw`stale authentication trailer from ${sender}, clock skew -?(\d+) sec exceeds window (\d+) sec`,
       ),
     ],
@@ -101,7 +103,7 @@ export const hmacErrors: readonly LogErrorKind[] = [
     id: 'clocks-drift',
     state: 'warning',
     patterns: [
-      ofInstance(
+      instanceLinePattern(
         String.raw`authentication clock skew -?(\d+) sec from ${sender} approaching window (\d+) sec`,
       ),
     ],
@@ -113,7 +115,7 @@ export const hmacErrors: readonly LogErrorKind[] = [
   {
     id: 'advert-repeated',
     ...rejection,
-    patterns: [ofInstance(`replayed authentication trailer from ${sender}`)],
+    patterns: [instanceLinePattern(`replayed authentication trailer from ${sender}`)],
     text: (name, address) =>
       say`${rejectsAdverts(name, address)}: its clock was set back, or somebody repeats old adverts`,
     // A reload makes this director forget the newest advert that it has seen.

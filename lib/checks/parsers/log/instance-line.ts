@@ -6,7 +6,7 @@ import { placeholder } from '#core/phrase.ts'
 export const instanceName = String.raw`(?:VRRP_Instance)?\(([^()\s]{1,200})\):?`
 
 /** Returns the pattern for a line about an instance: its name, then `rest`. */
-export function ofInstance(rest: string): RegExp {
+export function instanceLinePattern(rest: string): RegExp {
   return new RegExp(`^${instanceName} ${rest}`)
 }
 

@@ -1,7 +1,7 @@
 /** Detects that the rate limit of journald or rsyslog has dropped messages of keepalived. */
 
 import { fix } from '#core/action.ts'
-import type { Gap, LogLine } from './event.ts'
+import type { LogGap, LogLine } from './event.ts'
 
 const ofJournald = /^Suppressed \d{1,10} messages from \S/
 const ofRsyslog = /^im(?:uxsock|journal)\b.* due to rate-limiting/
@@ -16,7 +16,7 @@ export function isLossNotice(tag: string, text: string): boolean {
  * Returns the last time that messages of keepalived were dropped, or may have been.
  * `pids` are the process ids of keepalived: older versions of rsyslog do not name the program.
  */
-export function findLoss(lines: readonly LogLine[], pids: readonly number[]): Gap | undefined {
+export function findLoss(lines: readonly LogLine[], pids: readonly number[]): LogGap | undefined {
   // imjournal has one limit for all programs. selectOwnLines has removed the notices of journald about other units.
   const isOfKeepalived = (text: string) =>
     !text.startsWith('imuxsock') ||
@@ -26,7 +26,7 @@ export function findLoss(lines: readonly LogLine[], pids: readonly number[]): Ga
   return last?.time === undefined ? undefined : { ...explainLoss(last.text), until: last.time }
 }
 
-function explainLoss(notice: string): Pick<Gap, 'text' | 'hint'> {
+function explainLoss(notice: string): Pick<LogGap, 'text' | 'hint'> {
   if (notice.startsWith('imjournal'))
     return {
       text: 'the rate limit of rsyslog has dropped messages, which may be from keepalived',

@@ -3,7 +3,7 @@
 import type { LogLine } from './event.ts'
 
 /** What identifies this host in a log. */
-export interface HostSigns {
+export interface LogHostIdentity {
   readonly name: string
   /** The processes of its keepalived, if that is running. */
   readonly pids: readonly number[]
@@ -18,7 +18,10 @@ export function hasSeveralHosts(lines: readonly LogLine[]): boolean {
 }
 
 /** Removes the lines of other hosts. undefined if the log does not show which host is this one. */
-export function selectOwnHost(lines: readonly LogLine[], signs: HostSigns): readonly LogLine[] | undefined {
+export function selectOwnHost(
+  lines: readonly LogLine[],
+  signs: LogHostIdentity,
+): readonly LogLine[] | undefined {
   const names = lines.map(nameOf)
   const isOwnProcess = ({ source, pid }: LogLine) => source === 'keepalived' && signs.pids.includes(pid ?? 0)
   const withOwnProcess = new Set(lines.filter(isOwnProcess).flatMap(line => nameOf(line) ?? []))

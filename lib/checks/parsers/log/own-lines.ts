@@ -3,26 +3,26 @@
 import type { LogLine } from './event.ts'
 
 /** The processes of a running keepalived, the parent first. */
-export interface LogFamily {
+export interface KeepalivedLogPids {
   readonly pids: readonly number[]
   /** Milliseconds since the epoch. */
   readonly started: number
 }
 
-interface Author {
+interface KeepalivedLogIdentity {
   /** What this keepalived appends to its tags: `NAMESPACE_INSTANCE`. */
   readonly instance?: string
   /** Its own unit of systemd. */
   readonly unit?: string
-  readonly family?: LogFamily
+  readonly family?: KeepalivedLogPids
 }
 
 /** Removes the lines of other keepaliveds of the host. */
 export function selectOwnLines(
   lines: readonly LogLine[],
-  { instance, unit, family }: Author,
+  { instance, unit, family }: KeepalivedLogIdentity,
 ): readonly LogLine[] {
-  const strangers = family && findStrangers(lines, family)
+  const strangers = family && findForeignPids(lines, family)
   // keepalived starts with the usual tag, and changes it when it has read its file.
   const renamed = new Map<number | undefined, string>()
   const isOwn = ({ source, pid, text, instance: tagged }: LogLine): boolean => {
@@ -46,9 +46,9 @@ export function selectOwnLines(
 const slack = 2_000
 
 /** Returns the processes that have logged since the start of this keepalived, but that it has not started. */
-function findStrangers(
+function findForeignPids(
   lines: readonly LogLine[],
-  { pids, started }: LogFamily,
+  { pids, started }: KeepalivedLogPids,
 ): ReadonlySet<number | undefined> {
   const own = new Set(pids)
   const seen = new Set<number>()

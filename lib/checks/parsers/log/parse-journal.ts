@@ -35,13 +35,13 @@ export function isJournalOutput(stdout: string): boolean {
 }
 
 /** The position of an entry in the journal. Its time is in milliseconds since the epoch. */
-export interface JournalPlace {
+export interface JournalPosition {
   readonly cursor: string
   readonly time: number
 }
 
 /** Returns the position of the last complete entry in the output of `journalctl -r -o json`, which is the oldest one. */
-export function findOldest(stdout: string): JournalPlace | undefined {
+export function findOldest(stdout: string): JournalPosition | undefined {
   const fields = stdout
     .split('\n')
     .slice(-2)

@@ -5,7 +5,7 @@
 
 import { isFuture, type LogClock } from './clock.ts'
 import type { LogLine } from './event.ts'
-import { type LogEntry, type Row, readTag } from './formats/entry.ts'
+import { type LogEntry, type RawLogEntry, readTag } from './formats/entry.ts'
 import { readRows } from './formats/rows.ts'
 import { readStamp } from './formats/stamp.ts'
 import {
@@ -14,9 +14,9 @@ import {
   containsMessage,
   containsTag,
   hasOtherMessage,
-  hasTraces,
   isBinary,
   isMixedUp,
+  looksLikeKeepalivedText,
 } from './formats/traces.ts'
 import { isLossNotice } from './lost-lines.ts'
 
@@ -28,12 +28,12 @@ export interface ParsedText {
   /** The time of the newest line. */
   readonly ends: number | undefined
   /** Lines that may be from keepalived, but were not understood. */
-  readonly unclear?: Unclear
+  readonly unclear?: UnparsedLogLines
   /** Set if the text begins with its newest line, like the output of `journalctl --reverse`. */
   readonly isReversed?: true
 }
 
-export interface Unclear {
+export interface UnparsedLogLines {
   readonly count: number
   /** The time of the first line after them; undefined if they are the last ones. */
   readonly until: number | undefined
@@ -82,7 +82,7 @@ interface Collected extends ParsedText {
 }
 
 function collect(
-  rows: Iterable<Row>,
+  rows: Iterable<RawLogEntry>,
   clock: LogClock,
   isKeepalived: (entry: LogEntry) => boolean,
 ): Collected {
@@ -90,7 +90,7 @@ function collect(
   const printed = new Set<LogLine>()
   const strangers = new Set<string | undefined>()
   let begins: number | undefined
-  let unclear: Unclear | undefined
+  let unclear: UnparsedLogLines | undefined
   let last: LogEntry | undefined
   let previous: LogLine | undefined
   /** Lines from before the clock was set back, and the first possible time after each of them. */
@@ -174,12 +174,12 @@ function findSource({ tag, text = '' }: LogEntry): LogLine['source'] | undefined
  * Other programs write rows without a time too, such as stack traces, and those do not count.
  */
 function isUnclear(raw: string, entry: LogEntry | undefined, line: LogLine | undefined): boolean {
-  if (entry === undefined) return hasTraces(raw) || isBinary(raw)
+  if (entry === undefined) return looksLikeKeepalivedText(raw) || isBinary(raw)
   const { tag, text } = entry
   if (text !== undefined && containsLine(text)) return true
   if (raw.startsWith('{') && hasOtherMessage(raw, text ?? '')) return true
   if (line !== undefined) return line.time === undefined || text === undefined || isMixedUp(line.text)
-  if (tag === undefined) return hasTraces(raw)
+  if (tag === undefined) return looksLikeKeepalivedText(raw)
   // In an unknown template, another word may be in the place of the tag.
   if (text === undefined || !containsMessage(text)) return false
   const isOdd = entry.pid === undefined && /\d$/.test(tag)

@@ -2,7 +2,7 @@ import { type Phrase, say } from '@lvs/plugin/text'
 import { type Action, elsewhere, fix, inspect } from '#core/action.ts'
 import { hostAt } from '#core/phrase.ts'
 import type { LogAction, LogErrorKind } from './error-kind.ts'
-import { from, instanceName, ofInstance, sender } from './instance-line.ts'
+import { from, instanceLinePattern, instanceName, sender } from './instance-line.ts'
 import { newConfiguration } from './reloads.ts'
 import { aboutInstance, aboutInterface } from './subjects.ts'
 
@@ -73,8 +73,8 @@ export const rejectionErrors: readonly LogErrorKind[] = [
     id: 'vrid-taken',
     ...rejection,
     patterns: [
-      ofInstance('ip address associated with VRID(?: \\d+)? not present in MASTER advert'),
-      ofInstance(String.raw`receiv\w+ an (?:unexpected|invalid) ip number count \d+, expected \d+`),
+      instanceLinePattern('ip address associated with VRID(?: \\d+)? not present in MASTER advert'),
+      instanceLinePattern(String.raw`receiv\w+ an (?:unexpected|invalid) ip number count \d+, expected \d+`),
       /^()(?:receive an invalid ip number count|ip address associated with VRID|one or more VIP associated with VRID)/,
     ],
     text: name =>
@@ -85,8 +85,8 @@ export const rejectionErrors: readonly LogErrorKind[] = [
     id: 'passwords-differ',
     ...rejection,
     patterns: [
-      ofInstance(String.raw`receiv\w+ an invalid passwd${from}`),
-      ofInstance('IPSEC-AH : invalid IPSEC HMAC-MD5 value'),
+      instanceLinePattern(String.raw`receiv\w+ an invalid passwd${from}`),
+      instanceLinePattern('IPSEC-AH : invalid IPSEC HMAC-MD5 value'),
       /^()receive an invalid passwd/,
     ],
     text: (name, address) => say`${rejectsAdverts(name, address)}: auth_pass differs`,
@@ -99,9 +99,11 @@ export const rejectionErrors: readonly LogErrorKind[] = [
     id: 'authentication-differs',
     ...rejection,
     patterns: [
-      ofInstance(String.raw`receiv\w+ a (\d+) auth${from}, expecting (\d+)`),
-      ofInstance(`(?:Received AH header but auth type not AH|No AH header but auth type is AH)()${from}`),
-      ofInstance(String.raw`Invalid auth type()${from}: \d+`),
+      instanceLinePattern(String.raw`receiv\w+ a (\d+) auth${from}, expecting (\d+)`),
+      instanceLinePattern(
+        `(?:Received AH header but auth type not AH|No AH header but auth type is AH)()${from}`,
+      ),
+      instanceLinePattern(String.raw`Invalid auth type()${from}: \d+`),
       /^()receive a (\d+) auth(), expecting (\d+)/,
     ],
     text: (name, received, address, expected) =>
@@ -114,7 +116,7 @@ export const rejectionErrors: readonly LogErrorKind[] = [
     id: 'advert-int-differs',
     ...rejection,
     patterns: [
-      ofInstance(
+      instanceLinePattern(
         String.raw`advertisement interval mismatch(?: with ${sender})? mine ?= ?(\d+)(?: sec)? (?:rcv'd|rcved) ?= ?(\d+)`,
       ),
     ],
@@ -126,7 +128,9 @@ export const rejectionErrors: readonly LogErrorKind[] = [
     id: 'version-differs',
     ...rejection,
     patterns: [
-      ofInstance(String.raw`(?:wrong|invalid) (?:VRRP )?version${from}\. Received (\d+) and expect (\d+)`),
+      instanceLinePattern(
+        String.raw`(?:wrong|invalid) (?:VRRP )?version${from}\. Received (\d+) and expect (\d+)`,
+      ),
       /^()invalid version()\. (\d+) and expect (\d+)/,
     ],
     text: (name, address, received = '', expected = '') =>
@@ -137,7 +141,9 @@ export const rejectionErrors: readonly LogErrorKind[] = [
     id: 'advert-ttl',
     ...rejection,
     patterns: [
-      ofInstance(String.raw`(?:invalid|wrong) (?:TTL|ttl)(?:/HL)?${from}\. Received (\d+) and expect (\d+)`),
+      instanceLinePattern(
+        String.raw`(?:invalid|wrong) (?:TTL|ttl)(?:/HL)?${from}\. Received (\d+) and expect (\d+)`,
+      ),
       /^()invalid ttl()\. (\d+) and expect (\d+)/,
     ],
     text: describeTtl,
@@ -147,7 +153,7 @@ export const rejectionErrors: readonly LogErrorKind[] = [
     id: 'advert-ttl',
     ...rejection,
     // The range is min_ttl and max_ttl of the unicast_peer.
-    patterns: [ofInstance(String.raw`TTL/HL (\d+)${from} not in range \[?(\d+)(?: -|,) (\d+)`)],
+    patterns: [instanceLinePattern(String.raw`TTL/HL (\d+)${from} not in range \[?(\d+)(?: -|,) (\d+)`)],
     text: (name, received, address, least, most) =>
       describeTtl(name, address, received, `${least} to ${most}`),
     hint: (_, __, address) => findSender(address),
@@ -155,7 +161,7 @@ export const rejectionErrors: readonly LogErrorKind[] = [
   {
     id: 'peer-unknown',
     ...rejection,
-    patterns: [ofInstance(`unicast source address ${sender} not a unicast peer`)],
+    patterns: [instanceLinePattern(`unicast source address ${sender} not a unicast peer`)],
     text: (name, address) => say`${rejectsAdverts(name, address)}: this address is missing from unicast_peer`,
     hint: [fix('Add the unicast_src_ip of the other director to unicast_peer')],
     subject: (name, address) => `${name} ${address}`,
@@ -164,7 +170,9 @@ export const rejectionErrors: readonly LogErrorKind[] = [
     id: 'cast-differs',
     ...rejection,
     patterns: [
-      ofInstance(String.raw`Expected (\w{2,5})icast packet but received (\w{2,5})icast packet${from}`),
+      instanceLinePattern(
+        String.raw`Expected (\w{2,5})icast packet but received (\w{2,5})icast packet${from}`,
+      ),
     ],
     text: (name, expected = '', received = '', address) =>
       say`${rejectsAdverts(name, address)}: ${received}icast, expected ${expected}icast`,
@@ -176,10 +184,10 @@ export const rejectionErrors: readonly LogErrorKind[] = [
     state: 'warning',
     patterns: [
       /^bogus VRRP packet received on (\S{1,40})/,
-      ofInstance(
+      instanceLinePattern(
         String.raw`((?:vrrp packet|Invalid packet type|ip_tot_len mismatch against received length|Invalid VRRPv\d checksum)${from}.{0,200})`,
       ),
-      ofInstance(String.raw`(IPSEC-AH : sequence number \d+ already processed)`),
+      instanceLinePattern(String.raw`(IPSEC-AH : sequence number \d+ already processed)`),
       /^()(IPv[46] VRRP packet .{0,40}too short.{0,80}|IPSEC AH : invalid IPSEC SPI value)/,
     ],
     text: (one, what) =>

@@ -29,7 +29,7 @@ export function reloadOf({ source, text }: LogLine): Reload['kind'] | undefined 
 }
 
 /** Removes the start lines of a second keepalived that finds the first one running and exits. Such a start ends no error. */
-export function withoutVainStarts(lines: readonly LogLine[]): readonly LogLine[] {
+export function withoutAbortedStarts(lines: readonly LogLine[]): readonly LogLine[] {
   const vain = new Set<LogLine>()
   let start: LogLine | undefined
   for (const line of lines) {
@@ -42,5 +42,5 @@ export function withoutVainStarts(lines: readonly LogLine[]): readonly LogLine[]
 
 /** The line with which the last keepalived has started. */
 export function findLastStart(lines: readonly LogLine[]): LogLine | undefined {
-  return withoutVainStarts(lines).findLast(line => reloadOf(line) === 'start')
+  return withoutAbortedStarts(lines).findLast(line => reloadOf(line) === 'start')
 }

@@ -2,7 +2,7 @@
 
 import { clean, shorten } from '@lvs/plugin/text'
 import { getOwn } from '#core/own-value.ts'
-import type { Cause, LogLine, ServerChange } from './event.ts'
+import type { LoggedCause, LogLine, ServerChange } from './event.ts'
 
 /**
  * Matches the line that adds or removes a real server.
@@ -76,7 +76,7 @@ function readFailure(text: string): Readonly<Record<string, string | undefined>>
 }
 
 /** Describes a failed health check as a cause. keepalived logs both HTTP_GET and SSL_GET as HTTP_CHECK. */
-function describe(check: string, why: string | undefined): Cause {
+function describe(check: string, why: string | undefined): LoggedCause {
   const name =
     { Check: 'health check', Misc: 'MISC_CHECK', HTTP_CHECK: 'HTTP check', 'ICMP CHECK': 'PING_CHECK' }[
       check

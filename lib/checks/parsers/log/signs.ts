@@ -4,14 +4,22 @@
  */
 
 import { clean, shorten } from '@lvs/plugin/text'
-import type { Cause, LogLine } from './event.ts'
-import { instanceName, ofInstance, sender } from './instance-line.ts'
+import type { LoggedCause, LogLine } from './event.ts'
+import { instanceLinePattern, instanceName, sender } from './instance-line.ts'
 
 /** The kinds of events in which something that an instance tracks has failed. */
-export const failures = ['script', 'slow script', 'link', 'process', 'file', 'BFD', 'address'] as const
+export const trackerFailureKinds = [
+  'script',
+  'slow script',
+  'link',
+  'process',
+  'file',
+  'BFD',
+  'address',
+] as const
 
-export type SignKind =
-  | (typeof failures)[number]
+export type RoleEventKind =
+  | (typeof trackerFailureKinds)[number]
   | 'recovery'
   | 'priority'
   | 'start'
@@ -24,8 +32,8 @@ export type SignKind =
   | 'lower advert'
 
 /** A logged event that may precede a change of role. */
-export interface Sign {
-  readonly cause: Cause & { readonly kind: SignKind }
+export interface RoleEvent {
+  readonly cause: LoggedCause & { readonly kind: RoleEventKind }
   /** undefined if the line does not name an instance. */
   readonly instance?: string
   /** The priority before and after, or the seconds of a stall. */
@@ -33,7 +41,11 @@ export interface Sign {
 }
 
 type Groups = Readonly<Record<string, string | undefined>>
-type SignRow = readonly [SignKind, RegExp, (groups: Groups) => readonly [text: string, detail?: string]]
+type RoleEventPattern = readonly [
+  RoleEventKind,
+  RegExp,
+  (groups: Groups) => readonly [text: string, detail?: string],
+]
 
 const name = String.raw`(?<name>[^()\s]{1,200})`
 const line = (pattern: string): RegExp => new RegExp(`^${pattern}`)
@@ -42,7 +54,7 @@ const script = String.raw`VRRP_Script\(${name}\)`
 const ofLink = '(?:Netlink reports|Kernel is reporting: interface)'
 const inFault = String.raw`entering FAULT state \(`
 
-const rows: readonly SignRow[] = [
+const rows: readonly RoleEventPattern[] = [
   ['slow script', line(`${script} timed[_ ]out`), ({ name }) => [`the tracked script ${name} timed out`]],
   [
     'script',
@@ -51,13 +63,17 @@ const rows: readonly SignRow[] = [
   ],
   [
     'script',
-    ofInstance(`entering FAULT state due to script ${name}`),
+    instanceLinePattern(`entering FAULT state due to script ${name}`),
     ({ name }) => [`the tracked script ${name} failed`],
   ],
   ['recovery', line(`${script} succeeded`), ({ name }) => [`the tracked script ${name} succeeded`]],
   ['link', line(`${ofLink} ${name} (?:down|DOWN)`), ({ name }) => [`interface ${name} went down`]],
   ['link', line(`Interface ${name} deleted`), ({ name }) => [`interface ${name} was deleted`]],
-  ['link', ofInstance(`${inFault}interface ${name} down`), ({ name }) => [`interface ${name} was down`]],
+  [
+    'link',
+    instanceLinePattern(`${inFault}interface ${name} down`),
+    ({ name }) => [`interface ${name} was down`],
+  ],
   ['recovery', line(`${ofLink} ${name} (?:up|UP)`), ({ name }) => [`interface ${name} came up`]],
   [
     'process',
@@ -71,22 +87,22 @@ const rows: readonly SignRow[] = [
   ],
   [
     'file',
-    ofInstance(`(?:${inFault})?tracked file ${name} (?:now FAULT state|has status)`),
+    instanceLinePattern(`(?:${inFault})?tracked file ${name} (?:now FAULT state|has status)`),
     ({ name }) => [`the tracked file ${name} reported a fault`],
   ],
   [
     'recovery',
-    ofInstance(`tracked file ${name} leaving FAULT`),
+    instanceLinePattern(`tracked file ${name} leaving FAULT`),
     ({ name }) => [`the tracked file ${name} ended its fault`],
   ],
   [
     'BFD',
-    ofInstance(`Tracked BFD instance ${name} is DOWN`),
+    instanceLinePattern(`Tracked BFD instance ${name} is DOWN`),
     ({ name }) => [`the tracked BFD session ${name} went down`],
   ],
   [
     'recovery',
-    ofInstance(`Tracked BFD instance ${name} is UP`),
+    instanceLinePattern(`Tracked BFD instance ${name} is UP`),
     ({ name }) => [`the tracked BFD session ${name} came up`],
   ],
   [
@@ -97,7 +113,7 @@ const rows: readonly SignRow[] = [
   ],
   [
     'priority',
-    ofInstance(String.raw`Changing effective priority from (?<first>\d{1,3}) to (?<second>\d{1,3})`),
+    instanceLinePattern(String.raw`Changing effective priority from (?<first>\d{1,3}) to (?<second>\d{1,3})`),
     ({ first, second }) => [
       `the priority ${Number(second) < Number(first) ? 'fell' : 'rose'}`,
       `from ${first} to ${second}`,
@@ -105,27 +121,29 @@ const rows: readonly SignRow[] = [
   ],
   [
     'higher advert',
-    ofInstance(`Master received advert from ${sender} with higher priority (?<first>\\d{1,3})`),
+    instanceLinePattern(`Master received advert from ${sender} with higher priority (?<first>\\d{1,3})`),
     ({ sender, first }) => [`${sender} sent a higher priority`, first],
   ],
   [
     'higher advert',
-    ofInstance(`Master received advert from ${sender} with same priority`),
+    instanceLinePattern(`Master received advert from ${sender} with same priority`),
     ({ sender }) => [`${sender} sent the same priority from a higher address`],
   ],
   [
     'higher advert',
-    ofInstance(String.raw`Received (?:higher prio advert|advert with higher priority) ?(?<first>\d{1,3})?`),
+    instanceLinePattern(
+      String.raw`Received (?:higher prio advert|advert with higher priority) ?(?<first>\d{1,3})?`,
+    ),
     ({ first }) => ['another director sent a higher priority', first],
   ],
   [
     'lower advert',
-    ofInstance('forcing a new MASTER election'),
+    instanceLinePattern('forcing a new MASTER election'),
     () => ['another director sent a lower priority'],
   ],
   [
     'lower advert',
-    ofInstance(String.raw`received lower priority \((?<first>\d{1,3})\) advert from ${sender}`),
+    instanceLinePattern(String.raw`received lower priority \((?<first>\d{1,3})\) advert from ${sender}`),
     ({ sender, first }) => [`${sender} sent a lower priority`, first],
   ],
   [
@@ -143,7 +161,7 @@ const rows: readonly SignRow[] = [
 const startsWithInstance = line(instanceName)
 const tidy = (text: string): string => shorten(clean(text), 160)
 
-export function readSign({ source, child, text }: LogLine): Sign | undefined {
+export function parseRoleEvent({ source, child, text }: LogLine): RoleEvent | undefined {
   if (source !== 'keepalived' || child === 'checkers' || child === 'bfd') return undefined
   for (const [kind, pattern, describe] of rows) {
     const found = pattern.exec(text)

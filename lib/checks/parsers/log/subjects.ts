@@ -1,23 +1,23 @@
 /** Converts the subject of a log error to the instance, interface, tracker, VIP or service that it names. */
 
 import { parseAddress } from '#core/address.ts'
-import type { About } from '#core/finding.ts'
+import type { ProblemSubjects } from '#core/finding.ts'
 import { formatService, type Protocol } from '#core/service.ts'
 
 /** Returns the instance that a subject names. The sender may follow it in the subject. */
-export function aboutInstance(subject: string): About {
+export function aboutInstance(subject: string): ProblemSubjects {
   return { instances: subject.split(' ').slice(0, 1) }
 }
 
-export function aboutInterface(subject: string): About {
+export function aboutInterface(subject: string): ProblemSubjects {
   return { interfaces: [subject] }
 }
 
-export function aboutTracker(subject: string): About {
+export function aboutTracker(subject: string): ProblemSubjects {
   return { trackers: [subject] }
 }
 
-export function aboutVip(subject: string): About {
+export function aboutVip(subject: string): ProblemSubjects {
   const address = parseAddress(subject)
   return address === undefined ? {} : { vips: [address.text] }
 }
@@ -31,7 +31,7 @@ const spellings = [
   /^(?<protocol>TCP|UDP|SCTP) \[?(?<address>[\da-f.:]+)\]?:(?<port>\d+)$/,
 ]
 
-export function aboutService(subject: string): About {
+export function aboutService(subject: string): ProblemSubjects {
   const [, word, mark, inet6] = /^(Fwm|FWM) (\d+)( inet6)?$/.exec(subject) ?? []
   if (mark !== undefined) {
     // Only `Fwm` shows the family.

@@ -1,13 +1,13 @@
 /** Reads the current state of tracked scripts, tracked processes and effective priorities from keepalived's log. */
 
-import { admitCommand } from '../foreign/admit.ts'
+import { redactCommandLine } from '../foreign/admit.ts'
 import type { LogLine } from './event.ts'
-import { ofInstance } from './instance-line.ts'
+import { instanceLinePattern } from './instance-line.ts'
 import { reloadOf } from './reloads.ts'
 
 /** Why keepalived does not run a script. */
 export const refusals = ['missing', 'not executable', 'unsafe', 'no user', 'cannot start'] as const
-export type Refusal = (typeof refusals)[number]
+export type ScriptRefusal = (typeof refusals)[number]
 
 /** The last logged state of trackers, scripts and priorities since keepalived was started. */
 export interface TrackingLog {
@@ -22,7 +22,11 @@ export interface TrackingLog {
   /** The effective priorities logged since the last reload. A reload logs each one again that differs from the configured one. */
   readonly priorities: readonly { readonly instance: string; readonly from: number; readonly to: number }[]
   /** The scripts that keepalived has refused to run since the last reload. */
-  readonly refused: readonly { readonly program: string; readonly refusal: Refusal; readonly time?: number }[]
+  readonly refused: readonly {
+    readonly program: string
+    readonly refusal: ScriptRefusal
+    readonly time?: number
+  }[]
 }
 
 const result =
@@ -30,8 +34,8 @@ const result =
 const exit = /^Script `([^`]{1,200})` now returning (\d{1,3})/
 const skipping = /^Track script (\S{1,200}) is (?:already running|being timed out)/
 const quorum = /^Quorum (?:(gained)|lost) for tracked process (\S{1,200})$/
-const priority = ofInstance(String.raw`Changing effective priority from (\d{1,3}) to (\d{1,3})`)
-const refusing: readonly (readonly [Refusal, RegExp])[] = [
+const priority = instanceLinePattern(String.raw`Changing effective priority from (\d{1,3}) to (\d{1,3})`)
+const refusing: readonly (readonly [ScriptRefusal, RegExp])[] = [
   ['missing', /^(?:Script|Cannot find script) (\S{1,200}) (?:cannot be accessed|in path - disabling)/],
   ['not executable', /^WARNING - script ['`]([^'`]{1,200})['`] is not executable/],
   ['not executable', /^Permissions failure for script (\S{1,200}) in path/],
@@ -79,7 +83,7 @@ export function followTracking(lines: readonly LogLine[], started: number): Trac
     note(priorities, changed, instance => ({ instance, from: Number(from), to: Number(to) }))
     for (const [refusal, pattern] of refusing) {
       const [, command] = pattern.exec(text) ?? []
-      note(refused, command && admitCommand(command), program => ({ program, refusal, time }))
+      note(refused, command && redactCommandLine(command), program => ({ program, refusal, time }))
     }
   }
   return {

@@ -1,8 +1,8 @@
 import type { LogLine, Transition, VrrpState } from './event.ts'
-import { ofInstance } from './instance-line.ts'
+import { instanceLinePattern } from './instance-line.ts'
 import { reloadOf } from './reloads.ts'
 
-const entering = ofInstance(
+const entering = instanceLinePattern(
   String.raw`(?:Entering|(entering)|Now in) (MASTER|BACKUP|FAULT) (?:STATE|state)( \(init\))?`,
 )
 

@@ -1,6 +1,6 @@
 /** Finds messages that keepalived logs again and again, but that no table of known errors contains. */
 
-import { admitOfKeepalived } from '../foreign/keepalived.ts'
+import { redactKeepalivedMessage } from '../foreign/keepalived.ts'
 import { isKnownLine } from './errors.ts'
 import type { LogLine } from './event.ts'
 
@@ -46,7 +46,7 @@ export function findRepeatedLines(lines: readonly LogLine[]): readonly RepeatedL
     if (last?.time === undefined || same.length < leastLines || routine.test(last.text)) return []
     const seconds = new Set(same.map(({ time = 0 }) => Math.trunc(time / 1000)))
     if (seconds.size < leastSeconds || isKnownLine(last) || isPartOfReloads(seconds, lines)) return []
-    return { text: admitOfKeepalived(last.text), count: same.length, time: last.time }
+    return { text: redactKeepalivedMessage(last.text), count: same.length, time: last.time }
   })
   return repeated.toSorted((one, other) => other.count - one.count).slice(0, maxShown)
 }

@@ -2,7 +2,7 @@ import { type Phrase, say } from '@lvs/plugin/text'
 import { daemon, elsewhere, fix, inspect } from '#core/action.ts'
 import { hostAt } from '#core/phrase.ts'
 import type { LogErrorKind } from './error-kind.ts'
-import { from, instanceName, ofInstance, sender, thisDirector } from './instance-line.ts'
+import { from, instanceLinePattern, instanceName, sender, thisDirector } from './instance-line.ts'
 import { compareOrFind, fromSender } from './rejection-errors.ts'
 import { newConfiguration } from './reloads.ts'
 import { aboutVip } from './subjects.ts'
@@ -23,8 +23,8 @@ export const vrrpErrors: readonly LogErrorKind[] = [
     lasts: 'until ended',
     endedBy: otherMaster,
     patterns: [
-      ofInstance(String.raw`ip address associated with VRID \d+ not present in advert${from}`),
-      ofInstance(String.raw`expected \d+ VIPs but received \d+`),
+      instanceLinePattern(String.raw`ip address associated with VRID \d+ not present in advert${from}`),
+      instanceLinePattern(String.raw`expected \d+ VIPs but received \d+`),
     ],
     text: (name = '', address) => say`${name} accepts adverts with other VIPs${fromSender(address)}`,
     hint: (_, address) => compareOrFind(address),
@@ -34,8 +34,10 @@ export const vrrpErrors: readonly LogErrorKind[] = [
     state: 'warning',
     // With VRRP version 3, a BACKUP uses the interval of the MASTER.
     patterns: [
-      ofInstance(String.raw`advertisement interval updated from (\d+)ms to (\d+)ms by master`),
-      ofInstance(String.raw`advertisement interval changed: mine=(\d+) milli-sec, rcved=(\d+) milli-sec`),
+      instanceLinePattern(String.raw`advertisement interval updated from (\d+)ms to (\d+)ms by master`),
+      instanceLinePattern(
+        String.raw`advertisement interval changed: mine=(\d+) milli-sec, rcved=(\d+) milli-sec`,
+      ),
     ],
     text: (name, own, received) =>
       `${name} uses the advert_int of the MASTER: ${received} ms instead of ${own} ms`,
@@ -47,11 +49,11 @@ export const vrrpErrors: readonly LogErrorKind[] = [
     lasts: 'adverts',
     endedBy: newConfiguration,
     patterns: [
-      ofInstance(
+      instanceLinePattern(
         String.raw`Received advert from ${sender} with lower priority (\d+), ours (\d+), forcing new election`,
       ),
       // keepalived 1.x does not name the sender.
-      ofInstance(
+      instanceLinePattern(
         String.raw`Received (?:lower prio(?:rity)? advert(?: \d+)?|advert with lower priority \d+, ours \d+)(), forcing new election`,
       ),
     ],
@@ -71,7 +73,7 @@ export const vrrpErrors: readonly LogErrorKind[] = [
     state: 'warning',
     endedBy: newConfiguration,
     patterns: [
-      ofInstance(
+      instanceLinePattern(
         String.raw`Master received advert from ${sender} with same priority (\d+) but higher IP address than ours`,
       ),
     ],
@@ -87,7 +89,9 @@ export const vrrpErrors: readonly LogErrorKind[] = [
     state: 'critical',
     lasts: 'adverts',
     endedBy: newConfiguration,
-    patterns: [ofInstance('WARNING - equal priority advert received from remote host with our IP address')],
+    patterns: [
+      instanceLinePattern('WARNING - equal priority advert received from remote host with our IP address'),
+    ],
     text: (name = '') =>
       say`${name} receives adverts from the address of ${thisDirector}: another host uses it, or unicast_peer contains it`,
     hint: [
@@ -105,10 +109,10 @@ export const vrrpErrors: readonly LogErrorKind[] = [
     lasts: 'until ended',
     endedBy: onlyOwner,
     patterns: [
-      ofInstance(
+      instanceLinePattern(
         `CONFIGURATION ERROR: local instance and (?:a remote instance|${sender}) are both configured as address owner`,
       ),
-      ofInstance(`${sender} is still advertising as address owner`),
+      instanceLinePattern(`${sender} is still advertising as address owner`),
     ],
     text: (name = '', address) =>
       say`${name} has priority 255 here and on ${nameOther(address)}, so both want to be MASTER`,
@@ -120,8 +124,8 @@ export const vrrpErrors: readonly LogErrorKind[] = [
     lasts: 'adverts',
     endedBy: newConfiguration,
     patterns: [
-      ofInstance(String.raw`Can'?t send advert to \S{1,60} \(([^()]{1,80})\)`),
-      ofInstance(String.raw`send advert error \d+ \(([^()]{1,80})\)`),
+      instanceLinePattern(String.raw`Can'?t send advert to \S{1,60} \(([^()]{1,80})\)`),
+      instanceLinePattern(String.raw`send advert error \d+ \(([^()]{1,80})\)`),
     ],
     text: (name, why) => `${name} cannot send its adverts: ${why}`,
     hint: (_, why = '') =>
@@ -136,7 +140,7 @@ export const vrrpErrors: readonly LogErrorKind[] = [
     state: 'warning',
     about: aboutVip,
     // With --address-monitoring keepalived logs this for every address, but only the loss of a VIP ends the MASTER role.
-    confirmedBy: ofInstance('Entering BACKUP STATE'),
+    confirmedBy: instanceLinePattern('Entering BACKUP STATE'),
     patterns: [/^Netlink reflector reports IP (\S{1,60}) removed(?: from (\S{1,40}))?/],
     text: (address, device) =>
       `the VIP ${address} was removed${device === undefined ? '' : ` from ${device}`}, but not by keepalived`,

@@ -5,7 +5,7 @@
  */
 
 /** An ICMP message that a router or this host reports about the packets. */
-export interface Notice {
+export interface PingNotice {
   /** The address of the reporter. */
   readonly from: string
   /** The words of ping: `Destination Host Unreachable`. */
@@ -25,9 +25,9 @@ export interface PingOutput {
   /** Answers with a wrong checksum, a changed byte or a missing part. */
   readonly damaged: number
   /** Why packets did not arrive. */
-  readonly notices: readonly Notice[]
+  readonly notices: readonly PingNotice[]
   /** Advice of routers to use another route. This is not a fault. */
-  readonly redirects: readonly Notice[]
+  readonly redirects: readonly PingNotice[]
   /** True if ping sent more packets than it should. Its own totals then include the extra packets. */
   readonly overrun: boolean
   /** The lines with a known format: the parser of the package throws on others. */
@@ -55,8 +55,8 @@ const roundTrips =
  * Only the first `packets` count here, by their sequence numbers.
  */
 export function parsePingOutput(stdout: string, packets: number): PingOutput {
-  const notices = new Map<string, Notice>()
-  const redirects = new Map<string, Notice>()
+  const notices = new Map<string, PingNotice>()
+  const redirects = new Map<string, PingNotice>()
   const answered = new Set<number>()
   const lines: string[] = []
   let address: string | undefined
@@ -117,7 +117,7 @@ function splitLines(text: string): string[] {
     .map(line => line.trimEnd())
 }
 
-function note(notices: Map<string, Notice>, [, from = '', text = '']: RegExpExecArray): void {
+function note(notices: Map<string, PingNotice>, [, from = '', text = '']: RegExpExecArray): void {
   const key = `${from} ${text}`
   const known = notices.get(key)
   if (known === undefined && notices.size >= noticeLimit) return

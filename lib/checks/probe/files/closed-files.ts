@@ -16,8 +16,8 @@ const withoutLinks: RegExp =
 
 let isGuarding: boolean = false
 
-/** Turns on the link check of `refuseClosedFile` for this process. */
-export function guardClosedFiles(): void {
+/** Turns on the link check of `refuseUnsafeLink` for this process. */
+export function enableLinkGuard(): void {
   isGuarding = true
 }
 
@@ -25,11 +25,11 @@ export function guardClosedFiles(): void {
  * Returns a failure if an open file is not world-readable, and was reached by a link that a user other than root may have
  * made. It gets the real path of the descriptor from the kernel, so a link that only exists for a moment counts too.
  */
-export function refuseClosedFile(path: string, descriptor: number, { nlink }: Stats): Failure | undefined {
+export function refuseUnsafeLink(path: string, descriptor: number, { nlink }: Stats): Failure | undefined {
   if (!isGuarding || withoutLinks.test(path)) return undefined
   const real: string = readlinkSync(`/proc/self/fd/${descriptor}`)
   const isOfKernel: boolean = [path, real].every(each => /^\/(?:proc|sys)\//.test(each))
-  if (isOfKernel || (real === path && nlink === 1) || isOpenToAll(real)) return undefined
+  if (isOfKernel || (real === path && nlink === 1) || isWorldReadable(real)) return undefined
   const way = followLinksOfRoot(path)
   return way?.real === real && (nlink === 1 || way.belongsToRoot) ? undefined : explainForeignLink(path)
 }
@@ -68,7 +68,7 @@ export function followLinksOfRoot(
  * True if every user may read this file or directory.
  * One that does not exist counts as readable, unless a parent directory is protected.
  */
-export function isOpenToAll(path: string): boolean {
+export function isWorldReadable(path: string): boolean {
   const allows = (place: string, bit: number): boolean =>
     ((statSync(place, { throwIfNoEntry: false })?.mode ?? bit) & bit) !== 0
   try {

@@ -21,14 +21,14 @@ import { attempt } from '../attempt.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import {
   installedPrograms,
+  type KeepalivedVersionSource,
   type ProgramVersion,
-  type Reader,
   readVersion,
 } from '../programs/keepalived-version.ts'
 import { explainSystemError } from '../system-error.ts'
-import { type Owner, placesOf, usualFolder } from './copied-include.ts'
+import { type ConfigFileOrigin, listIncludeLocations, usualFolder } from './copied-include.ts'
 import { readFile } from './file.ts'
-import { Stamps, statOf } from './file-changes.ts'
+import { FileChangeTracker, statOf } from './file-changes.ts'
 import { listParents } from './folder.ts'
 import { type GlobBudget, glob } from './glob.ts'
 import { adviseForFile, grantAccess, isAgent } from './grant-access.ts'
@@ -44,27 +44,27 @@ const roundLimit = 60
 const attemptLimit = 3
 
 /** Cache of the configurations that the checks of one run have read. */
-export type KeptConfigs = Map<string, Kept>
+export type ConfigFilesCache = Map<string, CachedConfigFiles>
 
-interface Kept {
+interface CachedConfigFiles {
   readonly files: KnownFiles
   /** undefined if the includes are the same for each owner. */
-  readonly owner: Owner | undefined
+  readonly owner: ConfigFileOrigin | undefined
   isCurrent(): boolean
 }
 
-interface Reading {
+interface ConfigReadState {
   readonly deadline: Deadline
   /** By identity: a file is read once, even if it is included several times. */
   readonly files: Map<string, SourceFile>
-  readonly stamps: Stamps
+  readonly stamps: FileChangeTracker
   /** For each pattern: does it still match the same files? */
   readonly searches: (() => boolean)[]
   readonly budget: GlobBudget
   bytes: number
   included: number
   excess: string | undefined
-  readonly owner: Owner
+  readonly owner: ConfigFileOrigin
   /** `/proc/PID/root` for the files of a container, otherwise empty. */
   readonly root: string
 }
@@ -82,15 +82,15 @@ export function readConfigFiles(
   path: string,
   configId: string | undefined,
   deadline: Deadline,
-  reader: Reader = installedPrograms,
-  owner: Owner = 'this host',
-  kept?: KeptConfigs,
+  reader: KeepalivedVersionSource = installedPrograms,
+  owner: ConfigFileOrigin = 'this host',
+  kept?: ConfigFilesCache,
 ): Outcome<ConfigFiles> {
   if (kept === undefined) return watchConfigFiles(path, configId, deadline, reader, owner).outcome
   // Checks name the same keepalived and the same id in different ways.
   const program: ProgramVersion = typeof reader === 'string' ? { version: reader } : readVersion(reader)
   const key: string = JSON.stringify([path, configId ?? findOwnId(), program.version])
-  const fits = (each: Kept): boolean => each.owner === undefined || each.owner === owner
+  const fits = (each: CachedConfigFiles): boolean => each.owner === undefined || each.owner === owner
   const known = kept.get(key)
   if (known !== undefined && fits(known) && known.isCurrent()) return success({ ...known.files, ...program })
   const { outcome, isCurrent } = watchConfigFiles(path, configId, deadline, program.version, owner)
@@ -111,16 +111,16 @@ export function watchConfigFiles(
   path: string,
   configId: string | undefined,
   deadline: Deadline,
-  reader: Reader = installedPrograms,
-  owner: Owner = 'this host',
+  reader: KeepalivedVersionSource = installedPrograms,
+  owner: ConfigFileOrigin = 'this host',
 ): { readonly outcome: Outcome<ConfigFiles>; isCurrent(): boolean } {
   const findId = () => configId ?? findOwnId()
   const id = findId()
   for (let tries = 1; ; tries++) {
-    const reading: Reading = {
+    const reading: ConfigReadState = {
       deadline,
       files: new Map(),
-      stamps: new Stamps(),
+      stamps: new FileChangeTracker(),
       searches: [],
       budget: { names: namesLimit, closed: new Set() },
       bytes: 0,
@@ -144,14 +144,14 @@ export function watchConfigFiles(
   }
 }
 
-function search({ budget, searches }: Reading, folder: string, pattern: string): string[] {
+function search({ budget, searches }: ConfigReadState, folder: string, pattern: string): string[] {
   const paths = glob(folder, pattern, budget)
   searches.push(() => glob(folder, pattern, { names: namesLimit }).join('\0') === paths.join('\0'))
   return paths
 }
 
 function readAll(
-  reading: Reading,
+  reading: ConfigReadState,
   path: string,
   configId: string,
   program: ProgramVersion,
@@ -170,7 +170,10 @@ function readAll(
     for (const request of expected) {
       if (remaining(reading.deadline) === 0) return tooLate(path, reading.deadline)
       if (reading.excess !== undefined) continue
-      includes.set(includeKey(request), findIncluded(reading, placesOf(request, folder, reading.owner)))
+      includes.set(
+        includeKey(request),
+        findIncluded(reading, listIncludeLocations(request, folder, reading.owner)),
+      )
     }
   }
   const { excess } = reading
@@ -179,7 +182,7 @@ function readAll(
 }
 
 /** Returns the files of the first location that has any. */
-function findIncluded(reading: Reading, places: readonly IncludeRequest[]): readonly SourceFile[] {
+function findIncluded(reading: ConfigReadState, places: readonly IncludeRequest[]): readonly SourceFile[] {
   for (const place of places) {
     const files = readIncluded(reading, place)
     if (files.length > 0) return files
@@ -187,7 +190,7 @@ function findIncluded(reading: Reading, places: readonly IncludeRequest[]): read
   return []
 }
 
-function readMain(reading: Reading, path: string): Outcome<readonly SourceFile[]> {
+function readMain(reading: ConfigReadState, path: string): Outcome<readonly SourceFile[]> {
   const folder = resolve('.')
   // An existing file may have pattern characters in its name.
   const about = statOf(resolve(path))
@@ -219,7 +222,7 @@ function findProblem(path: string, about: Stats | Error): Failure | undefined {
   return malformed(text, [inspect('Check what it contains', `head -c 1000 ${word}`)])
 }
 
-function readIncluded(reading: Reading, { folder, pattern }: IncludeRequest): SourceFile[] {
+function readIncluded(reading: ConfigReadState, { folder, pattern }: IncludeRequest): SourceFile[] {
   reading.budget.closed?.clear()
   const paths = search(reading, reading.root + folder, pattern)
   const files = [...(reading.budget.closed ?? [])].map(
@@ -243,7 +246,7 @@ function readIncluded(reading: Reading, { folder, pattern }: IncludeRequest): So
 }
 
 /** Reads a file once. A further include of it gets its own name, but the content from the first read. */
-function readSource(reading: Reading, path: string, absolute: string): SourceFile {
+function readSource(reading: ConfigReadState, path: string, absolute: string): SourceFile {
   const identity = nameOnHost(attempt(() => reading.root + realPathOf(absolute)) ?? absolute)
   const known = reading.files.get(identity)
   const folder = attempt(() => realPathOf(dirname(absolute))) ?? dirname(splitRoot(absolute).inner)
@@ -255,7 +258,7 @@ function readSource(reading: Reading, path: string, absolute: string): SourceFil
 }
 
 function readContent(
-  reading: Reading,
+  reading: ConfigReadState,
   absolute: string,
   about: Stats | Error,
 ): Pick<SourceFile, 'status' | 'text'> {

@@ -3,7 +3,7 @@
 import type { IncludeRequest } from '#parsers/keepalived/sources.ts'
 
 /** Whose keepalived.conf it is: that of this host, a copy of another host's, or one of the two. `saved` is probably a copy. */
-export type Owner = 'this host' | 'another host' | 'unknown' | 'saved'
+export type ConfigFileOrigin = 'this host' | 'another host' | 'unknown' | 'saved'
 
 export const usualFolder = '/etc/keepalived/'
 
@@ -12,7 +12,11 @@ export const usualFolder = '/etc/keepalived/'
  * but whoever copies a director's directory has the included files next to the copy.
  * `folder` is the directory of the main file.
  */
-export function placesOf(request: IncludeRequest, folder: string, owner: Owner): readonly IncludeRequest[] {
+export function listIncludeLocations(
+  request: IncludeRequest,
+  folder: string,
+  owner: ConfigFileOrigin,
+): readonly IncludeRequest[] {
   const { pattern } = request
   if (owner === 'this host' || !pattern.startsWith(usualFolder) || `${folder}/` === usualFolder)
     return [request]

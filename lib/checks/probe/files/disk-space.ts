@@ -2,10 +2,10 @@ import { statfsSync } from 'node:fs'
 import { quote } from '@lvs/plugin/text'
 import { type Outcome, success } from '../outcome.ts'
 import { explainSystemError } from '../system-error.ts'
-import { reach } from './process-root.ts'
+import { resolveForSyscall } from './process-root.ts'
 
 /** The free space of a file system, in bytes. */
-export interface Space {
+export interface DiskSpace {
   readonly total: number
   /** Bytes that root may use. */
   readonly free: number
@@ -16,9 +16,9 @@ export interface Space {
 }
 
 /** Returns the free space of the file system of a file or directory. */
-export function describeSpace(path: string): Outcome<Space> {
+export function describeSpace(path: string): Outcome<DiskSpace> {
   try {
-    const { blocks, bfree, bavail, bsize, files, ffree } = statfsSync(reach(path))
+    const { blocks, bfree, bavail, bsize, files, ffree } = statfsSync(resolveForSyscall(path))
     const inodes = { total: files, free: ffree }
     return success({ total: blocks * bsize, free: bfree * bsize, available: bavail * bsize, inodes })
   } catch (error) {

@@ -4,8 +4,8 @@ import type { Store } from './store.ts'
 export const diskStore: Store = {
   async read(name, limit, area) {
     if (area === 'common') return (await import('./store-common.ts')).readCommon(name, limit)
-    const { readStored, listOwnPlaces } = await import('./store.ts')
-    return readStored(name, limit, listOwnPlaces(area))
+    const { readStored, listOwnLocations } = await import('./store.ts')
+    return readStored(name, limit, listOwnLocations(area))
   },
   async write(name, text, area) {
     if (area === 'common') return (await import('./store-common.ts')).writeCommon(name, text)
@@ -13,11 +13,11 @@ export const diskStore: Store = {
     return area === 'outside' ? writeOutside(name, text) : writeStored(name, text)
   },
   async list(prefix, onFailure) {
-    const { listStored, listOwnPlaces } = await import('./store.ts')
-    return listStored(prefix, listOwnPlaces(), onFailure)
+    const { listStored, listOwnLocations } = await import('./store.ts')
+    return listStored(prefix, listOwnLocations(), onFailure)
   },
   async remove(name, area) {
-    const { listOwnPlaces } = await import('./store.ts')
-    return (await import('./store-write.ts')).removeStored(name, listOwnPlaces(area))
+    const { listOwnLocations } = await import('./store.ts')
+    return (await import('./store-write.ts')).removeStored(name, listOwnLocations(area))
   },
 }

@@ -1,12 +1,12 @@
 import { type Stats, statSync } from 'node:fs'
 import { codeOf } from '@lvs/plugin/text'
-import { reach } from './process-root.ts'
+import { resolveForSyscall } from './process-root.ts'
 
 /** Some file systems count whole seconds, so a second change within this time may leave no trace. */
 const settledMs = 2_000
 
 /** Records the state of files, to find out later whether they have changed. */
-export class Stamps {
+export class FileChangeTracker {
   /** False if a file had changed just before it was recorded, so that a further change may go unnoticed. */
   areOld = true
   #stamps = new Map<string, string>()
@@ -26,7 +26,7 @@ export class Stamps {
 
 export function statOf(path: string): Stats | Error {
   try {
-    return statSync(reach(path))
+    return statSync(resolveForSyscall(path))
   } catch (error) {
     return error instanceof Error ? error : new Error(String(error))
   }

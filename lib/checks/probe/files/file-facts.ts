@@ -5,7 +5,7 @@ import { inspect } from '#core/action.ts'
 import { type Outcome, success } from '../outcome.ts'
 import { explainSystemError } from '../system-error.ts'
 import { withFile } from './file.ts'
-import { followInRoot, reach, splitRoot } from './process-root.ts'
+import { followInRoot, resolveForSyscall, splitRoot } from './process-root.ts'
 
 /** Type, permissions and age of a file. Plain JSON. */
 export interface FileFacts {
@@ -23,7 +23,7 @@ export interface FileFacts {
    * Absent for the file of a container.
    */
   readonly entered?: number | undefined
-  /** The inode. In /proc, it identifies a namespace: see `readNetwork`. */
+  /** The inode. In /proc, it identifies a namespace: see `compareNetworkNamespace`. */
   readonly inode: number
   /**
    * The first line in latin1, with its line end, at most 256 bytes.
@@ -34,7 +34,7 @@ export interface FileFacts {
    * What users other than root can change: the file, or directories in its path.
    * keepalived refuses to run such a script as root (check_security() in its lib/notify.c).
    */
-  readonly changeable: readonly Changeable[]
+  readonly changeable: readonly NonRootWritablePath[]
   /** If a directory in the path is a symbolic link: the path without it, such as `/usr/bin/sh` for `/bin/sh`. */
   readonly direct?: string | undefined
   /** If the file is a link to a file with another name: the path of that file. */
@@ -42,7 +42,7 @@ export interface FileFacts {
 }
 
 /** A file or directory that users other than root can change. */
-export interface Changeable {
+export interface NonRootWritablePath {
   readonly path: string
   /** The number of the group, if only its members can. */
   readonly group?: number
@@ -56,7 +56,7 @@ export function describeFile(path: string): Outcome<FileFacts> {
   const absolute = resolve(path)
   try {
     const { root, inner } = splitRoot(path)
-    const about = statSync(reach(root === '' ? absolute : path))
+    const about = statSync(resolveForSyscall(root === '' ? absolute : path))
     const { direct, target, places } = root === '' ? traceOnHost(absolute) : traceInRoot(root, inner)
     const type = about.isFile() ? 'file' : about.isDirectory() ? 'directory' : 'other'
     return success({
@@ -134,7 +134,7 @@ function readFirstLine(path: string): string | undefined {
  * Returns the path if a user other than root can change it.
  * With the sticky bit, users can change only their own files in a directory.
  */
-function findChangeable(path: string, { uid, gid, mode }: Stats): Changeable[] {
+function findChangeable(path: string, { uid, gid, mode }: Stats): NonRootWritablePath[] {
   const isSticky = (mode & 0o1000) !== 0
   if (uid !== 0 || ((mode & 0o002) !== 0 && !isSticky)) return [{ path }]
   return (mode & 0o020) !== 0 && gid !== 0 && !isSticky ? [{ path, group: gid }] : []

@@ -4,9 +4,9 @@ import { fix, type Hint, inspect } from '#core/action.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import { explainSystemError } from '../system-error.ts'
 import { describeThisHost } from '../this-host.ts'
-import { refuseClosedFile } from './closed-files.ts'
+import { refuseUnsafeLink } from './closed-files.ts'
 import { grantAccess } from './grant-access.ts'
-import { reach } from './process-root.ts'
+import { resolveForSyscall } from './process-root.ts'
 
 /**
  * Returns the bytes of a regular file, which is read completely or not at all.
@@ -41,10 +41,13 @@ export function withFile<T>(
 ): Outcome<T> {
   let descriptor: number | undefined
   try {
-    descriptor = openSync(reach(path), constants.O_RDONLY | constants.O_NONBLOCK | constants.O_NOCTTY)
+    descriptor = openSync(
+      resolveForSyscall(path),
+      constants.O_RDONLY | constants.O_NONBLOCK | constants.O_NOCTTY,
+    )
     const about = fstatSync(descriptor)
     if (!about.isFile()) return failure('malformed', `${quote(path)} is not a regular file`)
-    return refuseClosedFile(path, descriptor, about) ?? read(descriptor, about)
+    return refuseUnsafeLink(path, descriptor, about) ?? read(descriptor, about)
   } catch (error) {
     const failed = explainSystemError(`cannot read ${quote(path)}`, error, () => hintFor(path))
     return path.startsWith('~/')

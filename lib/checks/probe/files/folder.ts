@@ -4,13 +4,13 @@ import { codeOf, quote, quoteWord } from '@lvs/plugin/text'
 import { inspect } from '#core/action.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import { explainSystemError } from '../system-error.ts'
-import { reach } from './process-root.ts'
+import { resolveForSyscall } from './process-root.ts'
 
 /** Returns the sorted names in a directory. More than `limit` names are a failure: a directory is read completely or not at all. */
 export function listFolder(path: string, limit: number): Outcome<readonly string[]> {
   const names: string[] = []
   try {
-    using folder = opendirSync(reach(path), { bufferSize: 1 })
+    using folder = opendirSync(resolveForSyscall(path), { bufferSize: 1 })
     for (let name = readName(folder); name !== undefined; name = readName(folder)) {
       if (names.length === limit)
         return failure(

@@ -2,7 +2,7 @@ import { lstatSync, opendirSync, statSync } from 'node:fs'
 import { codeOf } from '@lvs/plugin/text'
 import { expandBraces } from '#core/brace-list.ts'
 import { statOf } from './file-changes.ts'
-import { reach, resolveInRoot } from './process-root.ts'
+import { resolveForSyscall, resolveInRoot } from './process-root.ts'
 
 /** How many more names in directories may be compared. Several patterns share one budget. */
 export interface GlobBudget {
@@ -57,7 +57,7 @@ function listNames(path: string, budget: GlobBudget): string[] {
   if (budget.names <= 0) return []
   try {
     const names: string[] = []
-    using folder = opendirSync(reach(path), { bufferSize: 1024 })
+    using folder = opendirSync(resolveForSyscall(path), { bufferSize: 1024 })
     for (let entry = folder.readSync(); entry !== null; entry = folder.readSync()) {
       // The order of a directory is random, so a part of it is useless.
       if (--budget.names <= 0) return []
@@ -75,8 +75,8 @@ function listNames(path: string, budget: GlobBudget): string[] {
 function mark(folder: string, path: string): string[] {
   const absolute = resolveInRoot(folder, path)
   try {
-    if (path.endsWith('/') && !statSync(reach(absolute)).isDirectory()) return []
-    lstatSync(reach(absolute, 'link'))
+    if (path.endsWith('/') && !statSync(resolveForSyscall(absolute)).isDirectory()) return []
+    lstatSync(resolveForSyscall(absolute, 'link'))
     const about = statOf(absolute)
     if (about instanceof Error && codeOf(about) !== 'ENOENT') throw about
     const isFolder = !(about instanceof Error) && about.isDirectory()

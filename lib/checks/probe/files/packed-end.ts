@@ -7,7 +7,7 @@ import { type Deadline, raceDeadline } from '@lvs/plugin'
 import { failure, type Outcome, success } from '../outcome.ts'
 import { hasEnded, killGroup, locateProgram } from '../programs/command.ts'
 import { startGuarded } from '../programs/kill-children.ts'
-import type { Packer } from './packers.ts'
+import type { CompressionProgram } from './packers.ts'
 
 /** The end of the content of a compressed file. */
 export interface Unpacked {
@@ -31,7 +31,7 @@ const damaged = failure('malformed', 'it is damaged or incomplete')
  * The text of a failure does not name the file.
  */
 export async function unpackEnd(
-  packer: Packer,
+  packer: CompressionProgram,
   packed: Buffer,
   limits: UnpackLimits,
   deadline: Deadline,

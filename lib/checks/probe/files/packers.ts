@@ -7,10 +7,10 @@ const signatures = {
   lz4: '04224d18',
 } as const
 
-export type Packer = keyof typeof signatures
+export type CompressionProgram = keyof typeof signatures
 
 /** Returns the program that has compressed a file, from its first bytes. */
-export function findPacker(start: Buffer): Packer | undefined {
+export function detectCompression(start: Buffer): CompressionProgram | undefined {
   const hex = start.toString('hex', 0, 6)
-  return (Object.keys(signatures) as Packer[]).find(packer => hex.startsWith(signatures[packer]))
+  return (Object.keys(signatures) as CompressionProgram[]).find(packer => hex.startsWith(signatures[packer]))
 }

@@ -25,7 +25,7 @@ export function resolveInRoot(folder: string, path: string): string {
 type End = 'target' | 'link'
 
 /** Returns the path to give to the kernel. Throws the errors of a system call. */
-export function reach(path: string, end: End = 'target'): string {
+export function resolveForSyscall(path: string, end: End = 'target'): string {
   const { root, inner } = splitRoot(path)
   return root === '' ? path : followInRoot(root, inner, end).outer
 }
@@ -41,21 +41,21 @@ export function nameOnHost(path: string): string {
   const { root, inner } = splitRoot(path)
   if (root === '') return path
   try {
-    return findSide(root, followInRoot(root, inner).inner) ?? path
+    return findPathOnHost(root, followInRoot(root, inner).inner) ?? path
   } catch {
-    return findSide(root, inner) ?? path
+    return findPathOnHost(root, inner) ?? path
   }
 }
 
 /** Returns the files and directories of the host that a process has mounted under another name. */
 export function listMounted(root: string): string[] {
   return mountsOf(root).own.flatMap(({ place }) => {
-    const path = findSide(root, place)
+    const path = findPathOnHost(root, place)
     return path === undefined || path === place ? [] : [path]
   })
 }
 
-interface Followed {
+interface ResolvedRootPath {
   /** Without links, as the process sees it. */
   readonly inner: string
   readonly outer: string
@@ -65,9 +65,9 @@ interface Followed {
 
 const maxLinks = 40
 
-export function followInRoot(root: string, path: string, end: End = 'target'): Followed {
+export function followInRoot(root: string, path: string, end: End = 'target'): ResolvedRootPath {
   const isOpen = mayEnter(root)
-  const locate = (inner: string) => (isOpen ? root + inner : findSide(root, inner))
+  const locate = (inner: string) => (isOpen ? root + inner : findPathOnHost(root, inner))
   const places = new Map<string, string>()
   const names = path.split('/').filter(Boolean)
   let inner = '/'
@@ -104,7 +104,7 @@ function makeError(code: string): Error {
   return Object.assign(new Error(code), { code })
 }
 
-function findSide(root: string, inner: string): string | undefined {
+function findPathOnHost(root: string, inner: string): string | undefined {
   const { own, ofHost } = mountsOf(root)
   return findHostSide(inner, own, ofHost)
 }

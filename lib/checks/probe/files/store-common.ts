@@ -8,30 +8,30 @@ import { unique } from '#core/lists.ts'
 import { attempt } from '../attempt.ts'
 import { type Outcome, success } from '../outcome.ts'
 import {
-  enter,
-  type Found,
-  findCommonPlace,
+  type FoundStateFile,
+  findCommonLocation,
   findFiles,
   findOwnId,
-  listOwnPlaces,
-  listPlaces,
-  type Place,
+  listOwnLocations,
+  listStateLocations,
   readText,
   reportMissing,
+  type StateLocation,
   type StoredText,
+  withStateLocation,
 } from './store.ts'
 import { findReadingGroup, listMonitoringIds } from './store-users.ts'
-import { closeOlderFiles, writeStored } from './store-write.ts'
+import { restrictLegacyFiles, writeStored } from './store-write.ts'
 
 /** Saves a shared text, and returns the path of its file. */
 export function writeCommon(name: string, text: string): Outcome<string> {
-  const places: Place[] = listOwnPlaces('common')
+  const places: StateLocation[] = listOwnLocations('common')
   const group: number | undefined = findReadingGroup()
   const [found] = findFiles(places.slice(0, 1), name)
   const { mode = 0, gid } = found?.about ?? {}
   const hasReaders: boolean =
     group === undefined ? (mode & 0o777) === 0o600 : (mode & 0o777) === 0o640 && gid === group
-  if (!hasReaders) closeOlderFiles([findCommonPlace(findOwnId()), ...listPlaces()], group)
+  if (!hasReaders) restrictLegacyFiles([findCommonLocation(findOwnId()), ...listStateLocations()], group)
   const renewed = found && hasReaders ? renew(name, text, found) : undefined
   return renewed ?? writeStored(name, text, { group, isDurable: true }, places)
 }
@@ -40,11 +40,11 @@ export function writeCommon(name: string, text: string): Outcome<string> {
  * Only updates the time of a file whose text is unchanged.
  * So most runs do not wait for the disk, and a power loss finds nothing to destroy.
  */
-function renew(name: string, text: string, found: Found): Outcome<string> | undefined {
+function renew(name: string, text: string, found: FoundStateFile): Outcome<string> | undefined {
   const stored: Outcome<StoredText> = readText(found.place, name, Buffer.byteLength(text))
   if (!stored.ok || stored.value.text !== text) return undefined
   return attempt(() => {
-    enter(found.place, path => lutimesSync(`${path}/${name}`, new Date(), new Date()))
+    withStateLocation(found.place, path => lutimesSync(`${path}/${name}`, new Date(), new Date()))
     return success(`${found.place.folder}/${name}`)
   })
 }
@@ -58,10 +58,10 @@ export function readCommon(name: string, limit: number): Outcome<StoredText> {
   const monitoring: number[] = listMonitoringIds()
   const foreign: number[] = monitoring.includes(own) ? [] : monitoring
   // Version 0.10.0 saved the texts of all users in the common directory.
-  const places: Place[] = [
-    ...listPlaces(),
-    ...unique([own, 0, ...foreign]).map(findCommonPlace),
-    ...foreign.flatMap(id => listPlaces(id)),
+  const places: StateLocation[] = [
+    ...listStateLocations(),
+    ...unique([own, 0, ...foreign]).map(findCommonLocation),
+    ...foreign.flatMap(id => listStateLocations(id)),
   ]
   for (const { place } of findFiles(places, name)) {
     const read: Outcome<StoredText> = readText(place, name, limit)

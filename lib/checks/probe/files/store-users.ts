@@ -1,16 +1,16 @@
 /** Finds the users of the monitoring systems on this host, and their state directories. */
 
 import { readdirSync, statSync } from 'node:fs'
-import { readerStore } from '#core/door.ts'
+import { helperWorkerStateDirectory } from '#core/door.ts'
 import { unique } from '#core/lists.ts'
 import { attempt, readSystemFile } from '../attempt.ts'
 import {
   findCommonFolder,
   findOwnId,
-  listPlaces,
+  listStateLocations,
   listStored,
-  type Place,
   readStored,
+  type StateLocation,
   type Store,
 } from './store.ts'
 import { makeReadOnly } from './stored-file.ts'
@@ -45,27 +45,27 @@ export function findReadingGroup(): number | undefined {
 }
 
 /** Returns the state directories of another user. A unit with PrivateTmp has a /var/tmp of its own, inside the real one. */
-function listForeignPlaces(owner: number): Place[] {
+function listForeignPlaces(owner: number): StateLocation[] {
   const names: string[] = process.env.LVS_CHECKS_CACHE ? [] : (attempt(() => readdirSync('/var/tmp')) ?? [])
-  const hidden: Place[] = names
+  const hidden: StateLocation[] = names
     .filter(name => /^systemd-private-\w+-(?:nagios|icinga|naemon|lvs-checks)/.test(name))
     .map(name => ({ folder: `/var/tmp/${name}/tmp/lvs-checks-${owner}`, owner }))
-  return [...listPlaces(owner), ...hidden]
+  return [...listStateLocations(owner), ...hidden]
 }
 
 /** Returns the state directories of the metrics units. Each runs as root, with a directory of its own. */
-function listPlacesOfMetrics(): Place[][] {
+function listPlacesOfMetrics(): StateLocation[][] {
   const names: string[] = process.env.LVS_CHECKS_CACHE ? [] : (attempt(() => readdirSync('/var/cache')) ?? [])
   return names
     .filter(name => name.startsWith('lvs-metrics-'))
     .map(name => [{ folder: `/var/cache/${name}/user-0`, owner: 0 }])
 }
 
-function listPlacesOfDoor(): Place[][] {
+function listPlacesOfDoor(): StateLocation[][] {
   const owner: number | undefined = process.env.LVS_CHECKS_CACHE
     ? undefined
-    : attempt(() => statSync(readerStore).uid)
-  return owner === undefined ? [] : [[{ folder: `${readerStore}/user-${owner}`, owner }]]
+    : attempt(() => statSync(helperWorkerStateDirectory).uid)
+  return owner === undefined ? [] : [[{ folder: `${helperWorkerStateDirectory}/user-${owner}`, owner }]]
 }
 
 /**

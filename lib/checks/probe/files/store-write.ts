@@ -24,27 +24,27 @@ import { attempt } from '../attempt.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import { explainSystemError } from '../system-error.ts'
 import {
-  enter,
   findCommonFolder,
   findFiles,
   findOwnId,
   isValidName,
-  listPlaces,
+  listStateLocations,
   outsideFolder,
-  type Place,
+  type StateLocation,
   systemFolder,
+  withStateLocation,
 } from './store.ts'
 import { listMonitoringIds } from './store-users.ts'
 
-export interface Manner {
+export interface StateWriteOptions {
   /** A group that may read the file too. */
   readonly group?: number | undefined
   /** True if the file must survive a power loss. That is slow on a busy disk. */
   readonly isDurable?: boolean
 }
 
-interface Refusal {
-  readonly place: Place
+interface StateWriteError {
+  readonly place: StateLocation
   readonly error: unknown
 }
 
@@ -60,18 +60,18 @@ const draftLife = 600_000
 export function writeStored(
   name: string,
   text: string,
-  manner: Manner = {},
-  places: readonly Place[] = listPlaces(),
+  manner: StateWriteOptions = {},
+  places: readonly StateLocation[] = listStateLocations(),
 ): Outcome<string> {
   if (!isValidName(name)) return failure('malformed', `${quote(name)} is not a valid name of a file`)
   if (findCommonFolder() === '/dev/null')
     return failure('missing', 'LVS_CHECKS_CACHE disables the state directory')
   attempt(prepareCommonFolder)
-  const refusals: Refusal[] = []
+  const refusals: StateWriteError[] = []
   for (const place of places) {
     try {
       if (!place.isCommon) makeFolder(place)
-      enter(place, path => {
+      withStateLocation(place, path => {
         attempt(() => removeDrafts(path))
         replaceFile(path, name, text, manner)
       })
@@ -99,12 +99,12 @@ export function writeOutside(name: string, text: string): Outcome<string> {
   }
 }
 
-export function removeStored(name: string, places: readonly Place[]): Failure | undefined {
+export function removeStored(name: string, places: readonly StateLocation[]): Failure | undefined {
   if (!isValidName(name)) return undefined
   let refusal: Failure | undefined
   for (const place of places) {
     try {
-      enter(place, path => unlinkSync(`${path}/${name}`))
+      withStateLocation(place, path => unlinkSync(`${path}/${name}`))
     } catch (error) {
       if (findFiles([place], name).length > 0) refusal ??= explainRefusals([{ place, error }])
     }
@@ -123,11 +123,11 @@ function prepareCommonFolder(): void {
   // Version 0.10.0 shared the directory with a group. With the sticky bit, its members cannot remove the files of others.
   const { mode } = statSync(folder)
   if ((mode & 0o022) !== 0 && (mode & 0o1000) === 0) chmodSync(folder, (mode & 0o7777) | 0o1000)
-  for (const [place] of listMonitoringIds().map(id => listPlaces(id)))
+  for (const [place] of listMonitoringIds().map(id => listStateLocations(id)))
     if (place) attempt(() => makeFolder(place))
 }
 
-function makeFolder({ folder, owner }: Place): void {
+function makeFolder({ folder, owner }: StateLocation): void {
   try {
     mkdirSync(folder, 0o700)
   } catch (error) {
@@ -147,7 +147,12 @@ function makeFolder({ folder, owner }: Place): void {
   }
 }
 
-function replaceFile(folder: string, name: string, text: string, { group, isDurable }: Manner): void {
+function replaceFile(
+  folder: string,
+  name: string,
+  text: string,
+  { group, isDurable }: StateWriteOptions,
+): void {
   const draft = `${folder}/.draft-${Math.random().toString(36).slice(2)}`
   const descriptor: number = openSync(draft, 'wx', 0o600)
   try {
@@ -175,7 +180,7 @@ function setReaders(descriptor: number, group: number | undefined): void {
 }
 
 /** Restricts the world-readable files that versions before 0.12.0 wrote. */
-export function closeOlderFiles(places: readonly Place[], group: number | undefined): void {
+export function restrictLegacyFiles(places: readonly StateLocation[], group: number | undefined): void {
   const close = (file: string): void => {
     const descriptor: number = openSync(
       file,
@@ -191,7 +196,7 @@ export function closeOlderFiles(places: readonly Place[], group: number | undefi
   }
   for (const place of places)
     attempt(() =>
-      enter(place, path => {
+      withStateLocation(place, path => {
         for (const name of readdirSync(path)) attempt(() => close(`${path}/${name}`))
       }),
     )
@@ -207,7 +212,7 @@ function removeDrafts(folder: string): void {
 }
 
 /** Returns a failure with the reason for each directory, and a fix for the first one. */
-function explainRefusals(refusals: readonly Refusal[]): Failure {
+function explainRefusals(refusals: readonly StateWriteError[]): Failure {
   const reasons: string[] = refusals.map(({ place: { folder }, error }) =>
     codeOf(error) === 'ETAKEN'
       ? `${folder}: another user controls it`
@@ -217,7 +222,7 @@ function explainRefusals(refusals: readonly Refusal[]): Failure {
   return failure('denied', `cannot write to ${reasons.join('; ')}`, best && advise(best))
 }
 
-function advise({ place: { folder, owner }, error }: Refusal): Hint {
+function advise({ place: { folder, owner }, error }: StateWriteError): Hint {
   const [own, common] = [quoteWord(folder), quoteWord(findCommonFolder())]
   const code: string = codeOf(error)
   if (['ENOSPC', 'EDQUOT', 'EFBIG'].includes(code))

@@ -37,29 +37,29 @@ export interface StoredText {
  * The part of the state directory. `private` is the default. root and the monitoring system share `common`.
  * `outside` is /var/tmp.
  */
-export type Area = 'private' | 'common' | 'outside'
+export type StateArea = 'private' | 'common' | 'outside'
 
 /** Low-level access to the state directory. Only `openStored` calls it. A file name has no slash, and does not begin with a dot. */
 export interface Store {
   /** Replaces the file in one step, and returns its path. */
-  write(name: string, text: string, area?: Area): Promise<Outcome<string>>
+  write(name: string, text: string, area?: StateArea): Promise<Outcome<string>>
   /** Reads a file. An empty one is `missing`: a power loss leaves such files. One of more than `limit` bytes is `malformed`. */
-  read(name: string, limit: number, area?: Area): Promise<Outcome<StoredText>>
+  read(name: string, limit: number, area?: StateArea): Promise<Outcome<StoredText>>
   /** Lists the private files, sorted by name. `onFailure` gets each directory that cannot be listed. */
   list(prefix: string, onFailure?: (problem: Failure) => void): Promise<readonly ListedFile[]>
-  remove(name: string, area?: Area): Promise<Failure | undefined>
+  remove(name: string, area?: StateArea): Promise<Failure | undefined>
 }
 
 /** A directory with state files, and the user who must own those files. */
-export interface Place {
+export interface StateLocation {
   readonly folder: string
   readonly owner: number
   /** True if the directory may belong to another user. */
   readonly isCommon?: boolean
 }
 
-export interface Found {
-  readonly place: Place
+export interface FoundStateFile {
+  readonly place: StateLocation
   readonly about: Stats
 }
 
@@ -77,20 +77,22 @@ export function findCommonFolder(): string {
 }
 
 /** Returns the state directories of a user, the preferred one first. */
-export function listPlaces(owner: number = findOwnId()): Place[] {
+export function listStateLocations(owner: number = findOwnId()): StateLocation[] {
   const spare: string[] = process.env.LVS_CHECKS_CACHE ? [] : [`/var/tmp/lvs-checks-${owner}`]
   return [`${findCommonFolder()}/user-${owner}`, ...spare].map(folder => ({ folder, owner }))
 }
 
-export function findCommonPlace(owner: number): Place {
+export function findCommonLocation(owner: number): StateLocation {
   return { folder: findCommonFolder(), owner, isCommon: true }
 }
 
 /** Returns the directories to which this user writes. For `common`, root uses the common directory, which all users read. */
-export function listOwnPlaces(area: Area = 'private'): Place[] {
+export function listOwnLocations(area: StateArea = 'private'): StateLocation[] {
   const owner: number = findOwnId()
   if (area === 'outside') return [{ folder: outsideFolder, owner, isCommon: true }]
-  return area === 'common' && owner === 0 ? [findCommonPlace(0), ...listPlaces()] : listPlaces()
+  return area === 'common' && owner === 0
+    ? [findCommonLocation(0), ...listStateLocations()]
+    : listStateLocations()
 }
 
 export function isValidName(name: string): boolean {
@@ -103,7 +105,10 @@ export function isValidName(name: string): boolean {
  * `work` gets a path that still leads to this directory if somebody replaces it meanwhile.
  * Throws an error of the system, or one with the code ETAKEN.
  */
-export function enter<T>({ folder, owner, isCommon }: Place, work: (path: string) => T): T {
+export function withStateLocation<T>(
+  { folder, owner, isCommon }: StateLocation,
+  work: (path: string) => T,
+): T {
   if (isCommon) return work(folder)
   const descriptor: number = openSync(folder, onlyPath | constants.O_NOFOLLOW)
   try {
@@ -121,25 +126,27 @@ export function enter<T>({ folder, owner, isCommon }: Place, work: (path: string
  * True for a regular, non-empty file that only the expected owner can have written.
  * In a common directory, others can add a link to a file, or change one that was written with the umask 000.
  */
-function isGenuine(about: Stats, { owner, isCommon }: Place): boolean {
+function isGenuine(about: Stats, { owner, isCommon }: StateLocation): boolean {
   const isExposed: boolean = isCommon === true && (about.nlink > 1 || (about.mode & 0o022) !== 0)
   return about.isFile() && about.uid === owner && about.size > 0 && !isExposed
 }
 
 /** Returns the files with this name, the newest first. A time in the future comes last: the clock has been set back since. */
-export function findFiles(places: readonly Place[], name: string): Found[] {
+export function findFiles(places: readonly StateLocation[], name: string): FoundStateFile[] {
   if (!isValidName(name)) return []
-  const found: Found[] = places.flatMap(place => {
-    const about = attempt(() => enter(place, path => lstatSync(`${path}/${name}`, { throwIfNoEntry: false })))
+  const found: FoundStateFile[] = places.flatMap(place => {
+    const about = attempt(() =>
+      withStateLocation(place, path => lstatSync(`${path}/${name}`, { throwIfNoEntry: false })),
+    )
     return about !== undefined && isGenuine(about, place) ? { place, about } : []
   })
   const soon: number = Date.now() + 1_000
-  const rank = ({ about }: Found): number => (about.mtimeMs > soon ? 0 : about.mtimeMs)
+  const rank = ({ about }: FoundStateFile): number => (about.mtimeMs > soon ? 0 : about.mtimeMs)
   return found.sort((one, other) => rank(other) - rank(one))
 }
 
 /** Reads a state file. It follows no link, and does not wait for a FIFO. */
-export function readText(place: Place, name: string, limit: number): Outcome<StoredText> {
+export function readText(place: StateLocation, name: string, limit: number): Outcome<StoredText> {
   const read = (path: string): Outcome<StoredText> | undefined => {
     const flags: number =
       constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK | constants.O_NOCTTY
@@ -161,7 +168,7 @@ export function readText(place: Place, name: string, limit: number): Outcome<Sto
     }
   }
   try {
-    return enter(place, read) ?? reportMissing(name)
+    return withStateLocation(place, read) ?? reportMissing(name)
   } catch (error) {
     if (codeOf(error) === 'ENOENT') return reportMissing(name)
     return failure('denied', `cannot read ${explainSystemError(`${place.folder}/${name}`, error).text}`)
@@ -175,7 +182,7 @@ export function reportMissing(name: string): Outcome<never> {
 export function readStored(
   name: string,
   limit: number,
-  places: readonly Place[] = listPlaces(),
+  places: readonly StateLocation[] = listStateLocations(),
 ): Outcome<StoredText> {
   const [newest] = findFiles(places, name)
   return newest === undefined ? reportMissing(name) : readText(newest.place, name, limit)
@@ -186,11 +193,11 @@ const maxFiles = 100_000
 
 export function listStored(
   prefix: string,
-  places: readonly Place[],
+  places: readonly StateLocation[],
   onFailure?: (problem: Failure) => void,
 ): ListedFile[] {
   const sizes = new Map<string, number>()
-  const add = (place: Place, path: string): void => {
+  const add = (place: StateLocation, path: string): void => {
     const names: string[] = readdirSync(path).filter(name => name.startsWith(prefix) && isValidName(name))
     for (const name of names.slice(0, maxFiles)) {
       const about = lstatSync(`${path}/${name}`, { throwIfNoEntry: false })
@@ -200,9 +207,9 @@ export function listStored(
     }
   }
   // A directory that this user cannot enter gets no files, and a write reports that.
-  for (const place of places.filter(each => attempt(() => enter(each, () => true)))) {
+  for (const place of places.filter(each => attempt(() => withStateLocation(each, () => true)))) {
     try {
-      enter(place, path => add(place, path))
+      withStateLocation(place, path => add(place, path))
     } catch (error) {
       onFailure?.(explainSystemError(`cannot list ${place.folder}`, error))
     }

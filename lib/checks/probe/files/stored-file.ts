@@ -1,15 +1,15 @@
 import { storeGap } from '@lvs/plugin/runner'
 import { formatSize } from '@lvs/plugin/text'
-import { type Noting, noteGap } from '../gaps.ts'
+import { type GapRecorder, noteGap } from '../gaps.ts'
 import { type Failure, failure, type Outcome } from '../outcome.ts'
-import type { Area, Store } from './store.ts'
-import type { Declaration, Shape } from './stored-files.ts'
+import type { StateArea, Store } from './store.ts'
+import type { Shape, StateFileDeclaration } from './stored-files.ts'
 
 /**
  * The probes that `openStored` needs. All code loads and saves its state through that function.
  * Each failure becomes a gap, so no caller can drop one.
  */
-export interface Storing extends Noting {
+export interface StateFileProbes extends GapRecorder {
   readonly store: Store
 }
 
@@ -18,28 +18,32 @@ export interface Parser<Value> {
   parse(content: unknown): Value
 }
 
-export function openStored(kind: Declaration<'text'>, key: string, probes: Storing): StoredFile<string>
-export function openStored<Value>(
-  kind: Declaration<Shape & object>,
+export function openStored(
+  kind: StateFileDeclaration<'text'>,
   key: string,
-  probes: Storing,
+  probes: StateFileProbes,
+): StoredFile<string>
+export function openStored<Value>(
+  kind: StateFileDeclaration<Shape & object>,
+  key: string,
+  probes: StateFileProbes,
 ): StoredFile<Value>
 export function openStored<Value>(
-  kind: Declaration<'wire'>,
+  kind: StateFileDeclaration<'wire'>,
   key: string,
-  probes: Storing,
+  probes: StateFileProbes,
   parser: Parser<Value>,
 ): StoredFile<Value>
 export function openStored(
-  kind: Declaration,
+  kind: StateFileDeclaration,
   key: string,
-  probes: Storing,
+  probes: StateFileProbes,
   parser?: Parser<unknown>,
 ): StoredFile<unknown> {
   return new StoredFile(kind, key, probes, parser)
 }
 
-export function nameFile(kind: Declaration, key: string): string {
+export function nameFile(kind: StateFileDeclaration, key: string): string {
   return kind.name.replace('*', () => key)
 }
 
@@ -49,12 +53,12 @@ export class StoredFile<Value> {
   /** The last failure. A missing file is not one, and neither is a state directory that the user has switched off. */
   failure: Failure | undefined
   #isForeign: boolean = false
-  readonly #declared: Declaration
+  readonly #declared: StateFileDeclaration
   readonly #name: string
-  readonly #probes: Storing
+  readonly #probes: StateFileProbes
   readonly #parser: Parser<Value> | undefined
 
-  constructor(kind: Declaration, key: string, probes: Storing, parser?: Parser<Value>) {
+  constructor(kind: StateFileDeclaration, key: string, probes: StateFileProbes, parser?: Parser<Value>) {
     this.#declared = kind
     this.#name = nameFile(kind, key)
     this.#probes = probes
@@ -111,7 +115,7 @@ export class StoredFile<Value> {
     return this.#declared.maxBytes ?? 1_000_000
   }
 
-  get #area(): Area {
+  get #area(): StateArea {
     if (this.#declared.isOutsideStore) return 'outside'
     return this.#declared.readers === 'owner' ? 'private' : 'common'
   }

@@ -12,7 +12,7 @@ export type Shape =
   | readonly Shape[]
   | { readonly [key: string]: Shape }
 
-export interface Declaration<Schema = 'text' | 'wire' | Shape> {
+export interface StateFileDeclaration<Schema = 'text' | 'wire' | Shape> {
   /** The file name. The caller's key replaces `*`, and tells clusters, hosts or network namespaces apart. */
   readonly name: string
   /** The format of the content. `text` is not JSON. For `wire`, the caller passes a parser. */
@@ -105,4 +105,4 @@ export const storedFiles = {
     lifetime: day,
     isOutsideStore: true,
   },
-} as const satisfies Record<string, Declaration>
+} as const satisfies Record<string, StateFileDeclaration>

@@ -2,10 +2,10 @@ import type { Deadline } from '@lvs/plugin'
 import { quoteWord } from '@lvs/plugin/text'
 import { inspect } from '#core/action.ts'
 import {
-  isUnderstood,
+  type AdvertSender,
+  isCaptureComplete,
   listSenders,
   parseAdverts,
-  type Sender,
   tcpdumpArguments,
 } from '#parsers/arp/advert.ts'
 import { lacksPermission } from '#parsers/arp/failure.ts'
@@ -27,7 +27,7 @@ export async function listenForAdverts(
   seconds: number,
   probes: Pick<Probes, 'command' | 'findProgram' | 'thisHost'>,
   deadline: Deadline,
-): Promise<Outcome<readonly Sender[]>> {
+): Promise<Outcome<readonly AdvertSender[]>> {
   const tcpdump = await probes.findProgram('tcpdump')
   if (!tcpdump.ok) return { ...tcpdump, hint: tcpdump.hint ?? (await adviseInstall('tcpdump', probes)) }
   const argv = [String(seconds), tcpdump.value, ...tcpdumpArguments(device)]
@@ -42,7 +42,7 @@ export async function listenForAdverts(
   const isOver = (endingCodes.includes(exitCode) || signal === 'SIGKILL') && !/^timeout: /m.test(stderr)
   if (isOver && /listening on /.test(stderr)) {
     const adverts = parseAdverts(stdout)
-    if (isUnderstood(stdout, cut ? '' : stderr, adverts)) return success(listSenders(adverts))
+    if (isCaptureComplete(stdout, cut ? '' : stderr, adverts)) return success(listSenders(adverts))
     const hint = [inspect('Run as root', `tcpdump -n -v -i ${quoteWord(device)} proto 112`)]
     return failure('malformed', 'the output of tcpdump is cut or has an unknown format', hint)
   }

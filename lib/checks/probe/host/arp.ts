@@ -14,8 +14,8 @@ import {
 } from '#parsers/arp/arping.ts'
 import { type ArpFailure, explainArpFailure, lacksPermission } from '#parsers/arp/failure.ts'
 import { joinRounds, ndiscArguments, parseNdisc } from '#parsers/arp/ndisc6.ts'
-import type { Round } from '#parsers/arp/round.ts'
-import { admitMessage } from '#parsers/foreign/admit.ts'
+import type { ArpRound } from '#parsers/arp/round.ts'
+import { redactToolMessage } from '#parsers/foreign/admit.ts'
 import { type Failure, type FailureKind, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import type { CommandOutcome, CommandResult } from '../programs/command.ts'
@@ -58,7 +58,7 @@ async function explainUnknown(
   result: CommandResult,
   probes: NeededProbes,
 ): Promise<Failure> {
-  const output = admitMessage((result.stdout || result.stderr).trim())
+  const output = redactToolMessage((result.stdout || result.stderr).trim())
   const text = `${command} printed ${output}, expected the arping of iputils, Thomas Habets or BusyBox`
   return failure('malformed', text, await adviseIputils(probes))
 }
@@ -71,12 +71,12 @@ async function adviseIputils(probes: NeededProbes): Promise<Hint> {
 }
 
 /** Sends ARP requests for an address and collects all replies. No reply is a result, not a failure. */
-export async function askArp(
+export async function probeArp(
   { program, kind }: Arping,
   request: ArpingRequest,
   probes: NeededProbes,
   deadline: Deadline,
-): Promise<Outcome<Round>> {
+): Promise<Outcome<ArpRound>> {
   const answer = await runRaw(program, arpingArguments(kind, request), probes, deadline)
   const isAnnounced = answer.ok && hasAnnounced(answer.value.stdout)
   if (isAnnounced && request.quiet) {
@@ -94,14 +94,14 @@ export async function askArp(
 export const solicitationWait = 700
 
 /** Sends neighbour solicitations for an address, one after the other, and collects all replies. */
-export async function askNdisc(
+export async function probeNdisc(
   program: string,
   request: Omit<ArpingRequest, 'quiet'>,
   probes: NeededProbes,
   deadline: Deadline,
-): Promise<Outcome<Round>> {
+): Promise<Outcome<ArpRound>> {
   const argv = ndiscArguments(request.address, request.interface, solicitationWait)
-  const rounds: Round[] = []
+  const rounds: ArpRound[] = []
   for (let at = 0; at < request.count; at++) {
     const answer = await runRaw(program, argv, probes, deadline)
     const round = readAnswer(answer, parseNdisc, program, request.interface)
@@ -137,10 +137,10 @@ const kinds: Readonly<Record<ArpFailure['kind'], FailureKind>> = {
 
 function readAnswer(
   answer: CommandOutcome,
-  parse: (stdout: string) => Round | undefined,
+  parse: (stdout: string) => ArpRound | undefined,
   program: string,
   device: string,
-): Outcome<Round> {
+): Outcome<ArpRound> {
   if (!answer.ok) {
     // The program was killed at the deadline, but the answers until then count.
     const heard = answer.said === undefined ? undefined : parse(answer.said.stdout)
@@ -150,7 +150,7 @@ function readAnswer(
   }
   const { stdout, stderr, signal, cut } = answer.value
   const printed = parse(stdout)
-  const heard: Round | undefined =
+  const heard: ArpRound | undefined =
     printed && (cut || signal !== undefined) ? { ...printed, gap: 'output' } : printed
   const isSilence = heard?.gap === undefined && (heard?.sent ?? 0) > 0
   if (heard !== undefined && (heard.replies > 0 || isSilence)) return success(heard)
@@ -158,7 +158,7 @@ function readAnswer(
   if (trouble !== undefined) return failure(kinds[trouble.kind], trouble.text)
   // arping and ndisc6 also end with an error if no host answers.
   if (stdout === '' || stderr !== '') return explainExit(program, answer.value)
-  return failure('malformed', `the output of ${program} has an unknown format: ${admitMessage(stdout)}`)
+  return failure('malformed', `the output of ${program} has an unknown format: ${redactToolMessage(stdout)}`)
 }
 
 /** Adds the package to install if the program is missing. */

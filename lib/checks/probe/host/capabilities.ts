@@ -6,7 +6,7 @@ import type { FirewallProbes } from './filter-program.ts'
 import { readTextFile } from './text-file.ts'
 
 /** True if this user can read the firewall rules, which needs CAP_NET_ADMIN: bit 12 of CapEff. */
-export async function mayAdminister(probes: FirewallProbes): Promise<boolean> {
+export async function hasNetAdmin(probes: FirewallProbes): Promise<boolean> {
   if (probes.door !== undefined) return true
   const status = await readTextFile('/proc/self/status', 65_536, probes)
   const [, digits] = /^CapEff:\s*([0-9a-f]+)\n/m.exec(valueIfOk(status) ?? '') ?? []

@@ -2,7 +2,7 @@ import type { Deadline } from '@lvs/plugin'
 import { type Client, parseHalfOpen, parseTcpMetrics } from '#parsers/host/clients.ts'
 import { formats } from '#parsers/host/formats.ts'
 import type { Probes } from '../probes.ts'
-import { askProgram } from './sources.ts'
+import { readProgramOutput } from './sources.ts'
 
 /**
  * Returns clients of this host's services: first those that still wait for a connection, then those whose connections have
@@ -13,8 +13,8 @@ export async function readClients(
   deadline: Deadline,
 ): Promise<readonly Client[]> {
   const [waiting, earlier] = await Promise.all([
-    askProgram(['ss', '-Hton', 'state', 'syn-recv'], formats.halfOpen, probes, deadline),
-    askProgram(['ip', 'tcp_metrics', 'show'], formats.earlierClients, probes, deadline),
+    readProgramOutput(['ss', '-Hton', 'state', 'syn-recv'], formats.halfOpen, probes, deadline),
+    readProgramOutput(['ip', 'tcp_metrics', 'show'], formats.earlierClients, probes, deadline),
   ])
   return [
     ...(waiting.ok ? parseHalfOpen(waiting.value) : []),

@@ -5,7 +5,7 @@ import type { ReadConfig } from '#parsers/keepalived/read.ts'
 import type { ConfigFiles } from '#parsers/keepalived/sources.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
-import type { Reader } from '../programs/keepalived-version.ts'
+import type { KeepalivedVersionSource } from '../programs/keepalived-version.ts'
 
 /**
  * Returns the model of keepalived.conf or of an ipvsadm rules file, for checks that need its names and addresses.
@@ -19,18 +19,18 @@ export async function readModel(
   configId: string | undefined,
   probes: Probes,
   deadline: Deadline,
-  reader: Reader | undefined = defaultConfigs.some(each => each === path) ? undefined : [],
+  reader: KeepalivedVersionSource | undefined = defaultConfigs.some(each => each === path) ? undefined : [],
 ): Promise<Outcome<Model>> {
   const files = await probes.configFiles(path, configId, deadline, reader, 'unknown')
   if (!files.ok) return files
   const rules = await (await import('./ipvs-rules.ts')).readRulesModel(files.value, probes, deadline)
   if (rules !== undefined) return rules
-  const read = await readWhole(files.value)
+  const read = await parseCompleteConfig(files.value)
   return read.ok ? success(read.value.model) : read
 }
 
 /** Parses a configuration, and fails if it is too large to read completely. A part of it would lead to false statements. */
-export async function readWhole(files: ConfigFiles): Promise<Outcome<ReadConfig>> {
+export async function parseCompleteConfig(files: ConfigFiles): Promise<Outcome<ReadConfig>> {
   const { readConfigOf } = await import('#parsers/keepalived/read.ts')
   const read = readConfigOf(files)
   const excess = [...files.diagnostics, ...read.parsed.diagnostics].find(({ rule }) => rule === 'too-much')

@@ -22,14 +22,14 @@ export interface ContainerFile {
 }
 
 /** A keepalived that has its own file system, and its option -f. */
-export interface Contained {
+export interface ContainerizedKeepalived {
   readonly pid: number
   readonly root: string
   readonly config: string | undefined
 }
 
 /** Returns file probes that resolve paths below `root`, as a process in a container sees them. */
-export function seenFrom<T extends Pick<Probes, 'readFile' | 'readFileStart' | 'describeFile'>>(
+export function withProcessRoot<T extends Pick<Probes, 'readFile' | 'readFileStart' | 'describeFile'>>(
   root: string | undefined,
   probes: T,
 ): T {
@@ -63,14 +63,17 @@ export function compareMounts(own: readonly Mount[], ofCheck: readonly Mount[]):
   return others.some(({ place }) => translatePath(place, own, ofCheck) !== place) ? 'some' : 'same'
 }
 
-interface Sight {
+interface ContainerMountView {
   /** The path of the file in the container. */
   readonly inner: string
   readonly own: readonly Mount[]
   readonly ofHost: readonly Mount[]
 }
 
-async function readContainer({ pid, root, config }: Contained, probes: NeededProbes): Promise<Sight> {
+async function readContainer(
+  { pid, root, config }: ContainerizedKeepalived,
+  probes: NeededProbes,
+): Promise<ContainerMountView> {
   const [own, ofHost] = await Promise.all([readMounts(pid, probes), readMounts('self', probes)])
   if (config !== undefined) {
     const folder = config.startsWith('/') ? undefined : await readStartFolder(pid, probes)
@@ -85,11 +88,17 @@ async function readContainer({ pid, root, config }: Contained, probes: NeededPro
 }
 
 /** The file that the keepalived of a container uses. */
-export async function findContainerFile(container: Contained, probes: NeededProbes): Promise<ContainerFile> {
+export async function findContainerFile(
+  container: ContainerizedKeepalived,
+  probes: NeededProbes,
+): Promise<ContainerFile> {
   return fileOf(container, await readContainer(container, probes))
 }
 
-function fileOf({ root }: Contained, { inner, own, ofHost }: Sight): ContainerFile {
+function fileOf(
+  { root }: ContainerizedKeepalived,
+  { inner, own, ofHost }: ContainerMountView,
+): ContainerFile {
   // An editor has replaced the file on the host, but the container still has the old one.
   const replaced = findMount(inner, own)?.isDeleted ? translatePath(inner, own, ofHost) : undefined
   if (replaced !== undefined) return { path: replaced, source: replaced, isCopied: true }
@@ -105,7 +114,7 @@ const fileLimit = 16 * 1024 * 1024
  */
 export async function matchContainerFile(
   given: string,
-  container: Contained,
+  container: ContainerizedKeepalived,
   probes: NeededProbes,
 ): Promise<ContainerFile | 'other' | 'unknown'> {
   const sight = await readContainer(container, probes)

@@ -10,7 +10,7 @@ import type { Probes } from '../probes.ts'
 import { readUptime } from './processes.ts'
 
 /** The rise of a counter: `by` within the last `seconds`. */
-export interface Rise {
+export interface CounterRise {
   readonly by: number
   readonly seconds: number
   /** Seconds since a run has last seen it rise. */
@@ -20,7 +20,7 @@ export interface Rise {
 }
 
 /** The state file for a set of counters. Callers with different counters need different files. */
-interface Place {
+interface CounterFile {
   readonly name: string
   /** Milliseconds for which a rise counts. */
   readonly keptMs: number
@@ -31,7 +31,7 @@ type Step = readonly [by: number, from: number, until: number]
 type Stored = readonly [name: string, value: number, steps: readonly Step[]]
 
 /** The default file. A rise counts as long as errors in the log do by default. */
-const ofKernel: Place = { name: 'counters', keptMs: 900_000 }
+const ofKernel: CounterFile = { name: 'counters', keptMs: 900_000 }
 const maxSteps = 100
 
 /** Returns the counters that have risen lately. The first run finds none, and neither does the first one after a reboot. */
@@ -39,8 +39,8 @@ export async function findRises(
   read: () => Promise<ReadonlyMap<string, number>>,
   probes: Probes,
   deadline: Deadline,
-  { name: prefix, keptMs }: Place = ofKernel,
-): Promise<Map<string, Rise>> {
+  { name: prefix, keptMs }: CounterFile = ofKernel,
+): Promise<Map<string, CounterRise>> {
   // Each network namespace has its own counters.
   const namespace = await probes.describeFile('/proc/self/ns/net')
   if (!namespace.ok) return new Map()
@@ -67,7 +67,7 @@ export async function findRises(
   }
   await file.save(next)
   return new Map(
-    next.flatMap(([name, , steps]): [string, Rise][] => {
+    next.flatMap(([name, , steps]): [string, CounterRise][] => {
       const by: number = steps.reduce((sum, [each]) => sum + each, 0)
       const [first, last] = [steps[0], steps.at(-1)]
       if (first === undefined || last === undefined) return []

@@ -19,7 +19,7 @@ export type FirewallProbes = Pick<
 const parsed = new WeakMap<CommandResult, Map<string, unknown>>()
 
 /** Runs a program that prints firewall rules. `parse` returns undefined if the output has an unknown format. */
-export async function askFilterProgram<T>(
+export async function runFirewallProgram<T>(
   words: readonly string[],
   parse: (stdout: string, stderr: string) => T | undefined,
   probes: FirewallProbes,

@@ -3,7 +3,7 @@ import type { Ruleset } from '#parsers/firewall/ruleset.ts'
 import type { Failure } from '../outcome.ts'
 
 /** The firewall rules of this network namespace. */
-export interface FirewallReading {
+export interface FirewallSnapshot {
   /** The commands that were used: `nft -j list ruleset`, `iptables-save`. */
   readonly asked: readonly string[]
   readonly ruleset: Ruleset

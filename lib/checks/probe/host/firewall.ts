@@ -2,21 +2,21 @@ import type { Deadline } from '@lvs/plugin'
 import { joinWords, quote } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import { unique } from '#core/lists.ts'
-import { parseVariant, type Variant } from '#parsers/firewall/iptables-variant.ts'
+import { type IptablesVariant, parseVariant } from '#parsers/firewall/iptables-variant.ts'
 import { parseIptablesSave } from '#parsers/firewall/parse-iptables.ts'
-import { type NftReading, parseNftRuleset } from '#parsers/firewall/parse-nft.ts'
-import { dropUnread, hasQueues, parseQueues } from '#parsers/firewall/queues.ts'
+import { type ParsedNftRuleset, parseNftRuleset } from '#parsers/firewall/parse-nft.ts'
+import { dropUnreadQueues, hasQueues, parseQueues } from '#parsers/firewall/queues.ts'
 import type { Ruleset } from '#parsers/firewall/ruleset.ts'
 import { parseCounters6 } from '#parsers/host/counters.ts'
 import { formats } from '#parsers/host/formats.ts'
 import { type Failure, failure, type Outcome, success, valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
-import { askFilterProgram, type FirewallProbes, inspectOutput } from './filter-program.ts'
-import type { FirewallReading } from './firewall-reading.ts'
+import { type FirewallProbes, inspectOutput, runFirewallProgram } from './filter-program.ts'
+import type { FirewallSnapshot } from './firewall-reading.ts'
 import { adviseInstall } from './install-command.ts'
 import { readModules } from './modules.ts'
 import { runPrivileged } from './privileged.ts'
-import { readKernelFile, understandOutput } from './sources.ts'
+import { readKernelFile, validateProgramOutput } from './sources.ts'
 import { readTextFile } from './text-file.ts'
 import { readTcFilters } from './traffic-control.ts'
 
@@ -30,11 +30,11 @@ export async function readFirewall(
   probes: FirewallProbes,
   deadline: Deadline,
   usesIpv6 = true,
-): Promise<Outcome<FirewallReading>> {
+): Promise<Outcome<FirewallSnapshot>> {
   const nft = (await mayHaveNftables(probes)) ? await listNft(probes, deadline) : undefined
   if (nft?.ok === false && nft.kind !== 'missing') return nft
   const listed = valueIfOk(nft)
-  const saves: Save[] = []
+  const saves: IptablesSaveOutput[] = []
   const gaps: Failure[] = []
   /** The chains of nftables that iptables-save shows completely: `ip filter INPUT`. */
   const shown = new Set<string>()
@@ -69,8 +69,8 @@ export async function readFirewall(
 
 /** Returns a failure if nftables has rules that no program has shown completely. */
 async function findNftGap(
-  listings: readonly Listing[],
-  saves: readonly Save[],
+  listings: readonly NftListing[],
+  saves: readonly IptablesSaveOutput[],
   shown: ReadonlySet<string>,
   probes: FirewallProbes,
 ): Promise<Failure | undefined> {
@@ -106,7 +106,7 @@ async function judgeQueues(ruleset: Ruleset, probes: FirewallProbes): Promise<Ru
   if (!queues.ok && queues.kind !== 'missing') return ruleset
   const text = queues.ok ? queues.value.trim() : ''
   const read = parseQueues(text)
-  return read.size === 0 && text !== '' ? ruleset : dropUnread(ruleset, read)
+  return read.size === 0 && text !== '' ? ruleset : dropUnreadQueues(ruleset, read)
 }
 
 /** True if the module nf_tables is loaded, or if the kernel has no list of modules: it may then have nftables built in. */
@@ -125,16 +125,16 @@ async function readIpsecPolicies(
   const drops = await readKernelFile('/proc/net/xfrm_stat', 65_536, formats.ipsecDrops, probes)
   if (!drops.ok || [...parseCounters6(drops.value).values()].every(value => value === 0)) return []
   const answer = await runPrivileged('ip', ['xfrm', 'policy'], probes, deadline)
-  const policies = understandOutput(['ip', 'xfrm', 'policy'], answer, formats.ipsecPolicies, probes)
+  const policies = validateProgramOutput(['ip', 'xfrm', 'policy'], answer, formats.ipsecPolicies, probes)
   if (!policies.ok) return []
   const { parseIpsecPolicies } = await import('#parsers/firewall/parse-ipsec.ts')
   const counted = await runPrivileged('ip', ['xfrm', 'state', 'count'], probes, deadline)
-  const keys = understandOutput(['ip', 'xfrm', 'state', 'count'], counted, formats.ipsecKeys, probes)
+  const keys = validateProgramOutput(['ip', 'xfrm', 'state', 'count'], counted, formats.ipsecKeys, probes)
   return parseIpsecPolicies(policies.value, !(keys.ok && /SAD count 0\b/.test(keys.value)))
 }
 
 /** What one call of nft has printed. */
-interface Listing extends NftReading {
+interface NftListing extends ParsedNftRuleset {
   readonly command: string
   readonly isWhole: boolean
 }
@@ -147,7 +147,7 @@ const tableLimit = 4
  * So on a host with rules of iptables, this lists only the chains.
  * A sudoers file may allow nothing but the whole ruleset, so the check falls back to that.
  */
-async function listNft(probes: FirewallProbes, deadline: Deadline): Promise<Outcome<Listing>> {
+async function listNft(probes: FirewallProbes, deadline: Deadline): Promise<Outcome<NftListing>> {
   const chains = await askNft('chains', probes, deadline)
   const isEnough = chains.ok
     ? chains.value.foreign.length > 0 || chains.value.hooked.length === 0
@@ -160,11 +160,11 @@ async function listNft(probes: FirewallProbes, deadline: Deadline): Promise<Outc
  * `shown` contains chains such as `ip filter INPUT`.
  */
 async function completeNft(
-  first: Listing,
+  first: NftListing,
   shown: ReadonlySet<string>,
   probes: FirewallProbes,
   deadline: Deadline,
-): Promise<Outcome<readonly Listing[]>> {
+): Promise<Outcome<readonly NftListing[]>> {
   if (first.isWhole) return success([first])
   const unread = first.hooked.filter(({ table, name }) => !shown.has(`${table} ${name}`))
   const tables = unique(unread.map(({ table }) => table))
@@ -182,18 +182,18 @@ async function askNft(
   subject: string,
   probes: FirewallProbes,
   deadline: Deadline,
-): Promise<Outcome<Listing>> {
+): Promise<Outcome<NftListing>> {
   const words = ['nft', '-j', 'list', ...subject.split(' ')]
-  const read = await askFilterProgram(words, parseNftRuleset, probes, deadline)
+  const read = await runFirewallProgram(words, parseNftRuleset, probes, deadline)
   if (!read.ok) return read
   return success({ ...read.value, command: words.join(' '), isWhole: subject === 'ruleset' })
 }
 
 /** What one of the programs `iptables-save`, `iptables-legacy-save` and `iptables-nft-save` has printed. */
-interface Save {
+interface IptablesSaveOutput {
   readonly command: string
   /** The variant of iptables. Undefined if the usual program does not show it. */
-  readonly variant: Variant | undefined
+  readonly variant: IptablesVariant | undefined
   readonly ruleset: Ruleset
   /** True if the program has skipped chains that only nft can show. */
   readonly hasSkipped: boolean
@@ -202,7 +202,7 @@ interface Save {
 }
 
 interface IptablesReading {
-  readonly saves: readonly Save[]
+  readonly saves: readonly IptablesSaveOutput[]
   /** Why the rules of a variant are missing. */
   readonly gaps: readonly Failure[]
 }
@@ -228,12 +228,12 @@ async function readIptables(
   const usual = first.ok ? await addVariant(first.value, program, probes, deadline) : undefined
   const hasLegacy = usual?.seesLegacy === true || (tables?.length ?? 0) > 0
   const needsLegacy = hasLegacy || (tables === undefined && usual?.variant === undefined)
-  const needed: Variant[] = [
+  const needed: IptablesVariant[] = [
     ...(needsNft ? ['nft' as const] : []),
     ...(needsLegacy ? ['legacy' as const] : []),
   ]
-  const saves: Save[] = usual?.variant === undefined ? [] : [usual]
-  const failures = new Map<Variant, Failure>()
+  const saves: IptablesSaveOutput[] = usual?.variant === undefined ? [] : [usual]
+  const failures = new Map<IptablesVariant, Failure>()
   for (const variant of needed.filter(each => each !== usual?.variant)) {
     const name = `${program}-${variant}`
     // Without the usual program, the legacy variant needs no name of its own.
@@ -252,7 +252,7 @@ async function readIptables(
   return success({ saves, gaps: [...gaps, ...(hasLegacy ? findLegacyGap(program, tables, saves) : [])] })
 }
 
-function isEmpty({ ruleset, seesLegacy, hasSkipped }: Save): boolean {
+function isEmpty({ ruleset, seesLegacy, hasSkipped }: IptablesSaveOutput): boolean {
   return ruleset.length === 0 && !seesLegacy && !hasSkipped
 }
 
@@ -273,8 +273,8 @@ function askSave(
   family: 4 | 6,
   probes: FirewallProbes,
   deadline: Deadline,
-): Promise<Outcome<Save>> {
-  const parse = (stdout: string, stderr: string): Save | undefined => {
+): Promise<Outcome<IptablesSaveOutput>> {
+  const parse = (stdout: string, stderr: string): IptablesSaveOutput | undefined => {
     const ruleset = parseIptablesSave(stdout, family, program)
     const has = (warning: RegExp) => warning.test(stderr) || warning.test(stdout)
     const seesLegacy = has(/^# Warning: \S{1,20} tables present/m)
@@ -283,7 +283,7 @@ function askSave(
       seesLegacy || hasSkipped ? 'nft' : parseVariant(/^# Generated by .*/m.exec(stdout)?.[0] ?? '')
     return ruleset && { command, variant, ruleset, hasSkipped, seesLegacy }
   }
-  return askFilterProgram([command], parse, probes, deadline)
+  return runFirewallProgram([command], parse, probes, deadline)
 }
 
 /**
@@ -291,11 +291,11 @@ function askSave(
  * Up to 1.8.7, the output of iptables-save does not name the variant, and an empty output never does.
  */
 async function addVariant(
-  save: Save,
+  save: IptablesSaveOutput,
   program: string,
   probes: FirewallProbes,
   deadline: Deadline,
-): Promise<Save> {
+): Promise<IptablesSaveOutput> {
   let { variant } = save
   for (const asked of [save.command, program]) {
     if (variant !== undefined) break
@@ -305,8 +305,8 @@ async function addVariant(
   return { ...save, variant }
 }
 
-function hasSameRules(one: Save, other: Save): boolean {
-  const format = ({ ruleset }: Save) =>
+function hasSameRules(one: IptablesSaveOutput, other: IptablesSaveOutput): boolean {
+  const format = ({ ruleset }: IptablesSaveOutput) =>
     JSON.stringify(ruleset.map(each => ({ ...each, table: tableOf(each) })))
   return one === other || format(one) === format(other)
 }
@@ -319,7 +319,7 @@ function tableOf({ table }: Ruleset[number]): string {
 function findLegacyGap(
   program: string,
   tables: readonly string[] | undefined,
-  saves: readonly Save[],
+  saves: readonly IptablesSaveOutput[],
 ): Failure[] {
   const save = saves.find(({ variant }) => variant === 'legacy')
   if (save === undefined) {

@@ -83,7 +83,7 @@ export async function findFirstHop(
   const isFixed = isPermanent(neighbour.state)
   if (!isFixed && (gateway !== undefined || scope === 'this host' || (await probes.isKnownStale?.(address))))
     return hop
-  const macs = await askWhoAnswers(neighbour, probes, deadline)
+  const macs = await probeNeighbourMacs(neighbour, probes, deadline)
   if (isFixed) return { ...hop, macs }
   if (macs?.[0] === undefined) return hop
   return macs.includes(neighbour.mac) ? { ...hop, answersArp: true } : { ...hop, movedTo: macs[0] }
@@ -136,19 +136,19 @@ async function isBypassBetter(
 }
 
 /** The MAC addresses that answer for a neighbour; undefined if this user may not send ARP requests. */
-export async function askWhoAnswers(
+export async function probeNeighbourMacs(
   { address, device }: Pick<Neighbour, 'address' | 'device'>,
   probes: NeededProbes,
   deadline: Deadline,
 ): Promise<readonly string[] | undefined> {
-  const { askArp, askNdisc, findArping } = await import('./arp.ts')
+  const { probeArp, probeNdisc, findArping } = await import('./arp.ts')
   const request = { address, interface: device, count: 1 }
   if (familyOf(address) === 6) {
-    const round = await askNdisc('ndisc6', request, probes, deadline)
+    const round = await probeNdisc('ndisc6', request, probes, deadline)
     return round.ok ? macsOf(round.value) : undefined
   }
   const arping = await findArping('arping', probes, deadline)
   if (!arping.ok) return undefined
-  const round = await askArp(arping.value, { ...request, quiet: false }, probes, deadline)
+  const round = await probeArp(arping.value, { ...request, quiet: false }, probes, deadline)
   return round.ok ? macsOf(round.value) : undefined
 }

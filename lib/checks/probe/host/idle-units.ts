@@ -12,7 +12,7 @@ import { findLastError, readUnitLog } from './unit-log.ts'
 type NeededProbes = Pick<Probes, 'command' | 'readFile' | 'listFolder'>
 
 /** A systemd service that does not run. */
-export interface Unit extends Pick<IdleUnit, 'unit' | 'state' | 'isDisabled'> {
+export interface InactiveService extends Pick<IdleUnit, 'unit' | 'state' | 'isDisabled'> {
   /** Seconds since the service ended. */
   readonly seconds?: number
   /** The last error in its log before it failed, without secrets. */
@@ -41,7 +41,7 @@ export async function findIdleUnits(
   ports: readonly number[],
   probes: NeededProbes,
   deadline: Deadline,
-): Promise<Unit[]> {
+): Promise<InactiveService[]> {
   const inEtc = await listNames('/etc', nameLimit, probes)
   const settingsOf = (unit: string) => nameSettings(unit).filter(each => inEtc.includes(each))
   // systemd forgets a unit that is neither enabled nor running, so the pattern would miss it.
@@ -64,7 +64,7 @@ export async function findIdleUnits(
       each => -(each.ended ?? 0),
     ),
   )
-  const found: Unit[] = []
+  const found: InactiveService[] = []
   for (const { unit, state, ended, command, isDisabled } of idle) {
     if (deadline.signal.aborted || found.length >= unitLimit) break
     const settings = await readSettings(

@@ -1,11 +1,11 @@
 import { fix, type Hint } from '#core/action.ts'
-import { install, type Tool, writeFor } from '#core/systems.ts'
+import { formatForDistribution, install, type Tool } from '#core/systems.ts'
 import type { Probes } from '../probes.ts'
 
 /** The command that installs a program on this host. */
 export async function installCommand(program: Tool, probes: Pick<Probes, 'thisHost'>): Promise<string> {
   const { family } = await probes.thisHost()
-  return writeFor(family, install(program))
+  return formatForDistribution(family, install(program))
 }
 
 /** The hint for a program that is not installed. */

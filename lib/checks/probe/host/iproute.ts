@@ -1,6 +1,6 @@
 import type { Deadline } from '@lvs/plugin'
 import { inspect } from '#core/action.ts'
-import { admitMessage } from '#parsers/foreign/admit.ts'
+import { redactToolMessage } from '#parsers/foreign/admit.ts'
 import { type FouPort, parseFouPorts } from '#parsers/host/fou-port.ts'
 import type { Interface } from '#parsers/host/interface.ts'
 import { parseInterfaces } from '#parsers/host/parse-interfaces.ts'
@@ -25,7 +25,7 @@ export async function readInterfaces(
   probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Outcome<readonly Interface[]>> {
-  return askIp(['-j', '-d', 'address', 'show'], parseInterfaces, probes, deadline)
+  return queryIp(['-j', '-d', 'address', 'show'], parseInterfaces, probes, deadline)
 }
 
 /** The route to an address; `unreachable` without a route. */
@@ -34,7 +34,7 @@ export async function readRoute(
   probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Outcome<Route>> {
-  return askIp(['-j', 'route', 'get', address], parseRouteGet, probes, deadline)
+  return queryIp(['-j', 'route', 'get', address], parseRouteGet, probes, deadline)
 }
 
 /** The entry of the routing table that leads to an address; `unreachable` without one. */
@@ -43,7 +43,7 @@ export async function matchRoute(
   probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Outcome<RouteEntry>> {
-  return askIp(['-j', 'route', 'get', 'fibmatch', address], parseRouteMatch, probes, deadline)
+  return queryIp(['-j', 'route', 'get', 'fibmatch', address], parseRouteMatch, probes, deadline)
 }
 
 /** The default routes of one family, the preferred one first. */
@@ -52,7 +52,7 @@ export async function readDefaultRoutes(
   probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Outcome<readonly DefaultRoute[]>> {
-  return askIp([`-${family}`, '-j', 'route', 'show', 'default'], parseDefaultRoutes, probes, deadline)
+  return queryIp([`-${family}`, '-j', 'route', 'show', 'default'], parseDefaultRoutes, probes, deadline)
 }
 
 /** The ports for GUE. Needs no privilege. */
@@ -68,7 +68,7 @@ export async function readFouPorts(
 }
 
 /** Runs ip of iproute2. `parse` returns undefined if the output has an unknown format. */
-export async function askIp<T>(
+export async function queryIp<T>(
   argv: readonly string[],
   parse: (stdout: string) => T | undefined,
   probes: NeededProbes,
@@ -104,7 +104,7 @@ async function runIp<T>(
   const hint = [inspect('Check the version of iproute2, expected 5.0 or later', 'ip -V')]
   return failure(
     'malformed',
-    `the output of ${command} has an unknown format: ${admitMessage(output.value)}`,
+    `the output of ${command} has an unknown format: ${redactToolMessage(output.value)}`,
     hint,
   )
 }

@@ -11,7 +11,7 @@ import { noteGap } from '../gaps.ts'
 import type { Outcome } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { runPrivileged } from './privileged.ts'
-import { understandOutput } from './sources.ts'
+import { validateProgramOutput } from './sources.ts'
 
 /** Limits and settings of IPVS that only ipvsadm shows, and only to root. Each is undefined if it cannot be read. */
 export interface IpvsLimits {
@@ -26,22 +26,22 @@ const questions = {
   syncDaemons: ['-L', '--daemon'],
 } as const
 
-export type Question = keyof typeof questions
+export type IpvsadmQuery = keyof typeof questions
 
 /**
  * Runs ipvsadm and returns its whole output.
  * The caller records a failure as a gap, because it knows whether a missing permission matters.
  * `enter` are the words before ipvsadm that lead into another network namespace.
  */
-export async function askLimits(
-  question: Question,
+export async function queryIpvsadm(
+  question: IpvsadmQuery,
   enter: readonly string[],
   probes: Pick<Probes, 'command' | 'findProgram' | 'thisHost'>,
   deadline: Deadline,
 ): Promise<Outcome<string>> {
   const words = [...enter, 'ipvsadm', ...questions[question]]
   const answer = await runPrivileged(words[0] ?? '', words.slice(1), probes, deadline)
-  return understandOutput(words, answer, formats[question], {})
+  return validateProgramOutput(words, answer, formats[question], {})
 }
 
 export async function readIpvsLimits(
@@ -49,8 +49,8 @@ export async function readIpvsLimits(
   probes: Pick<Probes, 'command' | 'findProgram' | 'thisHost' | 'noteGap'>,
   deadline: Deadline,
 ): Promise<IpvsLimits & { readonly thresholds?: TableThresholds }> {
-  const ask = async <T>(question: Question, parse: (text: string) => T | undefined) => {
-    const output = await askLimits(question, [], probes, deadline)
+  const ask = async <T>(question: IpvsadmQuery, parse: (text: string) => T | undefined) => {
+    const output = await queryIpvsadm(question, [], probes, deadline)
     if (output.ok) return parse(output.value)
     // The check runs this because of --firewall, and reports the missing permission together with the firewall.
     if (output.kind !== 'denied') noteGap(formats[question], output, probes)

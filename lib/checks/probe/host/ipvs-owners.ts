@@ -9,7 +9,7 @@ import { readDevices } from './devices.ts'
 import { readInterfaces } from './iproute.ts'
 
 /** Another program that writes to the IPVS table of this host. */
-export interface OtherOwner {
+export interface OtherIpvsOwner {
   readonly program: string
   /** Its virtual servers, as formatService() writes them. */
   readonly services: readonly string[]
@@ -42,7 +42,7 @@ export async function findOtherOwner(
   services: readonly TableService[],
   probes: Pick<Probes, 'readFile' | 'command' | 'thisHost'>,
   deadline: Deadline,
-): Promise<OtherOwner | undefined> {
+): Promise<OtherIpvsOwner | undefined> {
   const owner = await findProgram(probes)
   const interfaces = owner && (await readInterfaces(probes, deadline))
   if (owner === undefined || interfaces?.ok !== true) return undefined

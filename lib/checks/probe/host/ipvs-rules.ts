@@ -12,8 +12,8 @@ import {
   isRulesFile,
   isScript,
   LookupError,
+  type ParsedRulesFile,
   parseRulesFile,
-  type Rules,
   type RulesHost,
 } from '#parsers/ipvs/rules-file.ts'
 import type { TableService } from '#parsers/ipvs/table.ts'
@@ -31,7 +31,7 @@ export interface RulesText {
   readonly text: string
 }
 
-export interface RulesFile extends Omit<Rules, 'services'> {
+export interface RulesFile extends Omit<ParsedRulesFile, 'services'> {
   readonly path: string
   /**
    * The virtual servers of the file.
@@ -60,10 +60,10 @@ export async function readRules(
 ): Promise<RulesFile> {
   const byShell: boolean = isScript(path, text) && !Object.values<string>(rulesFiles).includes(path)
   const schedulers: string[] = unique(live.map(({ scheduler }) => scheduler))
-  const parse = (host: RulesHost): Rules => parseRulesFile(text, { ...host, schedulers }, byShell)
+  const parse = (host: RulesHost): ParsedRulesFile => parseRulesFile(text, { ...host, schedulers }, byShell)
   // The first pass collects the names. Most files have none.
   const [hosts, ports] = [new Set<string>(), new Set<string>()]
-  const first: Rules = parse({
+  const first: ParsedRulesFile = parse({
     findHost: name => hosts.add(name) && '192.0.2.1',
     findPort: name => ports.add(name) && 1,
   })

@@ -8,7 +8,11 @@ import { type Connection, parseConnections } from '#parsers/ipvs/connections.ts'
 import { parseServiceCounters, type ServiceCounters } from '#parsers/ipvs/counters.ts'
 import { parseTable } from '#parsers/ipvs/parse-table.ts'
 import { removePasted } from '#parsers/ipvs/pasted.ts'
-import { type Forwarded, parseProcessorStatistics, parseStatistics } from '#parsers/ipvs/statistics.ts'
+import {
+  type IpvsTrafficCounters,
+  parseProcessorStatistics,
+  parseStatistics,
+} from '#parsers/ipvs/statistics.ts'
 import type { Table } from '#parsers/ipvs/table.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
@@ -48,7 +52,7 @@ export async function readSavedTable(path: string, probes: NeededProbes): Promis
 }
 
 /** The table in /proc, or `no-module` if the kernel has no IPVS table. */
-export type ProcAnswer = Outcome<FoundTable | 'no-module'>
+export type ProcTableOutcome = Outcome<FoundTable | 'no-module'>
 
 /**
  * Reads the table in /proc, which every user may read. `pid` selects the network namespace of a process instead of our
@@ -62,7 +66,7 @@ export type ProcAnswer = Outcome<FoundTable | 'no-module'>
 export async function readProcTable(
   pid: number | undefined,
   probes: Pick<Probes, 'readFile'>,
-): Promise<ProcAnswer> {
+): Promise<ProcTableOutcome> {
   const net = netFolder(pid)
   const path = `${net}/ip_vs`
   let text = ''
@@ -82,7 +86,7 @@ export async function readProcTable(
 export async function readStatistics(
   pid: number | undefined,
   probes: Pick<Probes, 'readFile'>,
-): Promise<Outcome<Forwarded>> {
+): Promise<Outcome<IpvsTrafficCounters>> {
   const path = `${netFolder(pid)}/ip_vs_stats`
   return parseTextFile(path, 65_536, parseStatistics, probes)
 }
@@ -94,7 +98,7 @@ export async function readStatistics(
 export async function readLiveStatistics(
   pid: number | undefined,
   probes: Pick<Probes, 'readFile'>,
-): Promise<Outcome<Forwarded>> {
+): Promise<Outcome<IpvsTrafficCounters>> {
   const path = `${netFolder(pid)}/ip_vs_stats_percpu`
   return parseTextFile(path, 1_000_000, parseProcessorStatistics, probes)
 }
@@ -103,7 +107,7 @@ export async function readLiveStatistics(
  * Returns the counters of each virtual server. Only ipvsadm shows them, and only to root.
  * `enter` are the words before ipvsadm that lead into another network namespace.
  */
-export async function askCounters(
+export async function readServiceCounters(
   enter: readonly string[],
   probes: NeededProbes,
   deadline: Deadline,
@@ -147,7 +151,7 @@ async function explainMissing(
   net: string,
   problem: Failure,
   probes: Pick<Probes, 'readFile'>,
-): Promise<ProcAnswer> {
+): Promise<ProcTableOutcome> {
   const other = await probes.readFile(`${net}/dev`, tableLimit)
   if (other.ok) return success('no-module')
   const hint = [inspect('Check how /proc is mounted', 'grep proc /proc/mounts')]
@@ -159,7 +163,7 @@ async function explainMissing(
  * /proc contains a table: ipvsadm loads the module, which would hide that it was missing.
  * @param enter the words before ipvsadm that lead into another network namespace
  */
-export async function askIpvsadm(
+export async function readIpvsadmTable(
   enter: readonly string[],
   probes: NeededProbes,
   deadline: Deadline,

@@ -4,12 +4,12 @@ import { type Deadline, remaining, withinSeconds } from '@lvs/plugin'
 import { limits } from '#core/limits.ts'
 import { withTimeout } from '#core/sudoers-word.ts'
 import { keepalivedUnit } from '#core/systems.ts'
-import type { LogLine, LogReading } from '#parsers/log/event.ts'
+import type { LogLine, LogReadResult } from '#parsers/log/event.ts'
 import { selectOwnLines } from '#parsers/log/own-lines.ts'
 import {
   findOldest,
   isJournalOutput,
-  type JournalPlace,
+  type JournalPosition,
   journalFields,
   parseJournal,
 } from '#parsers/log/parse-journal.ts'
@@ -20,7 +20,7 @@ import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import type { CommandResult } from '../programs/command.ts'
 import { hasKeepalivedLines, type LogRequest } from './log-request.ts'
-import { askSudo } from './privileged.ts'
+import { runCommandWithSudo } from './privileged.ts'
 import { explainExit } from './program-output.ts'
 
 /** The messages of keepalived and the kernel, oldest first. Some may be older than requested. */
@@ -30,7 +30,7 @@ export interface JournalEnd {
   readonly kernel: Outcome<readonly LogLine[]>
   readonly completeSince: number | undefined
   readonly knowsKeepalived: boolean
-  readonly cutAt: LogReading['cutAt']
+  readonly cutAt: LogReadResult['cutAt']
 }
 
 type NeededProbes = Pick<Probes, 'command' | 'findProgram'>
@@ -60,7 +60,9 @@ export async function readJournal(
   withSudo = false,
 ): Promise<Outcome<JournalEnd>> {
   const call = (argv: readonly string[]) =>
-    withSudo ? askBySudo(argv, probes, deadline) : readBack(argv, request.needed, probes, deadline)
+    withSudo
+      ? runJournalctlWithSudo(argv, probes, deadline)
+      : readBack(argv, request.needed, probes, deadline)
   const nothing: Outcome<Lines> = success({ lines: [] })
   const [keepalived, kernel] = await Promise.all([
     // The rule for sudo allows only the usual arguments.
@@ -159,9 +161,9 @@ function argumentsFor(filters: readonly string[], journal: string | undefined): 
 interface Lines {
   readonly lines: readonly LogLine[]
   /** The oldest entry that was read, if the journal contains older ones. */
-  readonly cut?: JournalPlace
+  readonly cut?: JournalPosition
   /** The last entry that journalctl has printed, of any program. */
-  readonly last?: JournalPlace
+  readonly last?: JournalPosition
 }
 
 /** Runs journalctl, and repeats it for older lines if a flood has displaced some that are needed. */
@@ -171,11 +173,11 @@ async function readBack(
   probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Outcome<Lines>> {
-  let read = await ask(argv, probes, deadline)
+  let read = await runJournalctl(argv, probes, deadline)
   for (let calls = 1; calls < limits.journalCalls && read.ok && needed !== undefined; calls++) {
     const { lines, cut } = read.value
     if (cut === undefined || cut.time <= needed || remaining(deadline) < deadline.elapsed()) break
-    const older = await ask([...argv, `--after-cursor=${cut.cursor}`], probes, deadline)
+    const older = await runJournalctl([...argv, `--after-cursor=${cut.cursor}`], probes, deadline)
     if (!older.ok) break
     read = success({ lines: [...older.value.lines, ...lines], cut: older.value.cut })
   }
@@ -195,7 +197,7 @@ async function readOlderStates(
   if (cut === undefined || findLastStart(lines) !== undefined) return []
   const argv = [...keepalivedArguments(request), `--after-cursor=${cut.cursor}`, `--grep=${stateLine.source}`]
   const seconds = Math.min(searchTime, remaining(deadline) / 4_000)
-  const older = await ask(argv, probes, withinSeconds(seconds, deadline))
+  const older = await runJournalctl(argv, probes, withinSeconds(seconds, deadline))
   return older.ok ? older.value.lines : []
 }
 
@@ -209,7 +211,11 @@ async function readFirstTime(
   probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Outcome<number>> {
-  const read = await (withSudo ? askBySudo : ask)(firstEntryArguments(request), probes, deadline)
+  const read = await (withSudo ? runJournalctlWithSudo : runJournalctl)(
+    firstEntryArguments(request),
+    probes,
+    deadline,
+  )
   if (!read.ok) return read
   return read.value.last === undefined ? emptyJournal : success(read.value.last.time)
 }
@@ -225,7 +231,7 @@ function findBeginning(own: Lines, others: readonly LogLine[], since: number): n
   return times.length === 0 ? undefined : Math.max(since, Math.min(...times))
 }
 
-async function ask(
+async function runJournalctl(
   argv: readonly string[],
   probes: NeededProbes,
   deadline: Deadline,
@@ -236,7 +242,7 @@ async function ask(
   const isOld = answer.value.exitCode !== 0 && /unrecognized option/.test(answer.value.stderr)
   const isField = (word: string) => word.startsWith('--output-fields')
   if (isOld && argv.some(isField))
-    return ask(
+    return runJournalctl(
       argv.filter(word => !isField(word)),
       probes,
       deadline,
@@ -244,14 +250,14 @@ async function ask(
   return readAnswer(answer.value)
 }
 
-async function askBySudo(
+async function runJournalctlWithSudo(
   argv: readonly string[],
   probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Outcome<Lines>> {
   const found = await probes.findProgram('journalctl')
   const path = found.ok ? found.value : '/usr/bin/journalctl'
-  const answer = await askSudo(['-n', ...withTimeout(path, argv)], probes, deadline)
+  const answer = await runCommandWithSudo(['-n', ...withTimeout(path, argv)], probes, deadline)
   if (answer.ok && answer.value.exitCode === 0) return readAnswer(answer.value)
   return failure('denied', journalDenied, advisePermissions())
 }

@@ -4,9 +4,9 @@ import { joinWords, quote, quoteWord } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import { type Failure, failure } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
-import { readFamily } from './keepalived-family.ts'
+import { readKeepalivedProcessTree } from './keepalived-family.ts'
 import { findFileOf } from './keepalived-file.ts'
-import { relate } from './keepalived-owner.ts'
+import { relateToConfig } from './keepalived-owner.ts'
 import { listPidFiles, readPid } from './keepalived-pid-files.ts'
 import { describeKeepalived, type Keepalived } from './keepalived-process.ts'
 import { startsAtBoot } from './keepalived-service.ts'
@@ -23,7 +23,7 @@ export async function hidesOwnKeepalived(
   if (!running.contained && (running.instance ?? running.namespace) === undefined) return false
   const about = await probes.describeFile(ofService)
   if (!about.ok || about.value.size === 0) return false
-  return (await relate(running, { config: ofService }, probes)) !== 'owner'
+  return (await relateToConfig(running, { config: ofService }, probes)) !== 'owner'
 }
 
 /** True if the host's own keepalived should run: it starts at boot, or has left its pid file behind. */
@@ -50,7 +50,9 @@ export async function explainSeveral(
   if (running.others.length === 0) return undefined
   const all = [running]
   for (const pid of running.others) {
-    const family = (await isStartedByRoot(pid, probes)) ? await readFamily(pid, probes) : undefined
+    const family = (await isStartedByRoot(pid, probes))
+      ? await readKeepalivedProcessTree(pid, probes)
+      : undefined
     if (family !== undefined) all.push(await describeKeepalived(family, '/proc', probes))
   }
   const nameFile = async (each: Keepalived) => {

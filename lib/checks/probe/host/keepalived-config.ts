@@ -9,25 +9,25 @@ import { quote } from '@lvs/plugin/text'
 import { fix, orElse } from '#core/action.ts'
 import { keepalivedUnit } from '#core/systems.ts'
 import type { ConfigFiles } from '#parsers/keepalived/sources.ts'
-import type { Storing } from '../files/stored-file.ts'
+import type { StateFileProbes } from '../files/stored-file.ts'
 import { failure, type Outcome, success, valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { installedPrograms } from '../programs/keepalived-version.ts'
 import { readShared } from '../share.ts'
 import { matchContainerFile } from './container.ts'
-import { findKeepalived, type KeepalivedReading } from './keepalived.ts'
+import { findKeepalived, type KeepalivedSearchResult } from './keepalived.ts'
 import { explainSeveral, explainTwoFiles, hidesOwnKeepalived, isOwnExpected } from './keepalived-choice.ts'
 import { findDefaultConfig, findFileOf } from './keepalived-file.ts'
-import { guessManager, type Manager, readManager } from './keepalived-manager.ts'
+import { guessManager, type KeepalivedManager, readManager } from './keepalived-manager.ts'
 import { type ConfigRequest, loadKeepalivedState, saveKeepalivedState } from './keepalived-memory.ts'
-import { asContained, relate } from './keepalived-owner.ts'
-import type { Names } from './keepalived-pid-files.ts'
+import { asContained, relateToConfig } from './keepalived-owner.ts'
+import type { KeepalivedNames } from './keepalived-pid-files.ts'
 import type { Keepalived } from './keepalived-process.ts'
 import { readServiceOptions, type ServiceOptions, startsAtBoot } from './keepalived-service.ts'
 import { isSameFile, isStartedByRoot, readCommandLine } from './processes.ts'
 
 type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
-type ProbesWithState = NeededProbes & Storing
+type ProbesWithState = NeededProbes & StateFileProbes
 
 /** The keepalived.conf of this host. The file may not exist. Plain JSON. */
 export interface ConfigLocation {
@@ -55,7 +55,7 @@ export interface ConfigLocation {
   /** Set if no keepalived uses this file, so that `root` is only a guess. */
   readonly isDraft?: true
   /** The container or unit of the keepalived that runs with this file, or did so last. Undefined for keepalived.service. */
-  readonly manager?: Manager
+  readonly manager?: KeepalivedManager
   /** True if keepalived.service would not start keepalived with this file. */
   readonly isExtra?: boolean
 }
@@ -108,7 +108,7 @@ async function locate(request: ConfigRequest, probes: ProbesWithState): Promise<
     if (!isDraft || apart.network !== 'same') return success(location)
     return success({ ...location, isDraft, root: apart.root, programs: await listPrograms(apart, probes) })
   }
-  const isOwner = config === undefined || (await relate(running, { config }, probes)) === 'owner'
+  const isOwner = config === undefined || (await relateToConfig(running, { config }, probes)) === 'owner'
   const several = isOwner ? await explainSeveral(running, configId, usual, probes) : undefined
   if (several !== undefined) return several
   const isChosen = config !== undefined || pidFile !== undefined
@@ -236,12 +236,12 @@ async function locateStopped(
 }
 
 /** The keywords of keepalived.conf that set its keepalived apart from others. */
-export interface Settings {
+export interface KeepalivedNameSettings {
   readonly netNamespace?: string | undefined
   readonly instance?: string | undefined
 }
 
-function namesOf(location: ConfigLocation, settings: Settings | undefined): Names {
+function namesOf(location: ConfigLocation, settings: KeepalivedNameSettings | undefined): KeepalivedNames {
   return { namespace: location.namespace ?? settings?.netNamespace, instance: settings?.instance }
 }
 
@@ -249,9 +249,9 @@ function namesOf(location: ConfigLocation, settings: Settings | undefined): Name
 export async function findKeepalivedOf(
   location: ConfigLocation,
   pidFile: string | undefined,
-  settings: Settings | undefined,
+  settings: KeepalivedNameSettings | undefined,
   probes: NeededProbes,
-): Promise<Outcome<KeepalivedReading>> {
+): Promise<Outcome<KeepalivedSearchResult>> {
   const { path, origin, running, configId, manager, isExtra } = location
   if (origin === 'process') return success({ running, leftBehind: undefined, elsewhere: [] })
   const isApart = isExtra && manager !== undefined
@@ -261,9 +261,9 @@ export async function findKeepalivedOf(
 /** How to reach the keepalived of a located file; undefined for a plain keepalived.service. */
 export function findManager(
   location: ConfigLocation,
-  settings: Settings | undefined,
+  settings: KeepalivedNameSettings | undefined,
   running: Keepalived | undefined,
-): Manager | undefined {
+): KeepalivedManager | undefined {
   const { path, configId, manager, isExtra } = location
   const named = namesOf(location, settings)
   const names = [running?.namespace ?? named.namespace, running?.instance ?? named.instance]

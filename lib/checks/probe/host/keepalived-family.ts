@@ -12,29 +12,38 @@ import { readTextFile } from './text-file.ts'
 type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'share'>
 
 /** A running keepalived. Calls such as `keepalived -t`, which only test or print something, do not count. */
-export interface Candidate {
+export interface KeepalivedProcessCandidate {
   readonly process: Process
   readonly words: readonly string[]
 }
 
-async function readCandidate(pid: number, probes: NeededProbes): Promise<Candidate | undefined> {
+async function readCandidate(
+  pid: number,
+  probes: NeededProbes,
+): Promise<KeepalivedProcessCandidate | undefined> {
   const process = await readProcess(pid, probes)
   return process.ok ? toCandidate(process.value, probes) : undefined
 }
 
-async function toCandidate(process: Process, probes: NeededProbes): Promise<Candidate | undefined> {
+async function toCandidate(
+  process: Process,
+  probes: NeededProbes,
+): Promise<KeepalivedProcessCandidate | undefined> {
   if (!isAlive(process)) return undefined
   const words = await readCommandLine(process.pid, probes)
   if (!isKeepalived(process, words) || readKeepalivedArguments(words).isErrand) return undefined
   return { process, words }
 }
 
-export interface Family extends Candidate {
+export interface KeepalivedProcessTree extends KeepalivedProcessCandidate {
   readonly children: readonly Process[]
 }
 
 /** The parent process of a keepalived and its children. `pid` may be any of them. */
-export async function readFamily(pid: number, probes: NeededProbes): Promise<Family | undefined> {
+export async function readKeepalivedProcessTree(
+  pid: number,
+  probes: NeededProbes,
+): Promise<KeepalivedProcessTree | undefined> {
   const named = await readCandidate(pid, probes)
   if (named === undefined) return undefined
   const above = await readCandidate(named.process.parent, probes)
@@ -58,12 +67,14 @@ async function readChildren(pid: number, probes: NeededProbes): Promise<readonly
   return children.flatMap(each => each?.process ?? [])
 }
 
-export function childrenOf(pid: number, candidates: readonly Candidate[]): Process[] {
+export function childrenOf(pid: number, candidates: readonly KeepalivedProcessCandidate[]): Process[] {
   return candidates.map(({ process }) => process).filter(({ parent }) => parent === pid)
 }
 
 /** All processes that run keepalived. A program can change its name, so the command lines count too. */
-export async function readAllCandidates(probes: NeededProbes): Promise<Outcome<readonly Candidate[]>> {
+export async function readAllCandidates(
+  probes: NeededProbes,
+): Promise<Outcome<readonly KeepalivedProcessCandidate[]>> {
   const processes = await listProcesses(probes)
   if (!processes.ok) return processes
   // Threads of the kernel have kthreadd (process 2) as their parent.
@@ -72,8 +83,8 @@ export async function readAllCandidates(probes: NeededProbes): Promise<Outcome<r
   const above = named.map(({ parent }) => parent).filter(pid => pid > 1)
   const known = new Set([...named.map(({ pid }) => pid), ...above])
   const family = programs.filter(({ pid, parent }) => known.has(pid) || known.has(parent))
-  const select = async (few: readonly Process[]): Promise<Candidate[]> => {
-    const candidates: Candidate[] = []
+  const select = async (few: readonly Process[]): Promise<KeepalivedProcessCandidate[]> => {
+    const candidates: KeepalivedProcessCandidate[] = []
     for (const process of few) {
       const candidate = await toCandidate(process, probes)
       if (candidate !== undefined && (await mayBeRoot(process.pid, probes))) candidates.push(candidate)

@@ -16,12 +16,12 @@ import {
   nameStrictLevel,
 } from '#parsers/host/journald-config.ts'
 import { findMount, translatePath } from '#parsers/host/mounts.ts'
-import type { LogLine, LogReading, Silence } from '#parsers/log/event.ts'
+import type { LoggingFailure, LogLine, LogReadResult } from '#parsers/log/event.ts'
 import { noteGap } from '../gaps.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { readDropIns, readSystemdFile, type SystemdFile } from './drop-ins.ts'
-import type { Manager } from './keepalived-manager.ts'
+import type { KeepalivedManager } from './keepalived-manager.ts'
 import type { Keepalived } from './keepalived-process.ts'
 import { readLog } from './log.ts'
 import type { LogRequest } from './log-request.ts'
@@ -33,7 +33,7 @@ import { listNames, readTextFile } from './text-file.ts'
 /** The keepalived whose log is requested. */
 export interface LogOwner {
   readonly running: Keepalived | undefined
-  readonly manager: Manager | undefined
+  readonly manager: KeepalivedManager | undefined
   /** If other keepaliveds may log with the same tag: when this one started, in milliseconds since the epoch. */
   readonly sharedSince?: number
 }
@@ -44,7 +44,7 @@ export async function readLogOf(
   given: LogRequest,
   probes: Probes,
   deadline: Deadline,
-): Promise<Outcome<LogReading>> {
+): Promise<Outcome<LogReadResult>> {
   const processes = running === undefined ? [] : [running.parent, ...running.children]
   const pids = processes.map(({ pid }) => running?.ownPids?.[pid] ?? pid)
   const family = sharedSince === undefined ? undefined : { pids, started: sharedSince }
@@ -74,7 +74,7 @@ async function readOnHost(
   request: LogRequest,
   probes: Probes,
   deadline: Deadline,
-): Promise<Outcome<LogReading>> {
+): Promise<Outcome<LogReadResult>> {
   const route = await findLogRoute(running, request.unit ?? keepalivedUnit, probes, deadline)
   const { namespace, journal: filter } = route
   const log = await readLog({ ...request, namespace, filter, parent: running?.parent.pid }, probes, deadline)
@@ -106,7 +106,7 @@ function explainMissing(running: Keepalived | undefined): Failure {
  * Returns the alternative journalctl filters for a container.
  * Any user can send the name of a container, but journald itself sets the fields that begin with _.
  */
-function listMatches({ id, unit }: Manager): string[][] {
+function listMatches({ id, unit }: KeepalivedManager): string[][] {
   return [
     ...(id === undefined ? [] : [[`CONTAINER_ID_FULL=${id}`, '_UID=0']]),
     ...(unit === undefined ? [] : [[`_SYSTEMD_UNIT=${unit}`], [`UNIT=${unit}`, '_PID=1']]),
@@ -115,7 +115,7 @@ function listMatches({ id, unit }: Manager): string[][] {
 
 /** The files that may have the output of the container, the most likely first. */
 async function listFiles(
-  { engine, id, pod }: Manager,
+  { engine, id, pod }: KeepalivedManager,
   running: Keepalived | undefined,
   probes: Probes,
 ): Promise<string[]> {
@@ -187,7 +187,7 @@ async function sharesSyslog(root: string, pid: number, probes: Probes): Promise<
  * True if a kernel message about a crash concerns another program named keepalived.
  * Any user can give a program that name and let it crash, but the real one has logged with its process id.
  */
-export function isOfNamesake({ source, text }: LogLine, { pids }: LogReading): boolean {
+export function isCrashOfOtherProgram({ source, text }: LogLine, { pids }: LogReadResult): boolean {
   const pid = source === 'kernel' ? /^(?:traps: )?keepalived\[(\d+)\]/.exec(text)?.[1] : undefined
   return pid !== undefined && pids?.includes(Number(pid)) === false
 }
@@ -199,9 +199,9 @@ interface LogRoute {
   /** LogNamespace= of the unit. */
   readonly namespace?: string
   /** Why the journal does not get its messages. */
-  readonly journal?: Silence
+  readonly journal?: LoggingFailure
   /** Why the files of syslog do not get them. */
-  readonly syslog?: Silence
+  readonly syslog?: LoggingFailure
 }
 
 const sockets = '/run/systemd/journal'
@@ -231,7 +231,7 @@ export async function findLogRoute(
     readJournaldFiles(namespace, probes),
     probes.describeFile(`${sockets}/syslog`),
   ])
-  const find = (key: JournaldKey): Silence | undefined => {
+  const find = (key: JournaldKey): LoggingFailure | undefined => {
     const setting = findDroppingSetting(key, files)
     return setting && explainSetting(setting, namespace)
   }
@@ -266,7 +266,7 @@ async function findUnitLimit(
   unit: string,
   probes: NeededProbes,
   deadline: Deadline,
-): Promise<Silence | undefined> {
+): Promise<LoggingFailure | undefined> {
   const [folder, link] = ['/run/systemd/units', `log-level-max:${unit}`]
   const names = await listNames(folder, 100_000, probes)
   if (!names.includes(link)) return undefined
@@ -303,7 +303,7 @@ async function readJournaldFiles(
   return options?.ok ? [...files, { path: kernelCommandLine, text: options.value }] : files
 }
 
-function explainSetting({ text, path }: JournaldSetting, namespace: string | undefined): Silence {
+function explainSetting({ text, path }: JournaldSetting, namespace: string | undefined): LoggingFailure {
   const journald = namespace === undefined ? 'systemd-journald' : `systemd-journald@${namespace}`
   const action =
     path === kernelCommandLine

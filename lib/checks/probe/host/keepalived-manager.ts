@@ -7,12 +7,12 @@ import { type ContainerName, parseContainerName, parseStarter } from '#parsers/h
 import type { Probes } from '../probes.ts'
 import type { Keepalived } from './keepalived-process.ts'
 import { readControlGroups } from './processes.ts'
-import { findUnstarted, type Unstarted } from './systemd.ts'
+import { type BootStartBlocker, findBootStartBlocker } from './systemd.ts'
 
 type NeededProbes = Pick<Probes, 'readFile' | 'describeFile'>
 
 /** How to reach a keepalived that is not that of keepalived.service: hints and the search for its log need it. Plain JSON. */
-export interface Manager extends Partial<ContainerName> {
+export interface KeepalivedManager extends Partial<ContainerName> {
   readonly isContainer?: true
   /** Its own unit of systemd. */
   readonly unit?: string
@@ -31,7 +31,7 @@ export interface Manager extends Partial<ContainerName> {
   /** What keepalived appends to its tags in the log. */
   readonly instance?: string
   /** Set if keepalived does not run, and its unit is not started at boot. */
-  readonly unstarted?: Unstarted
+  readonly unstarted?: BootStartBlocker
 }
 
 /** Matches the units of container engines. Their control groups contain containers, but these units do not start them. */
@@ -41,7 +41,7 @@ const engineUnit = /^(?:docker|containerd|crio|cri-o|kubelet|k3s|rke2|podman|use
 export async function readManager(
   { parent: { pid }, contained }: Keepalived,
   probes: NeededProbes,
-): Promise<Manager | undefined> {
+): Promise<KeepalivedManager | undefined> {
   const text = await readControlGroups(pid, probes)
   const starter = parseStarter(text) ?? ''
   const name = contained ? parseContainerName(text) : undefined
@@ -54,7 +54,10 @@ export async function readManager(
 }
 
 /** The manager of a keepalived that does not run, if a tool keeps its file in a known place. */
-export async function guessManager(path: string, probes: NeededProbes): Promise<Manager | undefined> {
+export async function guessManager(
+  path: string,
+  probes: NeededProbes,
+): Promise<KeepalivedManager | undefined> {
   const file = resolve(path)
   const [, cluster, daemon] = /^\/var\/lib\/ceph\/([\w-]+)\/(keepalived\.[\w.-]+)\//.exec(file) ?? []
   if (daemon !== undefined) return { isContainer: true, unit: `ceph-${cluster}@${daemon}.service` }
@@ -65,12 +68,12 @@ export async function guessManager(path: string, probes: NeededProbes): Promise<
 
 /** For a keepalived that does not run, sets `unstarted` if its unit is not started at boot. */
 export async function addUnstarted(
-  manager: Manager | undefined,
+  manager: KeepalivedManager | undefined,
   probes: Probes,
   deadline: Deadline,
-): Promise<Manager | undefined> {
+): Promise<KeepalivedManager | undefined> {
   const { unit } = manager ?? { unit: keepalivedUnit }
-  const unstarted = unit === undefined ? undefined : await findUnstarted(unit, false, probes, deadline)
+  const unstarted = unit === undefined ? undefined : await findBootStartBlocker(unit, false, probes, deadline)
   return unstarted === undefined ? manager : { ...manager, unit, unstarted }
 }
 

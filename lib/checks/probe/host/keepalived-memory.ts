@@ -4,15 +4,15 @@
  */
 
 import { resolve } from 'node:path'
-import { openStored, type StoredFile, type Storing } from '../files/stored-file.ts'
+import { openStored, type StateFileProbes, type StoredFile } from '../files/stored-file.ts'
 import { storedFiles } from '../files/stored-files.ts'
 import { valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
-import type { Manager } from './keepalived-manager.ts'
+import type { KeepalivedManager } from './keepalived-manager.ts'
 import { readProcess } from './processes.ts'
 import { readTextOrEmpty } from './text-file.ts'
 
-type ProbesWithState = Pick<Probes, 'readFile'> & Storing
+type ProbesWithState = Pick<Probes, 'readFile'> & StateFileProbes
 
 /** The options with which the user selects a keepalived. */
 export interface ConfigRequest {
@@ -22,16 +22,16 @@ export interface ConfigRequest {
 }
 
 /** What the checks save about a keepalived while it runs. */
-export interface Known {
+export interface SavedKeepalivedState {
   readonly path: string
   /** Set if `path` is the path in the container. */
   readonly isInside?: true
-  readonly manager?: Manager
+  readonly manager?: KeepalivedManager
   /** Its option -s. */
   readonly namespace?: string
 }
 
-interface Stored extends Partial<Known> {
+interface Stored extends Partial<SavedKeepalivedState> {
   readonly boot: string
   /** The start time of process 1. Systems that share a kernel and a state directory differ in it. */
   readonly system: number | undefined
@@ -41,7 +41,7 @@ interface Stored extends Partial<Known> {
  * Opens the state file for a request.
  * Several keepaliveds may share a keepalived.conf, so all options that select one are in the key.
  */
-function openFile({ config, configId, pidFile }: ConfigRequest, probes: Storing): StoredFile<Stored> {
+function openFile({ config, configId, pidFile }: ConfigRequest, probes: StateFileProbes): StoredFile<Stored> {
   const parts = [config === undefined ? 'this-host' : resolve(config), configId, pidFile]
   return openStored<Stored>(
     storedFiles.keepalived,
@@ -61,7 +61,7 @@ async function describeSystem(probes: ProbesWithState): Promise<Stored> {
 export async function loadKeepalivedState(
   request: ConfigRequest,
   probes: ProbesWithState,
-): Promise<Known | undefined> {
+): Promise<SavedKeepalivedState | undefined> {
   const { path, isInside, manager, namespace, boot, system } = (await openFile(request, probes).load()) ?? {}
   if (path === undefined || !Object.keys(manager ?? {}).every(key => lastingKeys.includes(key)))
     return undefined
@@ -69,13 +69,13 @@ export async function loadKeepalivedState(
   return boot === now.boot && system !== now.system ? undefined : { path, isInside, manager, namespace }
 }
 
-/** The keys of a `Manager` that are saved. The others describe one process. */
+/** The keys of a `KeepalivedManager` that are saved. The others describe one process. */
 const lastingKeys: readonly string[] = ['engine', 'id', 'pod', 'unit', 'isContainer', 'isCopied']
 
 /** Saves the state, but only after a change. A plain keepalived needs no entry, but it replaces an earlier one. */
 export async function saveKeepalivedState(
   request: ConfigRequest,
-  seen: Known,
+  seen: SavedKeepalivedState,
   probes: ProbesWithState,
 ): Promise<void> {
   const before = await loadKeepalivedState(request, probes)

@@ -6,13 +6,13 @@ import { defaultConfigs, type KeepalivedArguments } from '#parsers/host/keepaliv
 import type { Process } from '#parsers/host/processes.ts'
 import { type Failure, failure } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
-import { type Contained, matchContainerFile } from './container.ts'
-import type { Names } from './keepalived-pid-files.ts'
+import { type ContainerizedKeepalived, matchContainerFile } from './container.ts'
+import type { KeepalivedNames } from './keepalived-pid-files.ts'
 import { isSameFile, readStartFolder } from './processes.ts'
 
 type NeededProbes = Pick<Probes, 'readFile' | 'describeFile'>
 
-export interface KeepalivedRequest extends Names {
+export interface KeepalivedRequest extends KeepalivedNames {
   /** The only pid file to read. */
   readonly pidFile?: string
   /** The path of keepalived.conf. It selects one of several keepaliveds. */
@@ -24,7 +24,7 @@ export interface KeepalivedRequest extends Names {
   readonly preferred?: string
 }
 
-interface Running extends Names {
+interface Running extends KeepalivedNames {
   readonly parent: Process
   readonly arguments: KeepalivedArguments
   readonly root?: string
@@ -34,13 +34,13 @@ interface Running extends Names {
  * How a running keepalived relates to the requested file. `other file`: it has the pid files that this file would give it,
  * so it probably runs with the wrong file. `apart`: it can run beside the keepalived of this file, so it proves nothing.
  */
-export type Relation = 'owner' | 'other file' | 'apart' | 'unknown'
+export type ConfigRelation = 'owner' | 'other file' | 'apart' | 'unknown'
 
-export async function relate(
+export async function relateToConfig(
   running: Running,
   request: KeepalivedRequest,
   probes: NeededProbes,
-): Promise<Relation> {
+): Promise<ConfigRelation> {
   const { config } = request
   const container = asContained(running)
   // Lines with @ID can give one file several instances.
@@ -62,7 +62,7 @@ export function asContained({
   parent: { pid },
   root,
   arguments: { config },
-}: Running): Contained | undefined {
+}: Running): ContainerizedKeepalived | undefined {
   return root === undefined ? undefined : { pid, root, config }
 }
 

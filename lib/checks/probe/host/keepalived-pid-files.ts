@@ -9,7 +9,7 @@ import { listNames, readTextFile } from './text-file.ts'
 export type ChildRole = 'vrrp' | 'checkers' | 'bfd'
 
 /** With these names, keepalived keeps its pid files and its log apart from those of other keepaliveds. */
-export interface Names {
+export interface KeepalivedNames {
   /** net_namespace of keepalived.conf, or -s. */
   readonly namespace?: string
   /** `instance` of keepalived.conf. */
@@ -20,7 +20,7 @@ const pidLimit = 64
 const pidFolder = '/run/keepalived'
 
 /** The usual pid files of the parent process (core/main.c of keepalived). */
-export function listPidFiles({ namespace, instance }: Names): string[] {
+export function listPidFiles({ namespace, instance }: KeepalivedNames): string[] {
   const name = instance === undefined ? 'keepalived.pid' : `keepalived_${instance}.pid`
   const folder = namespace === undefined ? pidFolder : `${pidFolder}/${namespace}`
   return [...((namespace ?? instance) === undefined ? ['/run/keepalived.pid'] : []), `${folder}/${name}`]
@@ -39,13 +39,13 @@ export async function readPid(path: string, probes: Pick<Probes, 'readFile'>): P
  * Returns the network namespace that a keepalived has entered itself.
  * It then mounts a directory with this name for its pid files.
  */
-export function findEntered(mounts: readonly Mount[]): string | undefined {
+export function findEnteredNamespace(mounts: readonly Mount[]): string | undefined {
   const own = mounts.findLast(({ place }) => place === pidFolder)
   return /^(?:\/run)?\/keepalived\/([^/]+)$/.exec(own?.folder ?? '')?.[1]
 }
 
 /** What the name of a pid file shows about its process. */
-export interface Owner {
+export interface PidFileOwner {
   readonly role: ChildRole | undefined
   readonly instance?: string
 }
@@ -56,13 +56,13 @@ const roleNames: readonly ChildRole[] = ['vrrp', 'checkers', 'bfd']
  * Reads the pid files of the command line and the usual ones. The keys are process ids as keepalived knows them.
  * `from` is the pid file of the parent, if it is known. `root` is `/proc/PID/root` for a container.
  */
-export async function readOwners(
+export async function readPidFileOwners(
   from: string,
   options: KeepalivedArguments,
   namespace: string | undefined,
   root: string,
   probes: Pick<Probes, 'readFile' | 'listFolder'>,
-): Promise<ReadonlyMap<number, Owner>> {
+): Promise<ReadonlyMap<number, PidFileOwner>> {
   const beside = from.endsWith('.pid') ? [from.slice(0, from.lastIndexOf('/'))] : []
   const inNamespace = namespace === undefined ? [] : [`${pidFolder}/${namespace}`]
   const folders = new Set([
@@ -73,8 +73,8 @@ export async function readOwners(
     ...(root === '' ? [] : ['/var/run']),
   ])
   const files = { vrrp: options.vrrpPidFile, checkers: options.checkersPidFile, bfd: options.bfdPidFile }
-  const owners = new Map<number, Owner>()
-  const add = async (path: string, owner: Owner) => {
+  const owners = new Map<number, PidFileOwner>()
+  const add = async (path: string, owner: PidFileOwner) => {
     const pid = await readPid(root === '' || path.startsWith('/') ? root + path : `${root}/${path}`, probes)
     if (pid.ok && !owners.has(pid.value)) owners.set(pid.value, owner)
   }

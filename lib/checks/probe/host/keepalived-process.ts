@@ -4,16 +4,16 @@ import { translatePath } from '#parsers/host/mounts.ts'
 import type { Process } from '#parsers/host/processes.ts'
 import type { Probes } from '../probes.ts'
 import { compareMounts } from './container.ts'
-import type { Family } from './keepalived-family.ts'
+import type { KeepalivedProcessTree } from './keepalived-family.ts'
 import {
   type ChildRole,
-  findEntered,
+  findEnteredNamespace,
+  type KeepalivedNames,
   listPidFiles,
-  type Names,
-  readOwners,
   readPid,
+  readPidFileOwners,
 } from './keepalived-pid-files.ts'
-import { isStartedByRoot, readMounts, readNetwork, readProcessStatus } from './processes.ts'
+import { compareNetworkNamespace, isStartedByRoot, readMounts, readProcessStatus } from './processes.ts'
 
 type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
 
@@ -23,7 +23,7 @@ export interface KeepalivedChild extends Process {
 }
 
 /** A running keepalived: the parent process, which starts and watches the others, and its children. Plain JSON. */
-export interface Keepalived extends Names {
+export interface Keepalived extends KeepalivedNames {
   readonly parent: Process
   readonly children: readonly KeepalivedChild[]
   /** Where it was found: `/run/keepalived.pid`, or `/proc`. */
@@ -48,14 +48,14 @@ export interface Keepalived extends Names {
  * `from` says where it was found.
  */
 export async function describeKeepalived(
-  { process, children, words }: Family,
+  { process, children, words }: KeepalivedProcessTree,
   from: string,
   probes: NeededProbes,
 ): Promise<Keepalived> {
   const { pid } = process
   const options = readKeepalivedArguments(words)
   const [network, { depth }, mounts, ownMounts] = await Promise.all([
-    readNetwork(pid, probes),
+    compareNetworkNamespace(pid, probes),
     readProcessStatus(pid, probes),
     readMounts(pid, probes),
     readMounts('self', probes),
@@ -66,8 +66,14 @@ export async function describeKeepalived(
   const hasRoot = (contained || files === 'some') && (await isStartedByRoot(pid, probes))
   const root = hasRoot ? `/proc/${pid}/root` : undefined
   const ownPids = depth > 1 ? await readOwnPids([process, ...children], probes) : undefined
-  const namespace = findEntered(mounts) ?? options.namespace
-  const owners = await readOwners(from, options, namespace, contained ? `/proc/${pid}/root` : '', probes)
+  const namespace = findEnteredNamespace(mounts) ?? options.namespace
+  const owners = await readPidFileOwners(
+    from,
+    options,
+    namespace,
+    contained ? `/proc/${pid}/root` : '',
+    probes,
+  )
   const ownerOf = (each: Process) => owners.get(ownPids?.[each.pid] ?? each.pid)
   const byRole = children.map(child => ({ ...child, role: ownerOf(child)?.role }))
   return {

@@ -3,16 +3,21 @@
 import { quote } from '@lvs/plugin/text'
 import { type Failure, failure, type Outcome, success, valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
-import { childrenOf, readAllCandidates, readFamily } from './keepalived-family.ts'
-import { explainUnknown, type KeepalivedRequest, type Relation, relate } from './keepalived-owner.ts'
+import { childrenOf, readAllCandidates, readKeepalivedProcessTree } from './keepalived-family.ts'
+import {
+  type ConfigRelation,
+  explainUnknown,
+  type KeepalivedRequest,
+  relateToConfig,
+} from './keepalived-owner.ts'
 import { listPidFiles, readPid } from './keepalived-pid-files.ts'
 import { describeKeepalived, findNamedProcess, type Keepalived } from './keepalived-process.ts'
-import { explainHiding, isRunning } from './processes.ts'
+import { explainHiddenProcesses, isRunning } from './processes.ts'
 
 type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
 
 /** The result of the search for keepalived. Without `running`, no keepalived that fits the request is running. */
-export interface KeepalivedReading {
+export interface KeepalivedSearchResult {
   readonly running: Keepalived | undefined
   /** A stale pid file: keepalived removes its pid files when it shuts down cleanly. */
   readonly leftBehind: { readonly file: string; readonly pid: number } | undefined
@@ -29,7 +34,7 @@ export interface KeepalivedReading {
 export async function findKeepalived(
   request: KeepalivedRequest,
   probes: NeededProbes,
-): Promise<Outcome<KeepalivedReading>> {
+): Promise<Outcome<KeepalivedSearchResult>> {
   const reading = await searchHost(request, probes)
   const { pidFile } = request
   if (pidFile === undefined || !reading.ok || reading.value.running !== undefined) return reading
@@ -40,9 +45,9 @@ export async function findKeepalived(
 async function searchHost(
   request: KeepalivedRequest,
   probes: NeededProbes,
-): Promise<Outcome<KeepalivedReading>> {
+): Promise<Outcome<KeepalivedSearchResult>> {
   const { pidFile } = request
-  let leftBehind: KeepalivedReading['leftBehind']
+  let leftBehind: KeepalivedSearchResult['leftBehind']
   let outside: Keepalived | undefined
   let withOtherFile: Keepalived | undefined
   for (const file of pidFile === undefined ? listPidFiles(request) : [pidFile]) {
@@ -51,34 +56,34 @@ async function searchHost(
       if (pidFile === undefined) continue
       return pid.kind === 'missing' ? found(undefined) : pid
     }
-    const family = await readFamily(pid.value, probes)
+    const family = await readKeepalivedProcessTree(pid.value, probes)
     if (family === undefined) {
       leftBehind ??= { file, pid: pid.value }
       continue
     }
     const running = await describeKeepalived(family, file, probes)
     if (pidFile !== undefined) return found({ ...running, named: pid.value })
-    const relation = await relate(running, request, probes)
+    const relation = await relateToConfig(running, request, probes)
     if (relation === 'apart' || relation === 'unknown') continue
     if (!isExpected(running, request)) outside ??= running
     else if (relation === 'owner') return found(running)
     else withOtherFile ??= running
   }
-  const hiding = await explainHiding(probes)
+  const hiding = await explainHiddenProcesses(probes)
   const named = withOtherFile ?? outside
   if (hiding !== undefined) return named === undefined ? hiding : found(named)
   if (pidFile !== undefined) return success({ running: undefined, leftBehind, elsewhere: [] })
   const all = await searchAll(request, leftBehind, probes)
   const best = valueIfOk(all)?.running
   if (withOtherFile !== undefined) {
-    const isBetter = best !== undefined && (await relate(best, request, probes)) === 'owner'
+    const isBetter = best !== undefined && (await relateToConfig(best, request, probes)) === 'owner'
     return found(isBetter ? best : withOtherFile)
   }
   // The pid file of `outside` is in our file system, so it is not in a container.
   return outside !== undefined && best?.network !== 'same' ? found(outside) : all
 }
 
-function found(running: Keepalived | undefined): Outcome<KeepalivedReading> {
+function found(running: Keepalived | undefined): Outcome<KeepalivedSearchResult> {
   return success({ running, leftBehind: undefined, elsewhere: [] })
 }
 
@@ -105,7 +110,8 @@ async function searchContainers(
     const named = await findNamedProcess(pidFile, each, probes)
     if (named === undefined) continue
     // The keepalived of the host has the same usual path, and removes the file when it ends.
-    const isCertain = named.isMounted || !hasOwnFile || (await relate(each, { config }, probes)) === 'owner'
+    const isCertain =
+      named.isMounted || !hasOwnFile || (await relateToConfig(each, { config }, probes)) === 'owner'
     if (isCertain) fitting.push({ ...each, from: pidFile, named: named.pid })
   }
   const [first, ...others] = fitting
@@ -114,7 +120,7 @@ async function searchContainers(
 
 interface Related {
   readonly each: Keepalived
-  readonly relation: Relation
+  readonly relation: ConfigRelation
 }
 
 async function listKeepaliveds(
@@ -129,7 +135,7 @@ async function listKeepaliveds(
     parents.map(async parent => {
       const children = childrenOf(parent.process.pid, all.value)
       const each = await describeKeepalived({ ...parent, children }, '/proc', probes)
-      const relation = await relate(each, request, probes)
+      const relation = await relateToConfig(each, request, probes)
       // The facts about a process that has ended meanwhile are wrong.
       return (await isRunning(each.parent.pid, probes)) ? [{ each, relation }] : []
     }),
@@ -139,9 +145,9 @@ async function listKeepaliveds(
 
 async function searchAll(
   request: KeepalivedRequest,
-  leftBehind: KeepalivedReading['leftBehind'],
+  leftBehind: KeepalivedSearchResult['leftBehind'],
   probes: NeededProbes,
-): Promise<Outcome<KeepalivedReading>> {
+): Promise<Outcome<KeepalivedSearchResult>> {
   const all = await listKeepaliveds(request, probes)
   if (!all.ok) return all
   const families = all.value
@@ -171,7 +177,7 @@ async function searchAll(
 }
 
 /** The failure for checks that need a running keepalived. */
-export function notFound({ pidFile }: KeepalivedRequest, { leftBehind }: KeepalivedReading): Failure {
+export function notFound({ pidFile }: KeepalivedRequest, { leftBehind }: KeepalivedSearchResult): Failure {
   if (leftBehind !== undefined) {
     const { file, pid } = leftBehind
     return failure('missing', `keepalived is not running: ${quote(file)} is stale (process ${pid})`)

@@ -1,6 +1,6 @@
 import { formats } from '#parsers/host/formats.ts'
 import type { Probes } from '../probes.ts'
-import { understandFile } from './sources.ts'
+import { validateFileText } from './sources.ts'
 
 /**
  * Returns a property of an interface from /sys/class/net, such as `mtu` or `statistics/rx_packets`.
@@ -14,6 +14,6 @@ export async function readLink(
   const path = `/sys/class/net/${name}/${file}`
   const content = await probes.readFile(path, 4_096)
   if (!content.ok && content.kind !== 'denied') return undefined
-  const text = understandFile(path, content, formats.link, probes)
+  const text = validateFileText(path, content, formats.link, probes)
   return text.ok ? text.value.trim() : undefined
 }

@@ -7,7 +7,7 @@ import { isStopped } from '#parsers/host/processes.ts'
 import type { Probes } from '../probes.ts'
 import type { CommandOutcome } from '../programs/command.ts'
 import { readControlGroups, readProcess } from './processes.ts'
-import { understandOutput } from './sources.ts'
+import { validateProgramOutput } from './sources.ts'
 
 type NeededProbes = Pick<Probes, 'command' | 'readFile'>
 
@@ -29,8 +29,8 @@ export async function listListeners(
   probes: Pick<Probes, 'command' | 'noteGap'>,
   deadline: Deadline,
 ): Promise<Listener[]> {
-  const answer = await askSsWithGroups('-Hlntp', probes, deadline)
-  const output = understandOutput(['ss', '-Hlntp'], answer, formats.listeners, probes)
+  const answer = await runSsWithCgroups('-Hlntp', probes, deadline)
+  const output = validateProgramOutput(['ss', '-Hlntp'], answer, formats.listeners, probes)
   return output.ok ? parseListeners(output.value).filter(({ port }) => ports.has(port)) : []
 }
 
@@ -61,7 +61,7 @@ async function readUnit(pid: number | undefined, probes: NeededProbes): Promise<
 }
 
 /** Runs ss, and lets it show the control group of each socket if it can. */
-export async function askSsWithGroups(
+export async function runSsWithCgroups(
   options: string,
   probes: Pick<Probes, 'command'>,
   deadline: Deadline,

@@ -1,9 +1,9 @@
-import { addressesOf, familyOf, fullLength, parseAddress } from '#core/address.ts'
+import { addressesOf, familyOf, hostPrefixLength, parseAddress } from '#core/address.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import { formats } from '#parsers/host/formats.ts'
 import { type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
-import { readKernelFile, understandFile } from './sources.ts'
+import { readKernelFile, validateFileText } from './sources.ts'
 
 const limit = 16 * 1024 * 1024
 
@@ -65,7 +65,7 @@ async function readNetworks(family: 4 | 6, probes: Pick<Probes, 'readFile' | 'no
   const file = await probes.readFile(path, limit)
   const known = file.ok ? parsed.get(file.value) : undefined
   if (known !== undefined) return known
-  const text = understandFile(path, file, format, probes)
+  const text = validateFileText(path, file, format, probes)
   if (!file.ok || !text.ok) return []
   const networks = parse(text.value)
   parsed.set(file.value, networks)
@@ -77,7 +77,7 @@ const parsed = new WeakMap<Buffer, Network[]>()
 
 function selectCovered(addresses: readonly string[], networks: readonly Network[]): string[] {
   const single = new Set(addressesOf(networks))
-  const wide = networks.filter(({ address, prefix }) => prefix < fullLength(address))
+  const wide = networks.filter(({ address, prefix }) => prefix < hostPrefixLength(address))
   return addresses.filter(
     each => single.has(each) || wide.some(({ address, prefix }) => isInSubnet(each, address, prefix)),
   )

@@ -6,14 +6,14 @@ import { fix } from '#core/action.ts'
 import { limits } from '#core/limits.ts'
 import { sumOf } from '#core/lists.ts'
 import type { LogClock } from '#parsers/log/clock.ts'
-import type { Gap, LogLine } from '#parsers/log/event.ts'
+import type { LogGap, LogLine } from '#parsers/log/event.ts'
 import { correctYears, findOtherZone, hasOtherMonth } from '#parsers/log/file-times.ts'
 import { isBinary } from '#parsers/log/formats/traces.ts'
 import { type ParsedText, parseText } from '#parsers/log/parse-text.ts'
 import { adviseForFile } from '../files/grant-access.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
-import type { LogPlace } from './log-older.ts'
+import type { LogPosition } from './log-older.ts'
 import { type LogPiece, readPiece } from './log-piece.ts'
 import { hasKeepalivedLines } from './log-request.ts'
 import { listRotated, maxRotations } from './log-rotation.ts'
@@ -28,10 +28,10 @@ export interface LogFileEnd {
   readonly completeSince: number | undefined
   /** The time of the oldest line, if older ones were not read. */
   readonly cutAt?: number
-  readonly gap?: Gap
+  readonly gap?: LogGap
   readonly knowsKeepalived: boolean
   /** Where the oldest line begins; undefined if a search cannot continue there. */
-  readonly place: LogPlace | undefined
+  readonly place: LogPosition | undefined
   /** The last change of the file, in milliseconds since the epoch. */
   readonly modified: number
 }
@@ -57,7 +57,7 @@ const maxPauseMs = 86_400_000
 
 const useKnownFormat = [fix('Use --log with a file in the default format of syslog or journalctl')]
 
-interface Part extends ParsedText, Omit<LogPiece, 'bytes'> {
+interface LogFilePart extends ParsedText, Omit<LogPiece, 'bytes'> {
   readonly path: string
   /** The clock with the time zone of its lines. */
   readonly clock: LogClock
@@ -104,19 +104,19 @@ export async function readLogFile(path: string, asking: NeededProbes): Promise<O
   })
 }
 
-interface Series {
+interface LogFileSeries {
   /** Oldest first. */
-  readonly parts: readonly Part[]
+  readonly parts: readonly LogFilePart[]
   /** Set if the file before `parts` cannot be read. */
-  readonly unread?: Gap
+  readonly unread?: LogGap
   /** True if the log has older lines, but too many to read. */
   readonly isCut: boolean
 }
 
-async function addRotated(log: string, current: Part, asking: NeededProbes): Promise<Series> {
+async function addRotated(log: string, current: LogFilePart, asking: NeededProbes): Promise<LogFileSeries> {
   const { since, needed = Infinity } = asking.request
   const parts = [current]
-  const isOpen = ([oldest = current]: readonly Part[], time: number) =>
+  const isOpen = ([oldest = current]: readonly LogFilePart[], time: number) =>
     oldest.offset === 0 && !reaches(oldest, time)
   const rotated = isOpen(parts, since) ? await listRotated(log, asking.probes) : []
   for (const { path, modified } of rotated) {
@@ -147,10 +147,10 @@ async function readEnough(
   least: number,
   max: number,
   asking: NeededProbes,
-): Promise<Outcome<Part>> {
+): Promise<Outcome<LogFilePart>> {
   const { since, needed = Infinity } = asking.request
   const read = (bytes: number) => readPart(path, Math.min(bytes, max), max, asking)
-  const isShort = (part: Outcome<Part>, bytes: number, lacks: (part: Part) => boolean) =>
+  const isShort = (part: Outcome<LogFilePart>, bytes: number, lacks: (part: LogFilePart) => boolean) =>
     part.ok && part.value.offset > 0 && part.value.limit < Math.min(bytes, max) && lacks(part.value)
   let part = await read(least)
   if (isShort(part, byteLimit, each => !reaches(each, since) || !hasKeepalivedLines(each.lines)))
@@ -172,7 +172,7 @@ async function readPart(
   bytes: number,
   max: number,
   { clock, probes, deadline }: NeededProbes,
-): Promise<Outcome<Part>> {
+): Promise<Outcome<LogFilePart>> {
   const packed = max > byteLimit ? limits.logFiles : byteLimit
   const piece = await readPiece(path, { bytes, unpacked: max, packed }, probes, deadline)
   if (!piece.ok) return piece
@@ -194,7 +194,7 @@ async function readPart(
   })
 }
 
-function findGap(part: Part, isCurrent: boolean): Gap | undefined {
+function findGap(part: LogFilePart, isCurrent: boolean): LogGap | undefined {
   const { path, unclear, modified, offset, begins } = part
   if (hasOtherMonth(part)) {
     const text = `the last line of ${quote(path)} seems to be months older than the last change of the file`
@@ -214,12 +214,15 @@ function findGap(part: Part, isCurrent: boolean): Gap | undefined {
  * Returns the start time of the current file if the previous one ended long before, or else 0.
  * The files between them may be elsewhere.
  */
-function findBreak({ created, modified, begins = modified }: Part, previous: Part | undefined): number {
+function findBreak(
+  { created, modified, begins = modified }: LogFilePart,
+  previous: LogFilePart | undefined,
+): number {
   const start = Math.min(created ?? begins, begins)
   return previous !== undefined && start - previous.modified > maxPauseMs ? start : 0
 }
 
-function reaches({ begins }: Part, since: number): boolean {
+function reaches({ begins }: LogFilePart, since: number): boolean {
   return begins !== undefined && begins <= since
 }
 

@@ -4,20 +4,20 @@
  * A script that still fails would then look healthy.
  */
 
-import { admitLine } from '#parsers/log/errors.ts'
-import type { LogLine, LogReading } from '#parsers/log/event.ts'
+import { redactLogLine } from '#parsers/log/errors.ts'
+import type { LogLine, LogReadResult } from '#parsers/log/event.ts'
 import { stateLine } from '#parsers/log/state-lines.ts'
-import { openStored, type Storing } from '../files/stored-file.ts'
+import { openStored, type StateFileProbes } from '../files/stored-file.ts'
 import { storedFiles } from '../files/stored-files.ts'
 import type { Keepalived } from './keepalived-process.ts'
 
 /** The content of the state file. */
-interface Stored {
+interface SavedLogLines {
   /** The process id and the start of keepalived. */
   readonly run: string
   /** The check has seen each line until then, in milliseconds since the epoch. */
   readonly until: number
-  /** When this keepalived logged its start, as in `LogReading`. */
+  /** When this keepalived logged its start, as in `LogReadResult`. */
   readonly started: number | undefined
   readonly lines: readonly LogLine[]
 }
@@ -32,23 +32,23 @@ const renewal = 60_000
  * `started` is the start of keepalived, in milliseconds since the epoch. `now` is a time before the journal was read.
  */
 export async function addDeletedLines(
-  journal: LogReading,
+  journal: LogReadResult,
   running: Keepalived,
   started: number,
   now: number,
-  probes: Storing,
-): Promise<LogReading> {
-  const file = openStored<Stored>(storedFiles.logLines, makeKey(running), probes)
+  probes: StateFileProbes,
+): Promise<LogReadResult> {
+  const file = openStored<SavedLogLines>(storedFiles.logLines, makeKey(running), probes)
   const run = `${running.parent.pid} ${running.parent.started}`
   const stored = await file.load()
   const isUnbroken = stored?.run === run && stored.until >= (journal.completeSince ?? now)
   const whole = isUnbroken && journal.started === undefined ? prependLines(stored, journal) : journal
   const states = selectStates(whole.lines, Math.min(started, whole.started ?? started))
-  const lines = states.slice(-maxLines).map(line => ({ ...line, text: admitLine(line) }))
+  const lines = states.slice(-maxLines).map(line => ({ ...line, text: redactLogLine(line) }))
   const isCurrent =
     isUnbroken && Math.abs(now - stored.until) < renewal && stored.lines.at(-1)?.time === lines.at(-1)?.time
   if (!isCurrent && lines.length > 0) {
-    const next: Stored = {
+    const next: SavedLogLines = {
       run,
       until: now,
       started: states.length > maxLines ? undefined : whole.started,
@@ -68,7 +68,7 @@ function makeKey({ arguments: { config }, namespace, instance }: Keepalived): st
   return encodeURIComponent(parts.join(' ')).slice(0, 200)
 }
 
-function prependLines({ lines, started }: Stored, journal: LogReading): LogReading {
+function prependLines({ lines, started }: SavedLogLines, journal: LogReadResult): LogReadResult {
   const first = journal.lines.find(({ source }) => source === 'keepalived')?.time ?? Number.POSITIVE_INFINITY
   const deleted = lines.filter(({ time = first }) => time < first)
   return { ...journal, lines: [...deleted, ...journal.lines], started, knowsKeepalived: true }

@@ -12,7 +12,7 @@ import { listRotated } from './log-rotation.ts'
 type NeededProbes = Pick<Probes, 'readFile' | 'readFileEnd' | 'listFolder' | 'describeFile'>
 
 /** A position in a log file. Everything after it has been read. */
-export interface LogPlace {
+export interface LogPosition {
   /** The current file of the log. */
   readonly log: string
   readonly path: string
@@ -36,7 +36,7 @@ const maxRowLength = 8_000
  * keepalived. Returns them oldest first. The search ends at the first gap: a fault whose end is missing would last for ever.
  */
 export async function readOlderStates(
-  from: LogPlace,
+  from: LogPosition,
   probes: NeededProbes,
   deadline: Deadline,
 ): Promise<LogLine[]> {
@@ -82,7 +82,7 @@ function findOwnRows(piece: Buffer, max: number): string[] {
 
 /** Pieces of whole lines, the newest one first. */
 async function* readBackwards(
-  from: LogPlace,
+  from: LogPosition,
   probes: NeededProbes,
   deadline: Deadline,
 ): AsyncGenerator<Buffer> {

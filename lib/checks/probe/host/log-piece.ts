@@ -4,7 +4,7 @@ import { type Deadline, remaining, withinSeconds } from '@lvs/plugin'
 import { quote, quoteWord } from '@lvs/plugin/text'
 import { fix, runCommand } from '#core/action.ts'
 import type { FileEnd } from '../files/file-end.ts'
-import { findPacker, type Packer } from '../files/packers.ts'
+import { type CompressionProgram, detectCompression } from '../files/packers.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 
@@ -52,7 +52,7 @@ export async function readPiece(
     return failure('malformed', `${quote(path)} was rotated while the check read it`)
   const first = file.offset === 0 ? read : await probes.readFileEnd(path, signatureBytes, signatureBytes)
   if (!first.ok) return first
-  const packer = findPacker(first.value.bytes)
+  const packer = detectCompression(first.value.bytes)
   if (packer === undefined) return success({ ...toLines(file, first.value.bytes), cost: file.bytes.length })
   const whole = file.offset === 0 ? read : await probes.readFileEnd(path, request.packed)
   if (!whole.ok) return whole
@@ -73,7 +73,7 @@ export async function readPiece(
   return success({ ...piece, isConverted: true, cost: packedCost * (offset + bytes.length) })
 }
 
-function explainPacked(path: string, packer: Packer, { kind, text }: Failure): Failure {
+function explainPacked(path: string, packer: CompressionProgram, { kind, text }: Failure): Failure {
   const action =
     kind === 'missing'
       ? fix(`Install ${packer}`)

@@ -1,5 +1,5 @@
-import type { LogLine, Silence } from '#parsers/log/event.ts'
-import type { LogFamily } from '#parsers/log/own-lines.ts'
+import type { LoggingFailure, LogLine } from '#parsers/log/event.ts'
+import type { KeepalivedLogPids } from '#parsers/log/own-lines.ts'
 
 export interface LogRequest {
   /** Milliseconds since the epoch: older lines are ignored. */
@@ -17,7 +17,7 @@ export interface LogRequest {
   /** What this keepalived appends to its tags. Lines with other tags are ignored. */
   readonly instance?: string
   /** Its processes, if other keepaliveds may log with the same tag. */
-  readonly family?: LogFamily
+  readonly family?: KeepalivedLogPids
   /** Reads only these entries of the journal: alternatives, each with all its fields. */
   readonly matches?: readonly (readonly string[])[]
   /** Set if `file` has no messages of the kernel. */
@@ -29,7 +29,7 @@ export interface LogRequest {
   /** The parent process of the running keepalived. */
   readonly parent?: number
   /** Why the journal does not get the messages of keepalived. Then only files count. */
-  readonly filter?: Silence
+  readonly filter?: LoggingFailure
 }
 
 /** The current or last run of keepalived, whose lines are read however old they are. */

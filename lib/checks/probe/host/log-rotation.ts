@@ -6,7 +6,7 @@ import { listNames, readTextOrEmpty } from './text-file.ts'
 type NeededProbes = Pick<Probes, 'listFolder' | 'describeFile' | 'readFile'>
 
 /** An older file of a log. */
-export interface Rotated {
+export interface RotatedLogFile {
   readonly path: string
   /** The last change, in milliseconds since the epoch. The file contains no later line: compression and renaming keep this time. */
   readonly modified: number
@@ -28,7 +28,7 @@ const configBytes = 65_536
 const maxFolders = 8
 
 /** The older files of a log, the newest one first. The list ends where a number is missing. */
-export async function listRotated(log: string, probes: NeededProbes): Promise<readonly Rotated[]> {
+export async function listRotated(log: string, probes: NeededProbes): Promise<readonly RotatedLogFile[]> {
   const folders = new Set([dirname(log), ...(await listOldFolders(dirname(log), probes))])
   const paths = [...folders].slice(0, maxFolders).map(folder => join(folder, basename(log)))
   const series = (await Promise.all(paths.map(path => listSeries(path, probes)))).flat()
@@ -46,7 +46,10 @@ async function listOldFolders(folder: string, probes: NeededProbes): Promise<rea
 }
 
 /** Returns the rotated files beside this path, in one list for each kind of rotation. */
-async function listSeries(log: string, probes: NeededProbes): Promise<readonly (readonly Rotated[])[]> {
+async function listSeries(
+  log: string,
+  probes: NeededProbes,
+): Promise<readonly (readonly RotatedLogFile[])[]> {
   const listed = await probes.listFolder(dirname(log), nameLimit)
   const guessed = ['.0', '.1', '.1.gz'].map(ending => basename(log) + ending)
   // A file and its compressed copy both exist while logrotate works. The shorter name comes first.

@@ -4,8 +4,8 @@ import { dirname } from 'node:path'
 import type { Deadline } from '@lvs/plugin'
 import { quoteWord } from '@lvs/plugin/text'
 import { type Action, daemon, fix, inspect } from '#core/action.ts'
-import type { LogLine, LogReading, Silence } from '#parsers/log/event.ts'
-import type { Space } from '../files/disk-space.ts'
+import type { LoggingFailure, LogLine, LogReadResult } from '#parsers/log/event.ts'
+import type { DiskSpace } from '../files/disk-space.ts'
 import type { Probes } from '../probes.ts'
 import type { Keepalived } from './keepalived-process.ts'
 import { readServiceState } from './systemd.ts'
@@ -21,13 +21,13 @@ const syslogSocket = '/dev/log'
  * cannot be written, nobody reads what keepalived sends, or the log has messages of an earlier keepalived, but not of this
  * one. `started` is the start of keepalived, in milliseconds since the epoch.
  */
-export async function explainSilence(
-  log: LogReading,
+export async function findLoggingFailure(
+  log: LogReadResult,
   running: Keepalived | undefined,
   started: number | undefined,
   probes: NeededProbes,
   deadline: Deadline,
-): Promise<Silence | undefined> {
+): Promise<LoggingFailure | undefined> {
   // A container has its own /dev/log and its own process ids.
   if (running?.contained === true) return undefined
   return (
@@ -44,7 +44,7 @@ export async function explainSilence(
  * Lines of the console name neither a host nor a process.
  */
 export function isWrittenDirectly(
-  { file, lines, pids = [] }: LogReading,
+  { file, lines, pids = [] }: LogReadResult,
   running: Keepalived | undefined,
 ): boolean {
   if (running?.arguments.ownLog === true) return true
@@ -53,10 +53,10 @@ export function isWrittenDirectly(
 }
 
 async function findDeadDaemon(
-  { file }: LogReading,
+  { file }: LogReadResult,
   probes: NeededProbes,
   deadline: Deadline,
-): Promise<Silence | undefined> {
+): Promise<LoggingFailure | undefined> {
   const hint = [
     file === undefined
       ? fix('Start journald', 'systemctl restart systemd-journald')
@@ -89,11 +89,11 @@ const startTime = 60_000
  * Process ids are safer than times, because the clock may have been set since.
  */
 function findMissingStart(
-  { from, file, lines, pids, completeSince, knowsKeepalived }: LogReading,
+  { from, file, lines, pids, completeSince, knowsKeepalived }: LogReadResult,
   running: Keepalived | undefined,
   started: number | undefined,
   now: number,
-): Silence | undefined {
+): LoggingFailure | undefined {
   if (running === undefined || started === undefined || now - started < startTime) return undefined
   if (!knowsKeepalived || pids === undefined || (completeSince ?? now) > started) return undefined
   const own = [running.parent, ...running.children].map(({ pid }) => pid)
@@ -120,9 +120,9 @@ const logAgain: Action = fix('Make keepalived log again', daemon.reload)
  * Without this, the journal would look as if it had only dropped the old lines.
  */
 function findOwnLog(
-  { file, knowsKeepalived }: LogReading,
+  { file, knowsKeepalived }: LogReadResult,
   running: Keepalived | undefined,
-): Silence | undefined {
+): LoggingFailure | undefined {
   const { ownLog, logsToConsole } = running?.arguments ?? {}
   if (file !== undefined || knowsKeepalived || !ownLog || logsToConsole) return undefined
   return {
@@ -138,7 +138,7 @@ type DiskProbes = Pick<Probes, 'describeFile' | 'describeSpace' | 'readFile'>
  * Returns why nothing can be added to a log file: its file system is read-only or full. The journal needs no such test: if
  * journald cannot write to /var/log/journal, it continues in /run, and journalctl shows both.
  */
-async function explainDisk({ file }: LogReading, probes: DiskProbes): Promise<Silence | undefined> {
+async function explainDisk({ file }: LogReadResult, probes: DiskProbes): Promise<LoggingFailure | undefined> {
   if (file === undefined) return undefined
   const folder = dirname(file.path)
   if (await isReadOnly(folder, probes)) {
@@ -162,7 +162,7 @@ async function explainDisk({ file }: LogReading, probes: DiskProbes): Promise<Si
  * Only root can use the last blocks, but ext4 keeps up to 2 % and 4096 blocks even from root (ext4_calculate_resv_clusters).
  * `isUser` is true if the daemon does not run as root, as on Ubuntu: its files have another owner.
  */
-function isFullFor({ total, free, available }: Space, isUser: boolean): boolean {
+function isFullFor({ total, free, available }: DiskSpace, isUser: boolean): boolean {
   return total > 0 && available === 0 && (isUser || free <= Math.min(total / 50, 4096 * 4096))
 }
 

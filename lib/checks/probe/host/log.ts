@@ -5,7 +5,7 @@ import { fix } from '#core/action.ts'
 import { unique } from '#core/lists.ts'
 import { listSystems } from '#core/systems.ts'
 import type { LogClock } from '#parsers/log/clock.ts'
-import type { Gap, LogLine, LogReading, Unread } from '#parsers/log/event.ts'
+import type { LogGap, LogLine, LogReadResult, UnreadLogPart } from '#parsers/log/event.ts'
 import { findLoss } from '#parsers/log/lost-lines.ts'
 import { hasSeveralHosts, selectOwnHost } from '#parsers/log/own-host.ts'
 import { selectOwnLines } from '#parsers/log/own-lines.ts'
@@ -49,7 +49,7 @@ export async function readLog(
   request: LogRequest,
   probes: LogProbes,
   deadline: Deadline,
-): Promise<Outcome<LogReading>> {
+): Promise<Outcome<LogReadResult>> {
   const asking = { request, clock: clockOf(request, deadline), probes, deadline }
   if (request.file !== undefined) {
     const file = await readNamed(request.file, asking)
@@ -109,7 +109,10 @@ async function addOlder(file: LogFileEnd, asking: NeededProbes): Promise<LogFile
 }
 
 /** If the journal has no messages of keepalived: reads files, then the journal with sudo. */
-async function readOthers(journal: Outcome<JournalEnd>, asking: NeededProbes): Promise<Outcome<LogReading>> {
+async function readOthers(
+  journal: Outcome<JournalEnd>,
+  asking: NeededProbes,
+): Promise<Outcome<LogReadResult>> {
   const { request, clock, probes, deadline } = asking
   const files = await Promise.all([ownFile, ...syslogFiles].map(path => readFile(path, asking)))
   const current = files.flatMap(file => (file.ok && !isStale(file.value, clock) ? [file.value] : []))
@@ -156,7 +159,7 @@ function isStale({ path, modified }: LogFileEnd, { now }: LogClock): boolean {
   return path !== ownFile && now - modified > staleAfter
 }
 
-function ofJournal(journal: JournalEnd, request: LogRequest): LogReading {
+function ofJournal(journal: JournalEnd, request: LogRequest): LogReadResult {
   const { kernel, keepalived, completeSince, knowsKeepalived } = journal
   const { since, started } = findRun(keepalived, request)
   return {
@@ -173,7 +176,7 @@ function ofJournal(journal: JournalEnd, request: LogRequest): LogReading {
   }
 }
 
-function ofFile(file: LogFileEnd, request: LogRequest): LogReading {
+function ofFile(file: LogFileEnd, request: LogRequest): LogReadResult {
   const { since, started } = findRun(file.lines, request)
   const { path, modified, from, completeSince, knowsKeepalived } = file
   const lines = file.lines.filter(({ source }) => request.kernel || source !== 'kernel')
@@ -193,9 +196,9 @@ function ofFile(file: LogFileEnd, request: LogRequest): LogReading {
 
 function findNewestGap(
   lines: readonly LogLine[],
-  unclear: Gap | undefined,
+  unclear: LogGap | undefined,
   request: LogRequest,
-): Gap | undefined {
+): LogGap | undefined {
   const loss = findLoss(lines, [...listPids(lines), ...(request.lastRun?.pids ?? [])])
   const isNewer = loss !== undefined && loss.until > (unclear?.until ?? request.since)
   return isNewer && unclear?.isLast !== true ? loss : unclear
@@ -223,7 +226,7 @@ function listPids(lines: readonly LogLine[]): number[] {
 }
 
 /** Adds the messages of the kernel if they are in another log. Files of syslog contain them. */
-async function addKernel(reading: LogReading, asking: NeededProbes): Promise<Outcome<LogReading>> {
+async function addKernel(reading: LogReadResult, asking: NeededProbes): Promise<Outcome<LogReadResult>> {
   const { kernel, since } = asking.request
   const isElsewhere =
     reading.unread.length > 0 || reading.file?.path === ownFile || (asking.request.isApart && reading.file)
@@ -253,7 +256,7 @@ function isOfKernel({ source }: LogLine): boolean {
   return source === 'kernel'
 }
 
-function unreadKernel({ kind, text, hint }: Failure): Unread {
+function unreadKernel({ kind, text, hint }: Failure): UnreadLogPart {
   return { what: "the kernel's log", kind, text, hint }
 }
 

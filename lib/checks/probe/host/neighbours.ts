@@ -2,7 +2,7 @@ import type { Deadline } from '@lvs/plugin'
 import { type Neighbour, parseNeighbours } from '#parsers/host/neighbour.ts'
 import type { Outcome } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
-import { askIp } from './iproute.ts'
+import { queryIp } from './iproute.ts'
 
 /** The MAC addresses of other hosts that this host knows, for IPv4 and IPv6. Needs no privilege and sends nothing. */
 export async function readNeighbours(
@@ -10,7 +10,7 @@ export async function readNeighbours(
   deadline: Deadline,
   times?: 'with times',
 ): Promise<Outcome<readonly Neighbour[]>> {
-  return askIp(
+  return queryIp(
     ['-j', ...(times === undefined ? [] : ['-s']), 'neigh', 'show'],
     parseNeighbours,
     probes,

@@ -1,8 +1,13 @@
 /** Finds out whether a checked address is on this host itself, so that a test request never leaves the host. */
 
 import type { Deadline } from '@lvs/plugin'
-import { isOfLoopback, parseAddress } from '#core/address.ts'
-import { type Holding, holdingsOf, type Interface, isLoopback } from '#parsers/host/interface.ts'
+import { isLoopbackAddress, parseAddress } from '#core/address.ts'
+import {
+  type AddressAssignment,
+  findAddressAssignments,
+  type Interface,
+  isLoopback,
+} from '#parsers/host/interface.ts'
 import type { Probes } from '../probes.ts'
 import { selectLocal } from './local-addresses.ts'
 
@@ -27,7 +32,7 @@ export async function findOwnAddresses(
   probes: Pick<Probes, 'readFile' | 'command' | 'thisHost'>,
   deadline: Deadline,
 ): Promise<ReadonlyMap<string, OwnAddress>> {
-  const addresses = asked.filter(each => parseAddress(each) !== undefined && !isOfLoopback(each))
+  const addresses = asked.filter(each => parseAddress(each) !== undefined && !isLoopbackAddress(each))
   const local = await selectLocal(addresses, probes)
   if (local.length === 0) return new Map()
   // Hardly any check needs it.
@@ -37,13 +42,13 @@ export async function findOwnAddresses(
 }
 
 function describe(address: string, interfaces: readonly Interface[]): OwnAddress {
-  const holdings = holdingsOf(address, interfaces)
+  const holdings = findAddressAssignments(address, interfaces)
   const holding = holdings.find(each => !isQuiet(each.interface))
   return {
     address,
     interface: (holding ?? holdings[0])?.interface.name,
     quiet: holding === undefined,
-    ordinary: holding !== undefined && isOrdinary(holding, interfaces),
+    ordinary: holding !== undefined && isPrimaryAddress(holding, interfaces),
   }
 }
 
@@ -56,7 +61,10 @@ function isQuiet(device: Interface): boolean {
  * An interface has its own address before keepalived adds VIPs, and usually without /32.
  * But clouds give hosts a /32 too: by DHCP, or as their only address.
  */
-function isOrdinary({ interface: device, address }: Holding, interfaces: readonly Interface[]): boolean {
+function isPrimaryAddress(
+  { interface: device, address }: AddressAssignment,
+  interfaces: readonly Interface[],
+): boolean {
   const listGlobal = (each: Interface) =>
     each.addresses.filter(({ family, scope }) => family === address.family && scope === 'global')
   if (address.dynamic === true) return true
@@ -71,7 +79,7 @@ function isOrdinary({ interface: device, address }: Holding, interfaces: readonl
  * Returns the address at which a host check has got its response, if that looks like a VIP of this host.
  * A host may check itself by its own primary address.
  */
-export async function findAskedVip(
+export async function findCheckedLocalVip(
   address: string | undefined,
   probes: Probes,
   deadline: Deadline,

@@ -30,11 +30,11 @@ export async function runPrivileged(
   const isAllowed = (run: CommandOutcome): boolean =>
     run.ok && !isRefusedBySudo(run.value) && !isRefused(run, result => isRefusal(withoutSudo(result)))
   const isUsual: boolean = (await probes.hasUsedSudo?.(await forSudo())) === true
-  const early = isUsual ? await askSudo(await forSudo(), probes, deadline) : undefined
+  const early = isUsual ? await runCommandWithSudo(await forSudo(), probes, deadline) : undefined
   if (early !== undefined && isAllowed(early)) return early
   const first = await probes.command(program, argv, deadline)
   if (!isRefused(first, isRefusal)) return first
-  const second = early ?? (await askSudo(await forSudo(), probes, deadline))
+  const second = early ?? (await runCommandWithSudo(await forSudo(), probes, deadline))
   if (!second.ok && second.kind === 'timeout')
     return { ...second, ...explainTimeout(program, { seconds: second.seconds ?? deadline.seconds }) }
   if (isAllowed(second)) return second
@@ -43,7 +43,7 @@ export async function runPrivileged(
   return explainRefusal(program, sudoersHint((await probes.thisHost()).user, await locate(), argv))
 }
 
-export async function askSudo(
+export async function runCommandWithSudo(
   argv: readonly string[],
   probes: Pick<Probes, 'command' | 'noteGap'>,
   deadline: Deadline,

@@ -20,7 +20,7 @@ const fileLimit = 65_536
 /** Maximum number of processes to list. A director never has this many. */
 const processLimit = 200_000
 
-/** Reads /proc/PID/stat. The failure is `missing` if the process does not exist, or if /proc hides it: see `explainHiding`. */
+/** Reads /proc/PID/stat. The failure is `missing` if the process does not exist, or if /proc hides it: see `explainHiddenProcesses`. */
 export async function readProcess(pid: number, probes: NeededProbes): Promise<Outcome<Process>> {
   return parseTextFile(`/proc/${pid}/stat`, fileLimit, parseProcessStat, probes)
 }
@@ -116,7 +116,7 @@ export async function readUptime(probes: NeededProbes): Promise<Outcome<number>>
  * Returns a failure if this user cannot see the processes of other users, because a process may then exist unseen.
  * Process 1 always exists, so it shows whether that is the case.
  */
-export async function explainHiding(probes: NeededProbes): Promise<Failure | undefined> {
+export async function explainHiddenProcesses(probes: NeededProbes): Promise<Failure | undefined> {
   const first = await readProcess(1, probes)
   if (first.ok) return undefined
   const mounts = await probes.readFile('/proc/mounts', 16 * 1024 * 1024)
@@ -133,7 +133,7 @@ export async function explainHiding(probes: NeededProbes): Promise<Failure | und
  * Compares the network namespace of a process with that of the check, or of another process.
  * It compares the inodes of /proc/PID/net/dev, which every user may do, unlike those of /proc/PID/ns/net.
  */
-export async function readNetwork(
+export async function compareNetworkNamespace(
   pid: number,
   probes: Pick<Probes, 'describeFile'>,
   other: number | 'self' = 'self',

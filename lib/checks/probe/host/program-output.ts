@@ -1,6 +1,6 @@
 import { formatSize } from '@lvs/plugin/text'
 import { findOutputLimit } from '#core/limits.ts'
-import { admitMessage } from '#parsers/foreign/admit.ts'
+import { redactToolMessage } from '#parsers/foreign/admit.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { CommandResult } from '../programs/command.ts'
 
@@ -19,5 +19,5 @@ export function readOutput(command: string, result: CommandResult): Outcome<stri
 export function explainExit(command: string, { exitCode, signal, stdout, stderr }: CommandResult): Failure {
   const message = stderr.trim() || stdout.trim()
   const end = `${command} ended with ${signal ?? `exit code ${exitCode}`}`
-  return failure('malformed', message === '' ? end : `${end}: ${admitMessage(message)}`)
+  return failure('malformed', message === '' ? end : `${end}: ${redactToolMessage(message)}`)
 }

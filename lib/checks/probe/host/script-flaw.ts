@@ -1,4 +1,9 @@
-import { type Flaw, findTextFlaw, type Runner, readInterpreter } from '#parsers/host/script/script-flaw.ts'
+import {
+  findTextFlaw,
+  type Runner,
+  readInterpreter,
+  type ScriptDefect,
+} from '#parsers/host/script/script-flaw.ts'
 import type { Probes } from '../probes.ts'
 
 /** Maximum bytes of a script. A longer file is not a script that somebody has written. */
@@ -10,7 +15,7 @@ export async function findFlaw(
   mode: number,
   runner: Runner,
   probes: Pick<Probes, 'describeFile' | 'findProgram'>,
-): Promise<Flaw | undefined> {
+): Promise<ScriptDefect | undefined> {
   const flaw = findTextFlaw(text, mode, runner)
   const interpreter = runner === 'shell' ? undefined : readInterpreter(text)
   if (flaw !== undefined || interpreter === undefined) return flaw

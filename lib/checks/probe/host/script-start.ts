@@ -9,7 +9,7 @@ import type { Outcome } from '../outcome.ts'
 export type DescribeFile = (path: string) => Promise<Outcome<FileFacts>>
 
 /** The directories in which keepalived searches for a program without a path, in its order. */
-export const searched = [
+export const scriptSearchPath = [
   '/usr/local/sbin',
   '/usr/local/bin',
   '/usr/sbin',
@@ -23,7 +23,7 @@ export async function searchProgram(
   program: string,
   describeFile: DescribeFile,
 ): Promise<{ readonly path: string; readonly found: Outcome<FileFacts> } | undefined> {
-  for (const path of searched.map(folder => `${folder}/${program}`)) {
+  for (const path of scriptSearchPath.map(folder => `${folder}/${program}`)) {
     const found = await describeFile(path)
     if (found.ok || found.kind !== 'missing') return { path, found }
   }

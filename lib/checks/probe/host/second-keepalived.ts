@@ -9,15 +9,15 @@ import type { Model } from '#parsers/keepalived/model.ts'
 import type { Outcome } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { readModel } from './config-model.ts'
-import { readAllCandidates, readFamily } from './keepalived-family.ts'
+import { readAllCandidates, readKeepalivedProcessTree } from './keepalived-family.ts'
 import { findDefaultConfig, findFileOf } from './keepalived-file.ts'
 import { describeKeepalived, type Keepalived } from './keepalived-process.ts'
-import { isStartedByRoot, readCommandLine, readControlGroups, readNetwork } from './processes.ts'
+import { compareNetworkNamespace, isStartedByRoot, readCommandLine, readControlGroups } from './processes.ts'
 
 type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
 
 /** How a keepalived was started. Plain JSON. */
-export interface Launch {
+export interface KeepalivedLaunch {
   readonly pid: number
   /** Seconds between the start of the host and that of the process. */
   readonly started: number
@@ -37,7 +37,7 @@ export interface OtherKeepalived {
  * Without `running`, it returns all in that of the check.
  * One that only runs VRRP (-P) and one that only runs checkers (-C) complete each other, so they do not count.
  */
-export async function findOthers(
+export async function findOtherKeepaliveds(
   running: Keepalived | undefined,
   probes: NeededProbes,
 ): Promise<readonly OtherKeepalived[]> {
@@ -50,7 +50,7 @@ export async function findOthers(
     if (process.pid === parent?.pid || pids.has(process.parent)) continue
     const options = readKeepalivedArguments(words)
     if (own?.only !== undefined && options.only !== undefined && own.only !== options.only) continue
-    if ((await readNetwork(process.pid, probes, parent?.pid)) !== 'same') continue
+    if ((await compareNetworkNamespace(process.pid, probes, parent?.pid)) !== 'same') continue
     others.push({ process, arguments: options })
   }
   return others
@@ -62,7 +62,9 @@ export async function readOtherModel(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<Model> | undefined> {
-  const family = (await isStartedByRoot(pid, probes)) ? await readFamily(pid, probes) : undefined
+  const family = (await isStartedByRoot(pid, probes))
+    ? await readKeepalivedProcessTree(pid, probes)
+    : undefined
   if (family === undefined) return undefined
   const other = await describeKeepalived(family, '/proc', probes)
   const file = await findFileOf(other, await findDefaultConfig(probes), probes)
@@ -72,7 +74,7 @@ export async function readOtherModel(
   return model.ok || !other.contained ? model : undefined
 }
 
-export async function readLaunch({ pid, started }: Process, probes: NeededProbes): Promise<Launch> {
+export async function readLaunch({ pid, started }: Process, probes: NeededProbes): Promise<KeepalivedLaunch> {
   const [words, groups] = await Promise.all([readCommandLine(pid, probes), readControlGroups(pid, probes)])
   const startedBy = parseStarter(groups)
   return { pid, started, command: shorten(words.join(' '), 100), ...(startedBy && { startedBy }) }

@@ -12,13 +12,13 @@ import type { Socket } from '#parsers/host/socket.ts'
 import { type Failure, failure, type Outcome, success, valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { readOutput } from './program-output.ts'
-import { askProgram, readKernelFile } from './sources.ts'
+import { readKernelFile, readProgramOutput } from './sources.ts'
 import { parseTextFile } from './text-file.ts'
 
 type NeededProbes = Pick<Probes, 'command' | 'readFile'>
 
 /** The listening sockets and their source. */
-export interface SocketReading {
+export interface ListeningSockets {
   readonly from: 'ss' | 'netstat' | '/proc/net'
   readonly sockets: readonly Socket[]
   /** Why ss was not the source. Only ss shows whether a socket on all addresses of IPv6 accepts IPv4. */
@@ -33,10 +33,13 @@ const procLimit = 64 * 1024 * 1024
  * Only ss queries the kernel for these alone: for netstat and /proc/net, the kernel prints each connection.
  * So these two are for hosts on which ss is missing or fails. Only /proc/net contains SCTP. Needs no privilege.
  */
-export async function readSockets(probes: NeededProbes, deadline: Deadline): Promise<Outcome<SocketReading>> {
-  const [ss, sctp] = await Promise.all([askSs(probes, deadline), readSctp(probes)])
+export async function readSockets(
+  probes: NeededProbes,
+  deadline: Deadline,
+): Promise<Outcome<ListeningSockets>> {
+  const [ss, sctp] = await Promise.all([readSocketsWithSs(probes, deadline), readSctp(probes)])
   if (ss.ok) return success({ from: 'ss', sockets: [...ss.value, ...sctp] })
-  const netstat = await askNetstat(probes, deadline)
+  const netstat = await readSocketsWithNetstat(probes, deadline)
   if (netstat !== undefined)
     return success({ from: 'netstat', sockets: [...netstat, ...sctp], withoutSs: ss })
   const read = await readProcNet(probes)
@@ -44,11 +47,11 @@ export async function readSockets(probes: NeededProbes, deadline: Deadline): Pro
 }
 
 /** Returns the listening sockets from ss. A failure is not a gap, because other sources follow. */
-export async function askSs(
+export async function readSocketsWithSs(
   { command }: NeededProbes,
   deadline: Deadline,
 ): Promise<Outcome<readonly Socket[]>> {
-  const output = await askProgram(['ss', '-Hlntu'], formats.openSockets, { command }, deadline)
+  const output = await readProgramOutput(['ss', '-Hlntu'], formats.openSockets, { command }, deadline)
   if (!output.ok) return output
   const sockets = parseOpenSockets(output.value)
   // ss also prints nothing if it cannot query the kernel.
@@ -62,7 +65,7 @@ export async function askSs(
  * unknown format. node-netstat only parses: its own call searches PATH, has no limit for the output, and ignores the exit
  * code.
  */
-export async function askNetstat(
+export async function readSocketsWithNetstat(
   probes: NeededProbes,
   deadline: Deadline,
 ): Promise<readonly Socket[] | undefined> {
@@ -102,7 +105,9 @@ async function readSctp(probes: NeededProbes): Promise<readonly Socket[]> {
 const answeredLimit: number = 4 * 1024 * 1024
 
 /** The TCP connections of this host, also those that have just ended. undefined if the check cannot read all of them. */
-export async function readAnswered({ readFile }: NeededProbes): Promise<AnsweredConnection[] | undefined> {
+export async function readTcpConnections({
+  readFile,
+}: NeededProbes): Promise<AnsweredConnection[] | undefined> {
   const [four, six] = await Promise.all(
     ['tcp', 'tcp6'].map(name => readFile(`/proc/net/${name}`, answeredLimit)),
   )

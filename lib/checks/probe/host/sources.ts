@@ -6,8 +6,8 @@
 import type { Deadline } from '@lvs/plugin'
 import { formatSize, quoteWord } from '@lvs/plugin/text'
 import { inspect } from '#core/action.ts'
-import { type Format, findMismatch } from '#parsers/host/formats.ts'
-import { type Noting, noteGap } from '../gaps.ts'
+import { findMismatch, type OutputFormat } from '#parsers/host/formats.ts'
+import { type GapRecorder, noteGap } from '../gaps.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import type { CommandResult } from '../programs/command.ts'
@@ -25,28 +25,28 @@ export function netFolder(pid: number | undefined): string {
 export async function readKernelFile(
   path: string,
   limit: number,
-  format: Format,
+  format: OutputFormat,
   probes: Pick<Probes, 'readFile' | 'noteGap'>,
 ): Promise<Outcome<string>> {
-  return understandFile(path, await probes.readFile(path, limit), format, probes)
+  return validateFileText(path, await probes.readFile(path, limit), format, probes)
 }
 
 /** Like `readKernelFile`, for the whole lines within the first bytes of a file. The rest is a gap, unless a sample is enough. */
 export async function readKernelFileStart(
   path: string,
   bytes: number,
-  format: Format,
+  format: OutputFormat,
   probes: Pick<Probes, 'readFileStart' | 'noteGap'>,
 ): Promise<Outcome<string>> {
   const start = await probes.readFileStart(path, bytes)
-  if (!start.ok || start.value.length < bytes) return understandFile(path, start, format, probes)
+  if (!start.ok || start.value.length < bytes) return validateFileText(path, start, format, probes)
   if (format.isSample !== true)
     noteGap(
       { ...format, subject: `some of ${format.subject}` },
       failure('malformed', `${path} is longer than the limit of ${formatSize(bytes)}`),
       probes,
     )
-  return understandFile(
+  return validateFileText(
     path,
     success(start.value.subarray(0, start.value.lastIndexOf('\n') + 1)),
     format,
@@ -55,38 +55,43 @@ export async function readKernelFileStart(
 }
 
 /** Validates the format of a file that has already been read, and returns its text. */
-export function understandFile(
+export function validateFileText(
   path: string,
   file: Outcome<Buffer>,
-  format: Format,
-  probes: Noting,
+  format: OutputFormat,
+  probes: GapRecorder,
 ): Outcome<string> {
   if (!file.ok) return file.kind === 'missing' ? file : noteGap(format, file, probes)
-  return understand(file.value.toString('latin1'), path, `head ${quoteWord(path)}`, format, probes)
+  return validateText(file.value.toString('latin1'), path, `head ${quoteWord(path)}`, format, probes)
 }
 
 /** Runs a program that needs no privilege, and returns its validated output. */
-export async function askProgram(
+export async function readProgramOutput(
   [program = '', ...argv]: readonly string[],
-  format: Format,
+  format: OutputFormat,
   probes: Pick<Probes, 'command' | 'noteGap'>,
   deadline: Deadline,
 ): Promise<Outcome<string>> {
-  return understandOutput([program, ...argv], await probes.command(program, argv, deadline), format, probes)
+  return validateProgramOutput(
+    [program, ...argv],
+    await probes.command(program, argv, deadline),
+    format,
+    probes,
+  )
 }
 
 /** Validates the output of a program that has already run, and returns it. */
-export function understandOutput(
+export function validateProgramOutput(
   words: readonly string[],
   answer: Outcome<CommandResult>,
-  format: Format,
-  probes: Noting,
+  format: OutputFormat,
+  probes: GapRecorder,
 ): Outcome<string> {
   const command = words.map(quoteWord).join(' ')
   const output = answer.ok
     ? readOutput(command, format.isSample ? keepWholeLines(answer.value) : answer.value)
     : answer
-  if (output.ok) return understand(output.value, `the output of ${command}`, command, format, probes)
+  if (output.ok) return validateText(output.value, `the output of ${command}`, command, format, probes)
   return noteGap(format, { ...output, hint: output.hint ?? [inspect('Run it by hand', command)] }, probes)
 }
 
@@ -96,12 +101,12 @@ function keepWholeLines(result: CommandResult): CommandResult {
   return cut && end > 0 ? { ...result, cut: false, stdout: stdout.slice(0, end) } : result
 }
 
-function understand(
+function validateText(
   text: string,
   name: string,
   command: string,
-  format: Format,
-  probes: Noting,
+  format: OutputFormat,
+  probes: GapRecorder,
 ): Outcome<string> {
   const mismatch = findMismatch(text, format)
   if (mismatch === undefined) return success(text)

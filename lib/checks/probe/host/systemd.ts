@@ -63,36 +63,42 @@ export async function readUnitProperties(
 }
 
 /** Why systemd does not start a unit at boot. */
-export type Unstarted = 'disabled' | 'masked'
+export type BootStartBlocker = 'disabled' | 'masked'
 
 /** The unit properties that name other units which start this one. */
-const starters: readonly string[] = ['WantedBy', 'RequiredBy', 'UpheldBy', 'BoundBy', 'TriggeredBy']
+const startedByProperties: readonly string[] = [
+  'WantedBy',
+  'RequiredBy',
+  'UpheldBy',
+  'BoundBy',
+  'TriggeredBy',
+]
 
 /**
  * Returns why systemd would not start the unit at boot.
  * Returns undefined if it may start the unit, or if this host has no systemd.
  * The usual link in multi-user.target.wants saves the call of systemctl.
  */
-export async function findUnstarted(
+export async function findBootStartBlocker(
   unit: string,
   isRunning: boolean,
   probes: Pick<Probes, 'command' | 'describeFile' | 'listFolder'>,
   deadline: Deadline,
-): Promise<Unstarted | undefined> {
+): Promise<BootStartBlocker | undefined> {
   if (!(await probes.describeFile('/run/systemd/system')).ok) return undefined
   const links = await listNames('/etc/systemd/system/multi-user.target.wants', 10_000, probes)
   // A masked unit keeps its link.
   if (isRunning && links.includes(unit)) return undefined
   const shown = await readUnitProperties(
     unit,
-    ['UnitFileState', 'ActiveState', ...starters],
+    ['UnitFileState', 'ActiveState', ...startedByProperties],
     probes,
     deadline,
   )
   const state = shown.get('UnitFileState')
   // Somebody may have started the program without its unit.
   if (isRunning && shown.get('ActiveState') !== 'active') return undefined
-  return state === 'masked' || (state === 'disabled' && starters.every(each => !shown.get(each)))
+  return state === 'masked' || (state === 'disabled' && startedByProperties.every(each => !shown.get(each)))
     ? state
     : undefined
 }

@@ -5,12 +5,12 @@ import { quoteWord } from '@lvs/plugin/text'
 import { inspect } from '#core/action.ts'
 import { firewallGap } from '#core/firewall-gap.ts'
 import type { Ruleset } from '#parsers/firewall/ruleset.ts'
-import { type Format, formats } from '#parsers/host/formats.ts'
-import { parseQueues, parseShaping, type Queue, type Shaping } from '#parsers/host/traffic-control.ts'
+import { formats, type OutputFormat } from '#parsers/host/formats.ts'
+import { parseQdiscs, parseShaping, type Qdisc, type Shaping } from '#parsers/host/traffic-control.ts'
 import { noteGap } from '../gaps.ts'
 import { failure, valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
-import { understandOutput } from './sources.ts'
+import { validateProgramOutput } from './sources.ts'
 
 type NeededProbes = Pick<Probes, 'command' | 'noteGap'>
 
@@ -18,7 +18,7 @@ type NeededProbes = Pick<Probes, 'command' | 'noteGap'>
  * The maximum number of interfaces whose filters are read.
  * A host with containers may have filters on hundreds of interfaces. Its network cards come first.
  */
-const limit = 4
+const maxFilteredInterfaces = 4
 
 /** A qdisc of traffic control that drops or delays packets. */
 export interface Shaper extends Shaping {
@@ -54,16 +54,16 @@ export async function readTcFilters(probes: NeededProbes, deadline: Deadline): P
   const queues = (await readQueues(probes, deadline)).filter(
     ({ kind }) => kind === 'ingress' || kind === 'clsact',
   )
-  if (queues.length > limit) {
-    const text = `${queues.length} interfaces may have filters, but the check reads only the first ${limit}`
+  if (queues.length > maxFilteredInterfaces) {
+    const text = `${queues.length} interfaces may have filters, but the check reads only the first ${maxFilteredInterfaces}`
     const hint = [inspect('List them', 'tc qdisc show')]
     noteGap(firewallGap('some filters of traffic control'), failure('malformed', text, hint), probes)
   }
-  const chains = queues.slice(0, limit).flatMap(({ kind, device }) =>
+  const chains = queues.slice(0, maxFilteredInterfaces).flatMap(({ kind, device }) =>
     (kind === 'clsact' ? (['ingress', 'egress'] as const) : (['ingress'] as const)).map(async way => {
       const { parseTcFilters } = await import('#parsers/firewall/parse-tc.ts')
       return parseTcFilters(
-        await askTc(['filter', 'show', 'dev', device, way], formats.filters, probes, deadline),
+        await runTc(['filter', 'show', 'dev', device, way], formats.filters, probes, deadline),
         device,
         way,
       )
@@ -72,18 +72,18 @@ export async function readTcFilters(probes: NeededProbes, deadline: Deadline): P
   return Promise.all(chains)
 }
 
-async function readQueues(probes: NeededProbes, deadline: Deadline): Promise<Queue[]> {
-  return parseQueues(await askTc(['qdisc', 'show'], formats.queues, probes, deadline))
+async function readQueues(probes: NeededProbes, deadline: Deadline): Promise<Qdisc[]> {
+  return parseQdiscs(await runTc(['qdisc', 'show'], formats.queues, probes, deadline))
 }
 
 /** Returns the line of `tc class show` for the default class of htb, which gets all packets that no filter selects. */
 async function readDefaultClass(
-  { device, handle, options }: Queue,
+  { device, handle, options }: Qdisc,
   probes: NeededProbes,
   deadline: Deadline,
 ): Promise<string> {
   const [, number] = / default (?:0x)?(\w+)/.exec(options) ?? []
-  const classes = await askTc(['class', 'show', 'dev', device], formats.classes, probes, deadline)
+  const classes = await runTc(['class', 'show', 'dev', device], formats.classes, probes, deadline)
   return classes.split('\n').find(line => line.startsWith(`class htb ${handle}${number} `)) ?? ''
 }
 
@@ -91,14 +91,14 @@ async function readDefaultClass(
  * Runs `tc` and returns its output, or '' on failure. A missing tc is not a gap:
  * Red Hat has it in a separate package, and without it nobody has configured traffic control.
  */
-async function askTc(
+async function runTc(
   argv: readonly string[],
-  format: Format,
+  format: OutputFormat,
   probes: NeededProbes,
   deadline: Deadline,
 ): Promise<string> {
   const answer = await probes.command('tc', argv, deadline)
   if (!answer.ok && answer.kind === 'missing') return ''
-  const output = understandOutput(['tc', ...argv], answer, format, probes)
+  const output = validateProgramOutput(['tc', ...argv], answer, format, probes)
   return valueIfOk(output) ?? ''
 }

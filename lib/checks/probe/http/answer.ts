@@ -1,13 +1,13 @@
 import { formatSize } from '@lvs/plugin/text'
 import type { Hint } from '#core/action.ts'
-import type { Flaw } from '#parsers/http/flaws.ts'
+import type { HttpViolation } from '#parsers/http/flaws.ts'
 import type { Head, Header } from '#parsers/http/head.ts'
 import type { HeadLimits } from '#parsers/http/response.ts'
 import { countGarbage } from '../force-gc.ts'
 import { type Failure, type FailureKind, overLimit } from '../outcome.ts'
 import { BoundedBytes, noBytes } from './bounded-bytes.ts'
 import type { HttpRequest } from './request.ts'
-import { Finder } from './stream-search.ts'
+import { StreamSearch } from './stream-search.ts'
 
 const usualLimits = { lines: 400, bytes: 65_536 }
 const beginningBytes = 4_096
@@ -17,14 +17,14 @@ const pieceBytes = 400
 const compressions = /\b(?:aes128gcm|br|compress|dcb|dcz|deflate|exi|gzip|zstd)\b/i
 
 /** Collects one HTTP response within the limits of its request. HTTP/1 and HTTP/2 both use it. */
-export class HttpAnswer {
+export class HttpResponseCollector {
   /** 0 until the headers are complete. */
   status = 0
   statusLine = ''
   headers: readonly Header[] = []
   /** The Content-Encoding, if the body is compressed. */
   encoding: string | undefined
-  readonly flaws = new Set<Flaw>()
+  readonly flaws = new Set<HttpViolation>()
   /** All bytes received. `bodyBytes` counts only those of the body. */
   bytes = 0
   bodyBytes = 0
@@ -38,7 +38,7 @@ export class HttpAnswer {
   readonly #asked: HttpRequest
   #limit = 0
   #body: BoundedBytes | undefined
-  #finder: Finder | undefined
+  #finder: StreamSearch | undefined
 
   constructor(asked: HttpRequest) {
     this.#asked = asked
@@ -66,7 +66,7 @@ export class HttpAnswer {
     if (compressions.test(encoding)) this.encoding = encoding
     else if (encoding.toLowerCase() !== 'identity') this.flaws.add('content-encoding')
     const { method, readBody, sought, maxBody, maxKept = maxBody } = this.#asked
-    if (sought !== undefined && this.encoding === undefined) this.#finder = new Finder(sought)
+    if (sought !== undefined && this.encoding === undefined) this.#finder = new StreamSearch(sought)
     this.#limit = this.#finder === undefined ? maxKept : maxBody
     this.#body = new BoundedBytes(this.#finder === undefined ? maxKept : beginningBytes)
     this.isComplete = !readBody || method === 'HEAD'
@@ -95,8 +95,8 @@ export class HttpAnswer {
   }
 }
 
-/** A client for one version of HTTP on an open connection. It sends the request, and fills an `HttpAnswer`. */
-export interface Speaker {
+/** A client for one version of HTTP on an open connection. It sends the request, and fills an `HttpResponseCollector`. */
+export interface HttpProtocolClient {
   /** Gets each part that the server sends. */
   add(part: Buffer): void
   /** Called when the connection has ended. Resolves when all received data has been added to the response. */

@@ -1,4 +1,4 @@
-import { release } from '../force-gc.ts'
+import { releaseBuffer } from '../force-gc.ts'
 
 export const noBytes: Buffer = Buffer.alloc(0)
 
@@ -33,7 +33,7 @@ export class BoundedBytes {
   /** Returns the bytes as text. It frees a large buffer at once, so it must be the last use of the bytes. */
   takeText(): string {
     const text = this.bytes.toString()
-    if (this.total > 65_536) release(this.#buffer)
+    if (this.total > 65_536) releaseBuffer(this.#buffer)
     this.#buffer = noBytes
     return text
   }

@@ -1,14 +1,14 @@
 import { type Deadline, raceDeadline, remaining } from '@lvs/plugin'
 import { codeOf } from '@lvs/plugin/text'
-import type { Flaw } from '#parsers/http/flaws.ts'
+import type { HttpViolation } from '#parsers/http/flaws.ts'
 import { countGarbage } from '../force-gc.ts'
 import { connect } from '../net/connection.ts'
 import type { Connection, ConnectionFacts, Timed } from '../net/connection-facts.ts'
 import { closeCleanly } from '../net/hang-up.ts'
 import { explainSocketError, noAnswer } from '../net/socket-error.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
-import { HttpAnswer, type Speaker } from './answer.ts'
-import { speakHttp1 } from './http1.ts'
+import { type HttpProtocolClient, HttpResponseCollector } from './answer.ts'
+import { startHttp1Request } from './http1.ts'
 import { findRequestProblem, type HttpRequest } from './request.ts'
 
 /**
@@ -35,7 +35,7 @@ export interface HttpReply extends Timed {
   readonly decodeProblem?: string
   readonly lacksDecoder?: boolean
   /** The rules of HTTP that the response breaks, although clients accept it. */
-  readonly flaws?: readonly Flaw[]
+  readonly flaws?: readonly HttpViolation[]
 }
 
 /** Sends one request and reads the response, up to `maxBody` bytes of it. It does not follow redirects. */
@@ -46,9 +46,9 @@ export async function request(asked: HttpRequest, deadline: Deadline): Promise<O
   const opened = await connect({ ...asked.target, isHttp: true }, deadline)
   if (!opened.ok) return opened
   const { socket, facts } = opened.value
-  const answer = new HttpAnswer(asked)
+  const answer = new HttpResponseCollector(asked)
   const isHttp2 = http2 !== undefined && (facts.tls === undefined || facts.tls.protocol === 'h2')
-  const speak = isHttp2 ? http2.speakHttp2 : speakHttp1
+  const speak = isHttp2 ? http2.startHttp2Request : startHttp1Request
   const reply = await exchange(update => speak(asked, answer, socket, update), answer, opened.value, deadline)
   closeCleanly(socket)
   // Without TLS, only a try shows whether a server speaks HTTP/2.
@@ -65,8 +65,8 @@ export async function request(asked: HttpRequest, deadline: Deadline): Promise<O
 }
 
 async function exchange(
-  speak: (update: () => void) => Speaker,
-  answer: HttpAnswer,
+  speak: (update: () => void) => HttpProtocolClient,
+  answer: HttpResponseCollector,
   { socket, facts }: Connection,
   deadline: Deadline,
 ): Promise<Outcome<HttpReply>> {
@@ -75,7 +75,7 @@ async function exchange(
     const text = `the body was incomplete after ${deadline.seconds} s: ${answer.bodyBytes} bytes received`
     return failure('timeout', text, undefined, facts)
   }
-  let speaker: Speaker | undefined
+  let speaker: HttpProtocolClient | undefined
   const reply = await raceDeadline<Outcome<HttpReply>>(deadline, expire, settle => {
     const began = deadline.elapsed() - facts.connectMs - (facts.tlsMs ?? 0)
     let firstByteMs: number | undefined
@@ -116,7 +116,7 @@ async function exchange(
 }
 
 function describeReply(
-  answer: HttpAnswer,
+  answer: HttpResponseCollector,
   connection: ConnectionFacts,
   firstByteMs: number,
   totalMs: number,

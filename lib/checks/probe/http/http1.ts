@@ -1,8 +1,8 @@
 import type { Socket } from 'node:net'
 import { fix } from '#core/action.ts'
 import { type Listener, ResponseParser } from '#parsers/http/response.ts'
-import { release } from '../force-gc.ts'
-import type { HttpAnswer, Speaker } from './answer.ts'
+import { releaseBuffer } from '../force-gc.ts'
+import type { HttpProtocolClient, HttpResponseCollector } from './answer.ts'
 import { formatRequest, type HttpRequest } from './request.ts'
 
 const tlsAlert = 0x15
@@ -10,7 +10,11 @@ const tlsAlert = 0x15
 const http2Settings = '\x04\0\0\0\0\0'
 
 /** Sends the request with HTTP/1, and returns the client that parses the response into `answer`. */
-export function speakHttp1(asked: HttpRequest, answer: HttpAnswer, socket: Socket): Speaker {
+export function startHttp1Request(
+  asked: HttpRequest,
+  answer: HttpResponseCollector,
+  socket: Socket,
+): HttpProtocolClient {
   let beginning: string | undefined
   const listener: Listener = {
     onHead: head => answer.takeHead(head),
@@ -35,7 +39,7 @@ export function speakHttp1(asked: HttpRequest, answer: HttpAnswer, socket: Socke
     add: part => {
       beginning ??= part.toString('latin1', 0, 9)
       parser.add(part)
-      release(part)
+      releaseBuffer(part)
     },
     finish: isReset => parser.finish(isReset),
   }

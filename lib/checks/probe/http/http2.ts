@@ -5,7 +5,7 @@ import { codeOf } from '@lvs/plugin/text'
 import { Client, type Dispatcher } from 'undici'
 import { FrameWatcher } from '#parsers/http/frames.ts'
 import type { Header } from '#parsers/http/head.ts'
-import type { HttpAnswer, Speaker } from './answer.ts'
+import type { HttpProtocolClient, HttpResponseCollector } from './answer.ts'
 import type { HttpRequest } from './request.ts'
 
 /** The maximum number of headers in a response. Node.js accepts 128 including the status, and undici has no option for that. */
@@ -16,12 +16,12 @@ const maxHttp2Headers = 127
  * It uses the connection of the check, which has the right address, PROXY header and TLS settings.
  * `update` is called after each change of `answer`.
  */
-export function speakHttp2(
+export function startHttp2Request(
   asked: HttpRequest,
-  answer: HttpAnswer,
+  answer: HttpResponseCollector,
   socket: Socket,
   update: () => void,
-): Speaker {
+): HttpProtocolClient {
   const frames = new FrameWatcher()
   const channel = openChannel(socket)
   const client = makeClient(channel, asked.target.tls === undefined ? 'http' : 'https')
@@ -82,7 +82,7 @@ function makeClient(channel: Duplex, scheme: string): Client {
 }
 
 function makeHandler(
-  answer: HttpAnswer,
+  answer: HttpResponseCollector,
   frames: FrameWatcher,
   update: () => void,
 ): Dispatcher.DispatchHandler {
@@ -103,7 +103,11 @@ function makeHandler(
   }
 }
 
-function takeHead(answer: HttpAnswer, status: number, byName: NodeJS.Dict<string | string[]>): void {
+function takeHead(
+  answer: HttpResponseCollector,
+  status: number,
+  byName: NodeJS.Dict<string | string[]>,
+): void {
   if (status < 200) return
   const headers = Object.entries(byName).flatMap(([name, values = []]) =>
     [values].flat().map((value): Header => [name, value]),
@@ -115,7 +119,7 @@ function takeHead(answer: HttpAnswer, status: number, byName: NodeJS.Dict<string
   else answer.takeHead({ status, statusLine: `HTTP/2 ${status}`, headers })
 }
 
-function explainError(answer: HttpAnswer, frames: FrameWatcher, error: Error): void {
+function explainError(answer: HttpResponseCollector, frames: FrameWatcher, error: Error): void {
   const code = codeOf(error)
   const reason = /NGHTTP2_(\w+)|GOAWAY/.exec(error.message)
   // Node.js itself resets the stream with this code if it gets too many headers.

@@ -1,7 +1,7 @@
 import { noBytes } from './bounded-bytes.ts'
 
 /** Finds texts in a stream of bytes without keeping it. */
-export class Finder {
+export class StreamSearch {
   /** For each text, whether it was found. */
   readonly found: boolean[]
   readonly #needles: readonly Buffer[]

@@ -1,7 +1,7 @@
 import { handleEvents, waitAtMost } from '../pause.ts'
 
 /** The connections of this process that are being closed in the background. A probe returns its result without waiting for them. */
-export const closing = new Set<Promise<void>>()
+export const closingConnections = new Set<Promise<void>>()
 
 /**
  * Waits at most `ms` for the connections that are being closed, and then forgets them.
@@ -10,7 +10,7 @@ export const closing = new Set<Promise<void>>()
 export async function waitForClosing(ms = 10_000): Promise<void> {
   // A probe that was stopped a moment ago has not begun to close its connection yet.
   await handleEvents()
-  if (closing.size === 0) return
-  await waitAtMost(Math.max(0, ms), Promise.all(closing))
-  closing.clear()
+  if (closingConnections.size === 0) return
+  await waitAtMost(Math.max(0, ms), Promise.all(closingConnections))
+  closingConnections.clear()
 }

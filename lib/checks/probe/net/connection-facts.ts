@@ -10,7 +10,7 @@ export interface ConnectionFacts {
 }
 
 /** When a certificate expires. */
-export interface Expiry {
+export interface TlsCertificateExpiry {
   readonly subject: string
   /** RFC 3339, in UTC. */
   readonly validTo: string
@@ -19,7 +19,7 @@ export interface Expiry {
 }
 
 /** The TLS connection, and the certificate of the server itself. */
-export interface TlsFacts extends Expiry {
+export interface TlsFacts extends TlsCertificateExpiry {
   readonly version: string
   readonly cipher: string
   /** The protocol that the server has chosen with ALPN, such as `h2`. */
@@ -29,7 +29,7 @@ export interface TlsFacts extends Expiry {
   /** RFC 3339, in UTC. */
   readonly validFrom: string
   /** An issuer that clients need, and that expires before the certificate of the server. */
-  readonly expiringIssuer?: Expiry & { readonly kind: 'intermediate' | 'root' }
+  readonly expiringIssuer?: TlsCertificateExpiry & { readonly kind: 'intermediate' | 'root' }
   /** Why the certificate cannot be trusted. */
   readonly problem?: string
   readonly hint?: Hint
@@ -49,6 +49,6 @@ export interface Timed {
 }
 
 /** Returns the expiry of the certificate in the chain that expires first. */
-export function endOf(tls: TlsFacts): Expiry {
+export function findEarliestExpiry(tls: TlsFacts): TlsCertificateExpiry {
   return tls.expiringIssuer ?? tls
 }

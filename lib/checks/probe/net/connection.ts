@@ -31,15 +31,17 @@ const tlsBytes = 80_000
 async function connectTo(address: string, target: Target, deadline: Deadline): Promise<Outcome<Connection>> {
   if (target.tls === undefined) return openSocket(address, target, deadline)
   // Loading TLS and its roots takes longer than most answers: do it before the connection is open.
-  const { prepare, secure, systemRoots } = await import('./tls.ts')
+  const { prepareTlsContext, upgradeToTls, systemRoots } = await import('./tls.ts')
   countGarbage(tlsBytes)
   let request = target.tls
   for (;;) {
-    const context = prepare(request)
+    const context = prepareTlsContext(request)
     if (!context.ok) return context
     const opened = await openSocket(address, target, deadline)
     if (!opened.ok) return opened
-    const secured = await secure(opened.value, request, context.value, deadline, each => hangUp(each, target))
+    const secured = await upgradeToTls(opened.value, request, context.value, deadline, each =>
+      hangUp(each, target),
+    )
     if (secured !== 'issuer unknown') return secured
     request = { ...request, ca: systemRoots() }
   }

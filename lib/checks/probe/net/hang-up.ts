@@ -3,9 +3,9 @@
 import type { Socket } from 'node:net'
 import { limitWaiting } from '@lvs/plugin/runner'
 import { replyToGreeting } from '#parsers/greeting/greeting.ts'
-import type { Reply, Turn } from '#parsers/greeting/turn.ts'
-import { countGarbage, release } from '../force-gc.ts'
-import { closing } from './closing.ts'
+import type { ClientTurn, Reply } from '#parsers/greeting/turn.ts'
+import { countGarbage, releaseBuffer } from '../force-gc.ts'
+import { closingConnections } from './closing.ts'
 import type { Target } from './target.ts'
 import { findPortConvention, nrpePort } from './usual-ports.ts'
 
@@ -18,7 +18,7 @@ const waits = { answer: 2_000, close: 500 }
  * Limits of a clean close, beyond which a connection just ends: the bytes of a greeting, the bytes to skip, the protocol
  * steps, and the connections that are being closed at the same time.
  */
-export const limits = { greeting: 4_096, bytes: 65_536, turns: 4, connections: 500 }
+export const hangUpLimits = { greeting: 4_096, bytes: 65_536, turns: 4, connections: 500 }
 
 /**
  * Ends a connection on which the probe has sent nothing.
@@ -26,7 +26,7 @@ export const limits = { greeting: 4_096, bytes: 65_536, turns: 4, connections: 5
  * `heard` is what the probe has already read.
  */
 export function hangUp(socket: Socket, target: Target, heard: Buffer = Buffer.alloc(0)): void {
-  finish(socket, () => takeLeave(socket, target, heard))
+  finish(socket, () => closeByProtocol(socket, target, heard))
 }
 
 /**
@@ -43,10 +43,10 @@ export function closeCleanly(socket: Socket, lastWords?: string): void {
  */
 export function disconnect(socket: Socket): void {
   socket.destroy()
-  forget(socket)
+  detachListeners(socket)
 }
 
-function forget(socket: Socket): void {
+function detachListeners(socket: Socket): void {
   socket.pause()
   for (const event of ['connect', 'data', 'end', 'error']) socket.removeAllListeners(event)
   socket.on('error', ignore)
@@ -55,33 +55,38 @@ function forget(socket: Socket): void {
 const ignore = () => undefined
 
 function finish(socket: Socket, end: () => Promise<void>): void {
-  forget(socket)
-  if (socket.destroyed || closing.size >= limits.connections) return void socket.destroy()
+  detachListeners(socket)
+  if (socket.destroyed || closingConnections.size >= hangUpLimits.connections) return void socket.destroy()
   const ended: Promise<void> = end()
     .catch(ignore)
     .then(() => {
-      closing.delete(ended)
+      closingConnections.delete(ended)
       disconnect(socket)
     })
-  closing.add(ended)
+  closingConnections.add(ended)
 }
 
-async function takeLeave(plain: Socket, target: Target, heard: Buffer): Promise<void> {
+async function closeByProtocol(plain: Socket, target: Target, heard: Buffer): Promise<void> {
   const { startsWithTls, greetingMs } = findPortConvention(target.port)
   const isUntouched: boolean = !('encrypted' in plain) && heard.length === 0 && plain.readableLength === 0
-  if (isUntouched && target.port === nrpePort) return leaveNrpe(plain, target)
+  if (isUntouched && target.port === nrpePort) return closeNrpe(plain, target)
   const needsTls: boolean = isUntouched && (target.tls !== undefined || startsWithTls)
   const socket: Socket = needsTls ? await addTls(plain, target) : plain
-  let turn: Turn | undefined = await awaitTurn(socket, replyToGreeting, target.isHttp ? 0 : greetingMs, heard)
-  for (let count = 1; turn?.next !== undefined && count <= limits.turns; count++) {
+  let turn: ClientTurn | undefined = await awaitTurn(
+    socket,
+    replyToGreeting,
+    target.isHttp ? 0 : greetingMs,
+    heard,
+  )
+  for (let count = 1; turn?.next !== undefined && count <= hangUpLimits.turns; count++) {
     socket.write(turn.send ?? '')
     turn = await awaitTurn(socket, turn.next, waits.answer)
   }
   await shutDown(socket, turn?.send)
 }
 
-async function leaveNrpe(plain: Socket, target: Target): Promise<void> {
-  const request = (await import('./nrpe.ts')).askNrpeVersion(target)
+async function closeNrpe(plain: Socket, target: Target): Promise<void> {
+  const request = (await import('./nrpe.ts')).buildNrpeVersionRequest(target)
   const socket: Socket = await addTls(plain, request.target)
   socket.write(request.send)
   await read(socket, waits.answer, () => true)
@@ -90,9 +95,9 @@ async function leaveNrpe(plain: Socket, target: Target): Promise<void> {
 
 /** Starts TLS on a plain socket. It accepts any certificate, because the closing commands contain no secret. */
 async function addTls(plain: Socket, { host, tls }: Target): Promise<Socket> {
-  const { prepare, startTls } = await import('./tls.ts')
+  const { prepareTlsContext, startTls } = await import('./tls.ts')
   const request = tls ?? { serverName: host, verify: false }
-  const context = prepare(request)
+  const context = prepareTlsContext(request)
   if (!context.ok || !plain.writable) return plain
   const secured: Socket = startTls(plain, request, context.value).on('error', ignore)
   await waitFor(secured, waits.answer, done => secured.once('secureConnect', done))
@@ -104,13 +109,13 @@ async function awaitTurn(
   reply: Reply,
   ms: number,
   before: Buffer = Buffer.alloc(0),
-): Promise<Turn | undefined> {
+): Promise<ClientTurn | undefined> {
   let heard: Buffer = before
-  let turn: Turn | undefined = reply(heard)
+  let turn: ClientTurn | undefined = reply(heard)
   if (turn !== undefined || ms === 0) return turn
   await read(socket, ms, part => {
     heard = Buffer.concat([heard, part])
-    turn = heard.length > limits.greeting ? {} : reply(heard)
+    turn = heard.length > hangUpLimits.greeting ? {} : reply(heard)
     return turn !== undefined
   })
   return turn
@@ -135,15 +140,15 @@ async function read(socket: Socket, ms: number, isEnough: (part: Buffer) => bool
   await waitFor(socket, ms, done => {
     socket.resume().on('data', (part: Buffer) => {
       bytes += part.length
-      if (isEnough(part) || bytes > limits.bytes) {
-        forget(socket)
+      if (isEnough(part) || bytes > hangUpLimits.bytes) {
+        detachListeners(socket)
         done()
       }
       countGarbage(part.length)
-      release(part)
+      releaseBuffer(part)
     })
   })
-  forget(socket)
+  detachListeners(socket)
 }
 
 /** Waits until `done` is called, the connection closes, or `ms` milliseconds have passed. */

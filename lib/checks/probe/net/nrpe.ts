@@ -6,7 +6,7 @@ import type { Target } from './target.ts'
  * NRPE logs an error if a client connects and sends nothing.
  * Its TLS usually has no certificates, which TLS 1.3 does not support.
  */
-export function askNrpeVersion(target: Target): { target: Target; send: Buffer; expect: string[] } {
+export function buildNrpeVersionRequest(target: Target): { target: Target; send: Buffer; expect: string[] } {
   const tls = {
     serverName: target.host,
     verify: false,

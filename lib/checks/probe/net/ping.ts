@@ -2,10 +2,10 @@
 import { type Deadline, remaining } from '@lvs/plugin'
 import LinuxParser from 'ping/lib/parser/linux.js'
 import { fix } from '#core/action.ts'
-import { install, writeFor } from '#core/systems.ts'
-import { admitMessage } from '#parsers/foreign/admit.ts'
+import { formatForDistribution, install } from '#core/systems.ts'
+import { redactToolMessage } from '#parsers/foreign/admit.ts'
 import { explainPingError } from '#parsers/ping/failure.ts'
-import { type Notice, type PingOutput, parsePingOutput } from '#parsers/ping/output.ts'
+import { type PingNotice, type PingOutput, parsePingOutput } from '#parsers/ping/output.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import { type CommandOutcome, runCommand } from '../programs/command.ts'
 import { findFamily } from '../this-host.ts'
@@ -38,8 +38,8 @@ export interface PingReply {
   readonly received: number
   readonly duplicates: number
   readonly damaged: number
-  readonly notices: readonly Notice[]
-  readonly redirects: readonly Notice[]
+  readonly notices: readonly PingNotice[]
+  readonly redirects: readonly PingNotice[]
   readonly times: readonly number[]
   readonly rta?: number
   readonly rtmin?: number
@@ -65,7 +65,7 @@ export async function ping(
     return { outcome, said, output: parsePingOutput(said.stdout, request.packets) }
   }
   let run = await runPing(buildArguments(request))
-  if (isCutShort(request, run.output) && remaining(deadline) > 1000 * secondsBeside(request)) {
+  if (isCutShort(request, run.output) && remaining(deadline) > 1000 * maxSecondsWithRedirects(request)) {
     run = await runPing(buildArguments(request, 'beside redirects'))
   }
   const { outcome, said, output } = run
@@ -100,7 +100,7 @@ function explainSilence(outcome: CommandOutcome): Outcome<never> {
     return failure(
       kind,
       text,
-      kind === 'missing' ? [fix('Install it', writeFor(findFamily(), install('ping')))] : hint,
+      kind === 'missing' ? [fix('Install it', formatForDistribution(findFamily(), install('ping')))] : hint,
     )
   }
   const { stdout, stderr, signal, exitCode } = outcome.value
@@ -108,7 +108,7 @@ function explainSilence(outcome: CommandOutcome): Outcome<never> {
   const end = signal ?? `exit code ${exitCode}`
   return failure(
     'malformed',
-    `ping ended with ${end} and printed ${words === '' ? 'nothing' : admitMessage(words)}`,
+    `ping ended with ${end} and printed ${words === '' ? 'nothing' : redactToolMessage(words)}`,
   )
 }
 
@@ -116,9 +116,10 @@ function explainSilence(outcome: CommandOutcome): Outcome<never> {
  * The value of -c for a run that tolerates redirects.
  * Without -w, iputils ends after -c replies and errors, so one redirect is counted for each packet.
  */
-const eventsBeside = ({ packets }: PingRequest) => 2 * packets
+const countWithRedirects = ({ packets }: PingRequest) => 2 * packets
 /** The maximum duration of a run that tolerates redirects, in seconds. It takes this long if no more redirects come. */
-const secondsBeside = (request: PingRequest) => (eventsBeside(request) - 1) * request.interval + 1
+const maxSecondsWithRedirects = (request: PingRequest) =>
+  (countWithRedirects(request) - 1) * request.interval + 1
 
 /** The arguments of ping. `--` comes last, so that no target can be taken for an option. */
 function buildArguments(request: PingRequest, way?: 'beside redirects'): string[] {
@@ -127,7 +128,7 @@ function buildArguments(request: PingRequest, way?: 'beside redirects'): string[
   const wait = Math.max(1, Math.floor(seconds - (packets - 1) * interval))
   return [
     ...['-n', '-W', wait],
-    ...(way === undefined ? ['-w', seconds, '-c', packets] : ['-c', eventsBeside(request)]),
+    ...(way === undefined ? ['-w', seconds, '-c', packets] : ['-c', countWithRedirects(request)]),
     ...(source ? ['-I', source] : []),
     ...['-s', request.size, '-i', interval],
     ...(ttl === undefined ? [] : ['-t', ttl]),

@@ -18,7 +18,7 @@ export async function resolve(
     if (family === undefined || literal.family === family) return success([literal.text])
     return failure('unresolved', `not an IPv${family} address`)
   }
-  const answers = asked.getOrInsertComputed(deadline, () => new Map())
+  const answers = lookupCache.getOrInsertComputed(deadline, () => new Map())
   return answers.getOrInsertComputed(`${host} ${family ?? 'any'}`, () => lookUp(host, family, deadline))
 }
 
@@ -45,7 +45,7 @@ export async function tryEachAddress<T>(
 type Addresses = Promise<Outcome<string[]>>
 
 /** The lookups of each check run. A check resolves a name once, however many connections it opens. */
-const asked = new WeakMap<Deadline, Map<string, Addresses>>()
+const lookupCache = new WeakMap<Deadline, Map<string, Addresses>>()
 
 async function lookUp(host: string, family: 4 | 6 | undefined, deadline: Deadline): Addresses {
   const { lookup } = await import('node:dns')

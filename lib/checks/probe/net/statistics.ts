@@ -10,14 +10,14 @@ import { failure, type Outcome, success } from '../outcome.ts'
 import { explainSystemError } from '../system-error.ts'
 
 /** Where HAProxy serves its statistics: at a stats socket, or on an HTTP page if `page` is set. */
-export interface Statistics {
+export interface HaproxyStatsEndpoint {
   readonly address: string
   readonly page?: string | undefined
 }
 
 /** Reads the statistics of HAProxy on this host, as CSV. These are the only commands that a check ever sends to HAProxy. */
-export async function askStatistics(
-  { address, page }: Statistics,
+export async function queryHaproxyStats(
+  { address, page }: HaproxyStatsEndpoint,
   deadline: Deadline,
 ): Promise<Outcome<string>> {
   const { host, port } = address.startsWith('/') ? {} : (parseEndpoint(address) ?? {})

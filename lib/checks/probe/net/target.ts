@@ -19,7 +19,7 @@ export interface Target {
 }
 
 /** The settings for a protocol handshake with a database or a mail server. With a password, the probe logs in. */
-export interface Exchange {
+export interface HandshakeRequest {
   readonly protocol: Protocol
   readonly user?: string
   readonly password?: string

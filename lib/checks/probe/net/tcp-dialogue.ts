@@ -10,7 +10,7 @@ const maxAnswer = 4_000
  * Waits for a line, sends the next one, and so on, as SMTP requires. Returns the beginning of each response.
  * There are fewer responses than expected if the server closes the connection or stops responding.
  */
-export async function takeTurns(
+export async function runLineDialogue(
   { socket, facts }: Connection,
   lines: readonly string[],
   deadline: Deadline,

@@ -1,23 +1,23 @@
 import { type Deadline, raceDeadline } from '@lvs/plugin'
 import { limitWaiting, type Timer } from '@lvs/plugin/runner'
 import { codeOf } from '@lvs/plugin/text'
-import type { Standing } from '#parsers/exchange/standing.ts'
-import { countGarbage, release } from '../force-gc.ts'
+import type { HandshakeResult } from '#parsers/exchange/standing.ts'
+import { countGarbage, releaseBuffer } from '../force-gc.ts'
 import { BoundedBytes } from '../http/bounded-bytes.ts'
-import { Finder } from '../http/stream-search.ts'
+import { StreamSearch } from '../http/stream-search.ts'
 import { type Failure, type Outcome, success } from '../outcome.ts'
 import { pause } from '../pause.ts'
 import { connect } from './connection.ts'
 import type { Connection, ConnectionFacts, Timed } from './connection-facts.ts'
-import { closeCleanly, hangUp, limits } from './hang-up.ts'
+import { closeCleanly, hangUp, hangUpLimits } from './hang-up.ts'
 import { closedSilently, explainSocketError, noAnswer } from './socket-error.ts'
-import type { Exchange, Target } from './target.ts'
+import type { HandshakeRequest, Target } from './target.ts'
 
 /** What the TCP probe sends and reads on one connection. */
 export interface TcpRequest {
   readonly target: Target
   /** Runs a protocol handshake, and ignores the settings below. Its result is in `standing` of the reply. */
-  readonly exchange?: Exchange
+  readonly exchange?: HandshakeRequest
   /** Sent as soon as the connection is open. */
   readonly send?: string | Buffer
   /** Reading ends when one of these texts has arrived, or all of them with `all`. Without any text, nothing is read. */
@@ -60,31 +60,31 @@ export interface TcpReply extends Timed {
   readonly content?: Buffer
   /** The server's greeting, and its response to each of `turns`. */
   readonly answers?: readonly string[]
-  readonly standing?: Standing
+  readonly standing?: HandshakeResult
 }
 
 /** After a pause of this length the response counts as complete, as in check_tcp. */
 const pauseMs = 2_000
 const keptCharacters = 4_000
-const unheard = { received: '', bytes: 0, found: [] } as const
+const nothingReceived = { received: '', bytes: 0, found: [] } as const
 
 /**
  * Connects, sends, reads until the expected text has arrived, and closes.
  * If the request sends nothing, the connection is closed in the way that the server's protocol expects.
  */
-export async function converse(request: TcpRequest, deadline: Deadline): Promise<Outcome<TcpReply>> {
+export async function probeTcp(request: TcpRequest, deadline: Deadline): Promise<Outcome<TcpReply>> {
   if (request.exchange !== undefined) {
-    const { runExchange } = await import('./exchange/exchange.ts')
-    const reply = await runExchange(request.target, request.exchange, deadline)
-    return reply.ok ? success({ ...unheard, ended: 'found', ...reply.value }) : reply
+    const { runProtocolHandshake } = await import('./exchange/exchange.ts')
+    const reply = await runProtocolHandshake(request.target, request.exchange, deadline)
+    return reply.ok ? success({ ...nothingReceived, ended: 'found', ...reply.value }) : reply
   }
   const opened = await connect(request.target, deadline)
-  if (!opened.ok) return wasConnected(request, opened) ?? opened
+  if (!opened.ok) return acceptEarlyReset(request, opened) ?? opened
   const { socket, facts } = opened.value
-  const greeting = new BoundedBytes(limits.greeting)
+  const greeting = new BoundedBytes(hangUpLimits.greeting)
   try {
     const began = deadline.elapsed() + (request.delay ?? 0) * 1000
-    const heard = await talk(opened.value, request, greeting, deadline)
+    const heard = await sendAndRead(opened.value, request, greeting, deadline)
     if (!heard.ok) return heard
     const waitedMs = Math.max(0, deadline.elapsed() - began)
     const totalMs = facts.connectMs + (facts.tlsMs ?? 0) + waitedMs
@@ -99,56 +99,59 @@ export async function converse(request: TcpRequest, deadline: Deadline): Promise
  * Turns a reset during connect into a success if nothing was to be read, because the connection was made.
  * A reset right after the TCP handshake can be reported before the handshake, and then looks like a failed connection.
  */
-function wasConnected(request: TcpRequest, problem: Failure): Outcome<TcpReply> | undefined {
+function acceptEarlyReset(request: TcpRequest, problem: Failure): Outcome<TcpReply> | undefined {
   const { connection } = problem
   if (problem.kind !== 'closed' || connection === undefined || connection.tls !== undefined) return undefined
   if (request.target.tls !== undefined || isReading(request)) return undefined
-  return success({ connection, ...unheard, ended: 'not read', totalMs: connection.connectMs })
+  return success({ connection, ...nothingReceived, ended: 'not read', totalMs: connection.connectMs })
 }
 
 function isReading({ expect = [], toEnd = false, turns }: TcpRequest): boolean {
   return expect.length > 0 || toEnd || turns !== undefined
 }
 
-type Heard = Pick<TcpReply, 'received' | 'bytes' | 'found' | 'ended' | 'isReset' | 'content' | 'answers'>
+type TcpReceived = Pick<
+  TcpReply,
+  'received' | 'bytes' | 'found' | 'ended' | 'isReset' | 'content' | 'answers'
+>
 
-async function talk(
+async function sendAndRead(
   connection: Connection,
   request: TcpRequest,
   greeting: BoundedBytes,
   deadline: Deadline,
-): Promise<Outcome<Heard>> {
+): Promise<Outcome<TcpReceived>> {
   const { socket } = connection
   if (request.send !== undefined) socket.write(request.send)
   if (request.endsAtOnce) socket.end()
   if (request.delay) await pause(request.delay * 1000, deadline)
   if (request.turns !== undefined) {
-    const { takeTurns } = await import('./tcp-dialogue.ts')
-    const answers = await takeTurns(connection, request.turns, deadline)
+    const { runLineDialogue } = await import('./tcp-dialogue.ts')
+    const answers = await runLineDialogue(connection, request.turns, deadline)
     if (!answers.ok) return answers
-    return success({ ...unheard, ended: 'closed', answers: answers.value })
+    return success({ ...nothingReceived, ended: 'closed', answers: answers.value })
   }
-  if (isReading(request)) return listen(connection, request, greeting, deadline)
+  if (isReading(request)) return readTcpResponse(connection, request, greeting, deadline)
   if (deadline.signal.aborted) return noAnswer(deadline, connection.facts)
-  return success({ ...unheard, ended: 'not read' })
+  return success({ ...nothingReceived, ended: 'not read' })
 }
 
 /**
  * Reads the response until there is a reason to stop (see `ended` of `TcpReply`).
  * `greeting` gets the first bytes, whatever `maxBytes` is.
  */
-async function listen(
+async function readTcpResponse(
   { socket, facts }: Connection,
   request: TcpRequest,
   greeting: BoundedBytes,
   deadline: Deadline,
-): Promise<Outcome<Heard>> {
+): Promise<Outcome<TcpReceived>> {
   const { expect = [], all = false, toEnd = false, maxBytes = keptCharacters } = request
-  const finder = new Finder(expect)
+  const finder = new StreamSearch(expect)
   const { found } = finder
   const kept = new BoundedBytes(4 * keptCharacters)
   let pausing: Timer | undefined
-  const heard = (ended: Heard['ended'], error?: Error | null) => {
+  const heard = (ended: TcpReceived['ended'], error?: Error | null) => {
     socket.pause()
     return success({
       received: kept.bytes.toString('utf8').slice(0, keptCharacters),
@@ -160,7 +163,7 @@ async function listen(
     })
   }
   const expire = () => (kept.total > 0 ? heard('silent') : noAnswer(deadline, facts))
-  const outcome = await raceDeadline<Outcome<Heard>>(deadline, expire, settle => {
+  const outcome = await raceDeadline<Outcome<TcpReceived>>(deadline, expire, settle => {
     const fail = (problem: Failure, error?: Error | null) =>
       settle(kept.total > 0 ? heard('closed', error) : problem)
     const close = (error?: Error | null) => fail(closedSilently(facts), error)
@@ -171,7 +174,7 @@ async function listen(
       finder.add(part)
       request.watch?.(part)
       countGarbage(read.length)
-      release(read)
+      releaseBuffer(read)
       if (!toEnd && (all ? found.every(Boolean) : found.some(Boolean))) return settle(heard('found'))
       if (request.isComplete?.()) return settle(heard('found'))
       if (kept.total >= maxBytes) return settle(heard('limit'))

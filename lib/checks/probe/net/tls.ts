@@ -37,7 +37,7 @@ const handshakeBytes = 100_000
  * Returns a cached TLS context with the keys, roots and versions of a request. Creating one takes time.
  * It fails if the client certificate or the CA file is invalid.
  */
-export function prepare(given: TlsRequest): Outcome<SecureContext> {
+export function prepareTlsContext(given: TlsRequest): Outcome<SecureContext> {
   const request: TlsRequest = given.usesAllRoots ? { ...given, ca: systemRoots() } : given
   const known = prepared.find(each => settings.every(name => each.request[name] === request[name]))
   if (known !== undefined) return known.context
@@ -75,7 +75,7 @@ function makeContext(request: TlsRequest): Outcome<SecureContext> {
  * On 'issuer unknown', the caller must try again with those of the system, which take 100 ms to read.
  * `leave` closes the connection to a server that is not trusted.
  */
-export async function secure(
+export async function upgradeToTls(
   plain: Connection,
   request: TlsRequest,
   context: SecureContext,

@@ -19,7 +19,7 @@ import { explainSocketError, inspectThisHost, noAnswer, noAnswerWithin } from '.
 import type { Target } from './target.ts'
 
 /** A UDP request that is repeated until a response arrives, as a client does it. */
-export interface ExchangeRequest {
+export interface UdpExchangeRequest {
   readonly target: Pick<Target, 'host' | 'port' | 'family'>
   /** Builds a datagram. `turn` counts the datagrams of this exchange, from 0. */
   readonly compose: (turn: number) => Buffer
@@ -30,7 +30,7 @@ export interface ExchangeRequest {
 }
 
 /** The response to a UDP request. Its time counts from the datagram that got the response. */
-export interface ExchangeReply extends Timed {
+export interface UdpExchangeReply extends Timed {
   readonly connection: ConnectionFacts
   readonly answer: Buffer
   /** The sender, such as `192.0.2.11:53`, if it differs from the address or port that the request was sent to. */
@@ -53,14 +53,17 @@ const maxIgnored: number = 1_000
  * Sends a UDP request and waits for the response.
  * It uses one source port, so that a director sends all datagrams to the same real server.
  */
-export function exchange(request: ExchangeRequest, deadline: Deadline): Promise<Outcome<ExchangeReply>> {
+export function exchangeUdp(
+  request: UdpExchangeRequest,
+  deadline: Deadline,
+): Promise<Outcome<UdpExchangeReply>> {
   return tryEachAddress(request.target, deadline, async address => {
     const { port } = request.target
     let sockets: SocketPair
     try {
       sockets = await openSocketPair(address, port)
     } catch (error) {
-      return explainOwnError(error as Error, address, deadline)
+      return explainSendError(error as Error, address, deadline)
     }
     const conversation = new Conversation(request, { address, port, connectMs: 0 }, sockets, deadline)
     try {
@@ -83,7 +86,7 @@ interface Arrival {
 }
 
 class Conversation {
-  readonly #request: ExchangeRequest
+  readonly #request: UdpExchangeRequest
   readonly #server: ConnectionFacts
   readonly #sockets: SocketPair
   readonly #deadline: Deadline
@@ -91,7 +94,7 @@ class Conversation {
   readonly #sendTimes: number[] = []
   readonly #timers: Timer[] = []
   #resend: Timer | undefined
-  #settle: (outcome: Outcome<ExchangeReply>) => void = () => undefined
+  #settle: (outcome: Outcome<UdpExchangeReply>) => void = () => undefined
   #first: Arrival | undefined
   #foreign: Arrival | undefined
   #ignored = 0
@@ -99,7 +102,7 @@ class Conversation {
   /** Why the last datagram of the server is not a valid response. */
   #flaw: string | undefined
 
-  constructor(request: ExchangeRequest, server: ConnectionFacts, sockets: SocketPair, deadline: Deadline) {
+  constructor(request: UdpExchangeRequest, server: ConnectionFacts, sockets: SocketPair, deadline: Deadline) {
     this.#request = request
     this.#server = server
     this.#sockets = sockets
@@ -111,10 +114,10 @@ class Conversation {
     return formatEndpoint(this.#server.address, this.#server.port)
   }
 
-  run(): Promise<Outcome<ExchangeReply>> {
+  run(): Promise<Outcome<UdpExchangeReply>> {
     const deadline: Deadline = this.#deadline
     const expire = () => this.#conclude(noAnswer(deadline))
-    return raceDeadline<Outcome<ExchangeReply>>(deadline, expire, settle => {
+    return raceDeadline<Outcome<UdpExchangeReply>>(deadline, expire, settle => {
       this.#settle = settle
       this.#sockets.connected
         .on('message', datagram => this.#receive(datagram))
@@ -135,7 +138,7 @@ class Conversation {
     const datagram: Buffer = this.#request.compose(turn)
     this.#sendTimes.push(this.#deadline.elapsed())
     this.#sockets.connected.send(datagram, error => {
-      if (error !== null) this.#end(explainOwnError(error, this.#server.address, this.#deadline))
+      if (error !== null) this.#end(explainSendError(error, this.#server.address, this.#deadline))
     })
     if (this.#request.isOneWay) return
     const due: number | undefined = resendMs[turn]
@@ -198,7 +201,7 @@ class Conversation {
   }
 
   /** Builds the result from what has arrived. Returns `problem` if nothing has. */
-  #conclude(problem: Failure): Outcome<ExchangeReply> {
+  #conclude(problem: Failure): Outcome<UdpExchangeReply> {
     const first: Arrival | undefined = this.#first
     // If only a retransmission got the right response, another real server has responded to the first datagram.
     const arrival = first === undefined || this.#countLost(first) > 0 ? (this.#foreign ?? first) : first
@@ -230,7 +233,7 @@ function explainIcmpError(error: Error, deadline: Deadline): Failure {
 }
 
 /** Explains an error that kept this host from sending the datagram. */
-function explainOwnError(error: Error, address: string, deadline: Deadline): Failure {
+function explainSendError(error: Error, address: string, deadline: Deadline): Failure {
   const code: string = codeOf(error)
   // The refusal of an earlier datagram.
   if (code === 'ECONNREFUSED') return explainIcmpError(error, deadline)

@@ -20,7 +20,7 @@ export interface UdpRequest {
  * Sends a datagram and waits for the response. The socket is connected, so an ICMP error is a failure:
  * `refused` if no service listens on the port.
  */
-export async function askByUdp(request: UdpRequest, deadline: Deadline): Promise<Outcome<Buffer>> {
+export async function probeUdp(request: UdpRequest, deadline: Deadline): Promise<Outcome<Buffer>> {
   const { address, port, payload, source, isAnswer = () => true } = request
   const socket = createSocket(`udp${familyOf(address)}`)
   const expire = () => noAnswer(deadline)

@@ -7,7 +7,7 @@ import { type Deadline, raceDeadline, remaining, withinSeconds } from '@lvs/plug
 import { quoteWord } from '@lvs/plugin/text'
 import { inspect } from '#core/action.ts'
 import { findOutputLimit, outputLimits } from '#core/limits.ts'
-import { release } from '../force-gc.ts'
+import { releaseBuffer } from '../force-gc.ts'
 import { BoundedBytes } from '../http/bounded-bytes.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import { explainSystemError } from '../system-error.ts'
@@ -159,7 +159,7 @@ function collect(
   const stderr = new BoundedBytes(outputLimits.other)
   child.stdout?.on('data', (part: Buffer) => {
     stdout.add(part)
-    release(part)
+    releaseBuffer(part)
   })
   child.stderr?.on('data', (part: Buffer) => stderr.add(part))
   const expire = () => {

@@ -9,7 +9,7 @@ import { success } from '../outcome.ts'
  * Identifies the keepalived that reads a configuration file: by its version, or by the possible paths of its binary, the
  * best one first.
  */
-export type Reader = string | readonly string[]
+export type KeepalivedVersionSource = string | readonly string[]
 
 /** Where packages and `make install` put keepalived. */
 export const installedPrograms: readonly string[] = ['/usr/local/sbin/keepalived', '/usr/sbin/keepalived']

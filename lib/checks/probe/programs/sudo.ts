@@ -13,8 +13,8 @@ import { success } from '../outcome.ts'
 import { type CommandOutcome, runCommand } from './command.ts'
 
 /** The cached permissions that sudo has reported for this user. */
-interface Answers {
-  /** The cache is only valid while `describeRules` returns this value. */
+interface SudoPermissions {
+  /** The cache is only valid while `fingerprintSudoRules` returns this value. */
   readonly rules?: string
   /** The user has no rule without a password. */
   readonly isRefused?: boolean
@@ -37,7 +37,7 @@ export async function runSudo(
   subject: string = argv.join(' '),
 ): Promise<CommandOutcome> {
   if (process.getuid?.() === 0) return runCommand('sudo', argv, deadline)
-  const file: StoredFile<Answers> = openAnswers()
+  const file: StoredFile<SudoPermissions> = openAnswers()
   const run: CommandOutcome = await runIfAllowed(argv, subject, file, deadline)
   return run.ok && file.failure ? success({ ...run.value, unsaved: file.failure }) : run
 }
@@ -49,7 +49,7 @@ export async function hasUsedSudo(argv: readonly string[]): Promise<boolean> {
 async function runIfAllowed(
   argv: readonly string[],
   subject: string,
-  file: StoredFile<Answers>,
+  file: StoredFile<SudoPermissions>,
   deadline: Deadline,
 ): Promise<CommandOutcome> {
   const { isRefused, isListed, commands = {} } = await loadAnswers(file)
@@ -71,7 +71,7 @@ async function runIfAllowed(
  * `sudo -v` sends no e-mail about a user without any rule, but `sudo -l` does. For administrators it is the other way round.
  */
 async function askIfListed(
-  file: StoredFile<Answers>,
+  file: StoredFile<SudoPermissions>,
   deadline: Deadline,
 ): Promise<CommandOutcome | undefined> {
   if (await isAdministrator()) return undefined
@@ -86,7 +86,7 @@ async function askIfListed(
 async function askIfAllowed(
   argv: readonly string[],
   subject: string,
-  file: StoredFile<Answers>,
+  file: StoredFile<SudoPermissions>,
   deadline: Deadline,
 ): Promise<CommandOutcome | undefined> {
   const answer: CommandOutcome = await runCommand('sudo', ['-l', ...argv], deadline)
@@ -112,23 +112,23 @@ function refuse(stderr: string = needsPassword): CommandOutcome {
   return success({ exitCode: 1, signal: undefined, stdout: '', stderr, cut: false })
 }
 
-function openAnswers(): StoredFile<Answers> {
-  return openStored<Answers>(storedFiles.sudo, `${findOwnId()}`, { store: diskStore })
+function openAnswers(): StoredFile<SudoPermissions> {
+  return openStored<SudoPermissions>(storedFiles.sudo, `${findOwnId()}`, { store: diskStore })
 }
 
-async function loadAnswers(file: StoredFile<Answers>): Promise<Answers> {
-  const saved: Answers | undefined = await file.load()
-  return saved?.rules === describeRules() ? saved : {}
+async function loadAnswers(file: StoredFile<SudoPermissions>): Promise<SudoPermissions> {
+  const saved: SudoPermissions | undefined = await file.load()
+  return saved?.rules === fingerprintSudoRules() ? saved : {}
 }
 
 /** Serializes the writes to the cache. Several commands run at once, and one must not overwrite the result of another. */
 let saving: Promise<unknown> = Promise.resolve()
 
-function addAnswers(file: StoredFile<Answers>, news: Answers): Promise<unknown> {
+function addAnswers(file: StoredFile<SudoPermissions>, news: SudoPermissions): Promise<unknown> {
   saving = saving.then(async () => {
-    const known: Answers = await loadAnswers(file)
+    const known: SudoPermissions = await loadAnswers(file)
     const commands = { ...known.commands, ...news.commands }
-    await file.save({ ...known, ...news, commands, rules: describeRules() })
+    await file.save({ ...known, ...news, commands, rules: fingerprintSudoRules() })
   })
   return saving
 }
@@ -137,7 +137,7 @@ function addAnswers(file: StoredFile<Answers>, news: Answers): Promise<unknown> 
  * Returns a fingerprint that changes each day, and with the sudoers files and the user's groups.
  * Users can see the times of these files, but not their content.
  */
-function describeRules(): string {
+function fingerprintSudoRules(): string {
   const folder: string = '/etc/sudoers.d'
   const included: string[] = (attempt(() => readdirSync(folder)) ?? []).map(name => `${folder}/${name}`)
   const times = ['/etc/sudoers', folder, ...included].map(path => attempt(() => statSync(path).ctimeMs))

@@ -32,7 +32,7 @@ export interface DoorRequest {
 }
 
 /** A call for which the privileged helper has returned no result. */
-export interface Unanswered {
+export interface FailedHelperCall {
   readonly problem: Failure
   /** How long the caller has waited. */
   readonly seconds: number
@@ -58,11 +58,13 @@ export async function callDoor(
   request: DoorRequest,
   seconds: number,
   signal: Signal,
-): Promise<Result | Unanswered> {
+): Promise<Result | FailedHelperCall> {
   const deadline = startDeadline(seconds + spareSeconds, signal)
-  const answer = await askDoor(findOwnUser(), { ...request, network: identifyNetwork() }, deadline).finally(
-    () => deadline.stop(),
-  )
+  const answer = await requestHelperWithRetries(
+    findOwnUser(),
+    { ...request, network: identifyNetwork() },
+    deadline,
+  ).finally(() => deadline.stop())
   return answer.ok ? answer.value : { problem: answer, seconds: deadline.elapsed() / 1000 }
 }
 
@@ -72,16 +74,16 @@ export async function callDoor(
  * Any other kind is a fault of the helper, and has a hint on how to repair it.
  * `deadline` is the -t of the check plus `spareSeconds`.
  */
-export async function askDoor(
+export async function requestHelperWithRetries(
   user: DoorUser,
   request: DoorRequest,
   deadline: Deadline,
 ): Promise<Outcome<Result>> {
-  let answer: Outcome<Result> = await askOnce(user, request, deadline)
+  let answer: Outcome<Result> = await requestHelperOnce(user, request, deadline)
   for (const ms of pauses) {
     if (answer.ok || answer.kind !== 'closed' || ms > findCheckMs(deadline) / 2) break
     await pause(ms, deadline)
-    answer = await askOnce(user, request, deadline)
+    answer = await requestHelperOnce(user, request, deadline)
   }
   return answer
 }
@@ -91,8 +93,8 @@ function findCheckMs(deadline: Deadline): number {
   return Math.max(0, remaining(deadline) - spareSeconds * 1000)
 }
 
-/** Like `askDoor`, but without waiting for a supervisor that is starting. */
-export async function askOnce(
+/** Like `requestHelperWithRetries`, but without waiting for a supervisor that is starting. */
+export async function requestHelperOnce(
   user: DoorUser,
   request: DoorRequest,
   deadline: Deadline,

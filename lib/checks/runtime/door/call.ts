@@ -17,8 +17,8 @@ import { doorService } from '#core/door.ts'
 import { explainChangeable } from '#probe/distrust.ts'
 import { type Failure, failure } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
-import type { Check, Surroundings } from '../check.ts'
-import { callDoor, type Unanswered } from './ask.ts'
+import type { Check, CheckEnvironment } from '../check.ts'
+import { callDoor, type FailedHelperCall } from './ask.ts'
 import { listUnallowed } from './options.ts'
 import { reportDoor } from './result.ts'
 
@@ -33,7 +33,7 @@ export async function runBehindDoor(
   check: Check,
   argv: readonly string[],
   signal: Signal,
-  surroundings: Surroundings,
+  surroundings: CheckEnvironment,
 ): Promise<Result> {
   const { probes, colour, isTerminal } = surroundings
   const call = readCall(check, argv)
@@ -61,8 +61,8 @@ export async function runWithoutDoor(
   check: Check,
   argv: readonly string[],
   signal: Signal,
-  surroundings: Surroundings,
-  { problem, seconds, hasStayed }: Unanswered,
+  surroundings: CheckEnvironment,
+  { problem, seconds, hasStayed }: FailedHelperCall,
 ): Promise<Result> {
   const call = await loadCall(check, argv, surroundings.probes, surroundings.isTerminal)
   if ('exitCode' in call) return withoutReason(call)

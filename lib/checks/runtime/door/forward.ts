@@ -1,6 +1,6 @@
 import type { Signal } from '@lvs/plugin'
 import type { Result } from '@lvs/plugin/runner'
-import type { DoorRequest, Unanswered } from './ask.ts'
+import type { DoorRequest, FailedHelperCall } from './ask.ts'
 import { hasDoor } from './settings.ts'
 
 /** Sends a call to the privileged helper without loading a check. Returns undefined if this user has no helper. */
@@ -8,6 +8,6 @@ export async function forwardCall(
   request: DoorRequest,
   seconds: number,
   signal: Signal,
-): Promise<Result | Unanswered | undefined> {
+): Promise<Result | FailedHelperCall | undefined> {
   return hasDoor() ? (await import('./ask.ts')).callDoor(request, seconds, signal) : undefined
 }

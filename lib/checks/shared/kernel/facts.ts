@@ -1,16 +1,16 @@
 import type { BondedLink } from '#parsers/host/interface.ts'
-import type { Rise } from '#probe/host/counter-memory.ts'
+import type { CounterRise } from '#probe/host/counter-memory.ts'
 import type { Shaper } from '#probe/host/traffic-control.ts'
 
 /** An interface that loses or delays packets, through traffic control or half duplex. `halfDuplex` is its speed in Mbit/s. */
 export type SlowLink = Shaper | { readonly name: string; readonly halfDuplex: number }
 
 /** The drops and link failures that the kernel has counted since earlier runs. */
-export interface Losses {
+export interface KernelLosses {
   /** Packets and entries that a full connection tracking table has dropped. */
-  readonly conntrack?: Rise & { readonly limit: number }
+  readonly conntrack?: CounterRise & { readonly limit: number }
   /** Links of bonds that are down, or that have been down lately. */
-  readonly links: readonly (BondedLink & { readonly rise?: Rise })[]
+  readonly links: readonly (BondedLink & { readonly rise?: CounterRise })[]
 }
 
 /** The minimum MTU of IPv6 (RFC 8200). The kernel removes IPv6 from an interface whose MTU is smaller. */

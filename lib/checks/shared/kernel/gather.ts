@@ -19,11 +19,11 @@ export async function findSlowLinks(
   return (await Promise.all([readShapers(names, probes, deadline), ...halves])).flat()
 }
 
-type Reading = Pick<Probes, 'readFile'>
+type SysctlProbes = Pick<Probes, 'readFile'>
 
 /** The entries of the connection tracking table, and their limit. undefined if the kernel does not track connections. */
 export async function readConntrack(
-  probes: Reading,
+  probes: SysctlProbes,
 ): Promise<Record<'count' | 'max', Outcome<number>> | undefined> {
   const read = (name: string) => readSysctl(['net', 'netfilter', name], probes)
   const [count, max] = await Promise.all([read('nf_conntrack_count'), read('nf_conntrack_max')])
@@ -31,6 +31,6 @@ export async function readConntrack(
 }
 
 /** Reads the sysctl `disable_ipv6` of an interface. Fails with `missing` if the interface has no IPv6 at all. */
-export function readDisableIpv6(link: string, probes: Reading): Promise<Outcome<number>> {
+export function readDisableIpv6(link: string, probes: SysctlProbes): Promise<Outcome<number>> {
   return readSysctl(['net', 'ipv6', 'conf', link, 'disable_ipv6'], probes)
 }

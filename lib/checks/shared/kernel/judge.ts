@@ -7,7 +7,7 @@ import { describeAge } from '#core/days.ts'
 import { makeReporter } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
 import type { Shaper } from '#probe/host/traffic-control.ts'
-import type { Losses, SlowLink } from './facts.ts'
+import type { KernelLosses, SlowLink } from './facts.ts'
 import { kernelRules } from './rules.ts'
 
 const report = makeReporter(kernelRules)
@@ -37,14 +37,14 @@ export function judgeSlowLink(link: SlowLink): Finding[] {
  * `others` are the findings of the same run: drops are omitted if one of them says that the table is still full.
  */
 export function judgeLosses(
-  { conntrack, links }: Losses = { links: [] },
+  { conntrack, links }: KernelLosses = { links: [] },
   others: readonly Finding[],
 ): Finding[] {
   const isFull: boolean = others.some(({ rule, state }) => rule === 'conntrack-full' && state !== 'OK')
   return [...(conntrack === undefined || isFull ? [] : [reportDrops(conntrack)]), ...links.map(reportLink)]
 }
 
-function reportDrops({ by, seconds, limit, ago, lasted }: NonNullable<Losses['conntrack']>): Finding {
+function reportDrops({ by, seconds, limit, ago, lasted }: NonNullable<KernelLosses['conntrack']>): Finding {
   const text: string = `connection tracking was full, and dropped ${count(by, 'connection')} within ${describeAge(seconds)}`
   return report('conntrack-drops', text, {
     clients: ago !== undefined && ago < presentSeconds ? 'some fail' : undefined,
@@ -54,7 +54,7 @@ function reportDrops({ by, seconds, limit, ago, lasted }: NonNullable<Losses['co
   })
 }
 
-function reportLink({ name, bond, isDown, failures, rise }: Losses['links'][number]): Finding {
+function reportLink({ name, bond, isDown, failures, rise }: KernelLosses['links'][number]): Finding {
   const text: string =
     isDown || rise === undefined
       ? `${bond} works without its link ${name}, which is down`

@@ -9,7 +9,7 @@ import { findRises } from '#probe/host/counter-memory.ts'
 import { readKernelCounters } from '#probe/host/kernel-counters.ts'
 import type { Outcome } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
-import type { Losses } from './facts.ts'
+import type { KernelLosses } from './facts.ts'
 
 /** Fewer drops are ignored, because the kernel also counts rare races of TCP as drops. */
 const minDrops = 5
@@ -23,7 +23,7 @@ export async function findLosses(
   limit: Outcome<number> | undefined,
   probes: Probes,
   deadline: Deadline,
-): Promise<Losses | undefined> {
+): Promise<KernelLosses | undefined> {
   const keyOf = ({ bond, name }: BondedLink): string => `${bond} ${name}`
   const max: number = limit?.ok ? limit.value : 0
   // A new limit begins a new count, so the alarm ends with its fix.

@@ -4,11 +4,16 @@
  * Scanners and failed test requests leave connections too.
  */
 
-import { isOfLoopback } from '#core/address.ts'
+import { isLoopbackAddress } from '#core/address.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { formatService } from '#core/service.ts'
 import { formats } from '#parsers/host/formats.ts'
-import { type Connection, formatPlace, hasHandshake, parseConnections } from '#parsers/ipvs/connections.ts'
+import {
+  type Connection,
+  formatHexEndpoint,
+  hasHandshake,
+  parseConnections,
+} from '#parsers/ipvs/connections.ts'
 import { parseTable } from '#parsers/ipvs/parse-table.ts'
 import type { TableServer, TableService } from '#parsers/ipvs/table.ts'
 import { openStored, type StoredFile } from '#probe/files/stored-file.ts'
@@ -18,14 +23,14 @@ import type { Probes } from '#probe/probes.ts'
 import { nameTarget, putServer } from '../ipvs-commands.ts'
 
 /** An IPVS entry with all real servers that it has had. */
-export interface KnownEntry extends TableService {
+export interface SavedIpvsEntry extends TableService {
   /** When a run has last seen it, in milliseconds since the epoch. */
   readonly seen: number
   readonly isUsed: boolean
-  readonly servers: readonly KnownServer[]
+  readonly servers: readonly SavedRealServer[]
 }
 
-export interface KnownServer extends TableServer {
+export interface SavedRealServer extends TableServer {
   readonly seen: number
 }
 
@@ -37,7 +42,7 @@ const maxLines: number = 20_000
  * Loads the saved entries. Each line of the file has the time, `used` or `-`, and a rule of ipvsadm.
  * Each user has a separate file, so a manual run never replaces the data of the agent.
  */
-async function loadEntries(file: StoredFile<string>): Promise<KnownEntry[]> {
+async function loadEntries(file: StoredFile<string>): Promise<SavedIpvsEntry[]> {
   const text: string | undefined = await file.load()
   if (text === undefined) return []
   const lines = [...text.matchAll(/^(\d{1,15}) (used|-) ipvsadm (.*\n)/gm)].slice(0, maxLines)
@@ -55,22 +60,22 @@ async function loadEntries(file: StoredFile<string>): Promise<KnownEntry[]> {
   }))
 }
 
-interface Following {
+interface EntryTrackingOptions {
   readonly now: number
   /** Removes the earlier entries that a file declares today. */
-  readonly select?: (earlier: readonly KnownEntry[]) => readonly KnownEntry[]
+  readonly select?: (earlier: readonly SavedIpvsEntry[]) => readonly SavedIpvsEntry[]
   /** With false, only the entries that earlier runs have seen count. */
   readonly learns?: boolean
 }
 
 /** Merges the entries of the table with the saved ones, and saves all for the next run. */
-export async function followEntries(
+export async function trackIpvsEntries(
   entries: readonly TableService[],
-  { now, select = all => all, learns = true }: Following,
+  { now, select = all => all, learns = true }: EntryTrackingOptions,
   probes: Probes,
-): Promise<KnownEntry[]> {
+): Promise<SavedIpvsEntry[]> {
   const file: StoredFile<string> = openStored(storedFiles.ipvsEntries, '', probes)
-  const earlier: KnownEntry[] = await loadEntries(file)
+  const earlier: SavedIpvsEntry[] = await loadEntries(file)
   const isFresh = ({ seen }: { readonly seen: number }): boolean => file.isFresh(seen, now)
   const known = new Map(select(earlier.filter(isFresh)).map(each => [keyOf(each), each]))
   const present: TableService[] = entries.filter(each => learns || known.has(keyOf(each)))
@@ -80,15 +85,20 @@ export async function followEntries(
     const names = new Set(entry.servers.map(nameOf))
     // A fallback server on the loopback leaves when the real servers return.
     const gone = (known.get(keyOf(entry))?.servers ?? []).filter(
-      each => isFresh(each) && !names.has(nameOf(each)) && !isOfLoopback(each.address),
+      each => isFresh(each) && !names.has(nameOf(each)) && !isLoopbackAddress(each.address),
     )
     // The kernel changes its order whenever a real server returns.
-    const servers: KnownServer[] = [...entry.servers.map(each => ({ ...each, seen: now })), ...gone].toSorted(
+    const servers: SavedRealServer[] = [
+      ...entry.servers.map(each => ({ ...each, seen: now })),
+      ...gone,
+    ].toSorted(
       (one, other) => nameOf(one).length - nameOf(other).length || (nameOf(one) < nameOf(other) ? -1 : 1),
     )
     known.set(keyOf(entry), { ...entry, seen: now, isUsed: !unused.has(entry), servers })
   }
-  const all: KnownEntry[] = [...known.values()].toSorted((one, other) => (keyOf(one) < keyOf(other) ? -1 : 1))
+  const all: SavedIpvsEntry[] = [...known.values()].toSorted((one, other) =>
+    keyOf(one) < keyOf(other) ? -1 : 1,
+  )
   const text: string = writeEntries(all)
   if (text !== writeEntries(earlier)) await file.save(text)
   return all
@@ -103,8 +113,8 @@ function nameOf({ address, port }: TableServer): string {
 }
 
 /** Formats an entry as ipvsadm commands. All weights are 0, because the weight of a real server that has left does not matter. */
-function writeRules({ service, scheduler, persistence, servers }: KnownEntry): string[] {
-  const writeServer = (server: KnownServer): string => {
+function writeRules({ service, scheduler, persistence, servers }: SavedIpvsEntry): string[] {
+  const writeServer = (server: SavedRealServer): string => {
     const method = server.forward === 'Local' ? 'DR' : server.forward
     return putServer('-a', service, nameOf(server), { method, weight: 0, upper: 0, lower: 0 })
   }
@@ -114,7 +124,7 @@ function writeRules({ service, scheduler, persistence, servers }: KnownEntry): s
   ]
 }
 
-function writeEntries(entries: readonly KnownEntry[]): string {
+function writeEntries(entries: readonly SavedIpvsEntry[]): string {
   const lines: string[] = entries.flatMap(entry => {
     const times: number[] = [entry, ...entry.servers].map(({ seen }) => seen - (seen % exactMs))
     return writeRules(entry).map((rule, at) => `${times[at]} ${entry.isUsed ? 'used' : '-'} ${rule}\n`)
@@ -140,7 +150,7 @@ async function selectUnused(entries: readonly TableService[], probes: Probes): P
   const list = await readKernelFileStart('/proc/net/ip_vs_conn_sync', sampleSize, formats.connections, probes)
   // The connections of a removed real server stay in this list for a while.
   const all: Connection[] = list.ok ? parseConnections(list.value) : []
-  const byService = Map.groupBy(all, ({ virtual }) => `TCP ${formatPlace(virtual)}`)
+  const byService = Map.groupBy(all, ({ virtual }) => `TCP ${formatHexEndpoint(virtual)}`)
   const isUsed = (entry: TableService): boolean => {
     const { service, servers } = entry
     // Only a TCP port gets test requests without being declared.

@@ -3,10 +3,10 @@ import { formatService } from '#core/service.ts'
 import type { TableService } from '#parsers/ipvs/table.ts'
 import { servicesOf } from '#parsers/keepalived/services.ts'
 import { noteGap } from '#probe/gaps.ts'
-import type { OtherOwner } from '#probe/host/ipvs-owners.ts'
-import { readFamily } from '#probe/host/keepalived-family.ts'
+import type { OtherIpvsOwner } from '#probe/host/ipvs-owners.ts'
+import { readKeepalivedProcessTree } from '#probe/host/keepalived-family.ts'
 import { describeKeepalived } from '#probe/host/keepalived-process.ts'
-import { findOthers, readOtherModel } from '#probe/host/second-keepalived.ts'
+import { findOtherKeepaliveds, readOtherModel } from '#probe/host/second-keepalived.ts'
 import type { Probes } from '#probe/probes.ts'
 
 /** The maximum number of services that are read for each keepalived. One range of addresses can stand for millions of services. */
@@ -22,9 +22,12 @@ export async function findOtherKeepalived(
   pid: number | undefined,
   probes: Probes,
   deadline: Deadline,
-): Promise<OtherOwner | undefined> {
-  const family = pid === undefined ? undefined : await readFamily(pid, probes)
-  const others = await findOthers(family && (await describeKeepalived(family, '/proc', probes)), probes)
+): Promise<OtherIpvsOwner | undefined> {
+  const family = pid === undefined ? undefined : await readKeepalivedProcessTree(pid, probes)
+  const others = await findOtherKeepaliveds(
+    family && (await describeKeepalived(family, '/proc', probes)),
+    probes,
+  )
   const configured = new Set<string>()
   for (const other of others.filter(each => each.arguments.only !== 'vrrp')) {
     const model = await readOtherModel(other, probes, deadline)

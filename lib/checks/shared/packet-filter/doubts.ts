@@ -3,23 +3,23 @@
 import { formatCount, quoteWord } from '@lvs/plugin/text'
 import { type Action, inspect } from '#core/action.ts'
 import { firewallGap } from '#core/firewall-gap.ts'
-import { type Doubt, findDoubt, isDropped, mayBeUntracked } from '#parsers/firewall/doubt.ts'
+import { findUndecidedRule, isDropped, mayBeUntracked, type UndecidedRule } from '#parsers/firewall/doubt.ts'
 import type { Packet } from '#parsers/firewall/packet.ts'
 import { type Chain, type Condition, programIn, type Ruleset } from '#parsers/firewall/ruleset.ts'
 import { walkLimits } from '#parsers/firewall/walk.ts'
-import { type Noting, noteGap } from '#probe/gaps.ts'
+import { type GapRecorder, noteGap } from '#probe/gaps.ts'
 import { failure } from '#probe/outcome.ts'
-import type { Journey } from './packet-to-follow.ts'
+import type { PacketToTrace } from './packet-to-follow.ts'
 import { nameRule } from './words.ts'
 
 /** Records the first rule at which the check cannot decide whether a packet passes, and returns the reason. */
-export function noteDoubt(
+export function noteUndecidableRule(
   ruleset: Ruleset,
-  journeys: readonly Journey[],
-  probes: Noting,
+  journeys: readonly PacketToTrace[],
+  probes: GapRecorder,
 ): string | undefined {
   for (const { hooks, packet } of journeys) {
-    const doubt = findDoubt(ruleset, hooks, packet)
+    const doubt = findUndecidedRule(ruleset, hooks, packet)
     if (doubt !== undefined && !isDropped(ruleset, hooks, packet)) return noteRule(doubt, packet, probes)
   }
   return noteAnyLoss(ruleset, listLater(ruleset, journeys), probes)
@@ -28,18 +28,18 @@ export function noteDoubt(
 /** Like `noteDoubt`, for packets that no judge function evaluates. For these, even a certain drop is recorded as a gap. */
 export function noteAnyLoss(
   ruleset: Ruleset,
-  journeys: Iterable<Journey>,
-  probes: Noting,
+  journeys: Iterable<PacketToTrace>,
+  probes: GapRecorder,
 ): string | undefined {
   for (const { hooks, packet } of journeys) {
-    const doubt = findDoubt(ruleset, hooks, packet)
+    const doubt = findUndecidedRule(ruleset, hooks, packet)
     if (doubt !== undefined) return noteRule(doubt, packet, probes)
   }
   return undefined
 }
 
 /** Yields the later packets of the same connections, if rules may treat them differently. */
-function* listLater(ruleset: Ruleset, journeys: readonly Journey[]): Generator<Journey> {
+function* listLater(ruleset: Ruleset, journeys: readonly PacketToTrace[]): Generator<PacketToTrace> {
   const rules = ruleset.flatMap(chain => chain.rules)
   const asksForFlags = rules.some(({ conditions }) => conditions.some(isAboutFlags))
   const exempts = rules.some(({ actions }) => actions.some(each => each.do === 'notrack'))
@@ -71,7 +71,7 @@ function isAboutFlags(condition: Condition): boolean {
 
 const counted = { rules: 'rules', depth: 'nested chains', ways: 'possible ways' } as const
 
-function noteRule({ chain, rule, exceeded }: Doubt, packet: Packet, probes: Noting): string {
+function noteRule({ chain, rule, exceeded }: UndecidedRule, packet: Packet, probes: GapRecorder): string {
   const place = nameRule({ how: 'dropped', chain, rule, isMissing: rule?.text === '' })
   const kind = rule === undefined ? 'the policy of ' : ''
   const text =

@@ -1,8 +1,8 @@
 import { type Action, fix } from '#core/action.ts'
-import type { FirewallReading } from '#probe/host/firewall-reading.ts'
+import type { FirewallSnapshot } from '#probe/host/firewall-reading.ts'
 import { type Failure, failure, type Outcome, valueIfOk } from '#probe/outcome.ts'
 
-export type FirewallFacts = Outcome<FirewallReading> | 'not asked'
+export type FirewallFacts = Outcome<FirewallSnapshot> | 'not asked'
 
 /**
  * Whether the firewall has rules of a kind that the check has not read, as far as an unprivileged user can find out.
@@ -11,7 +11,7 @@ export type FirewallFacts = Outcome<FirewallReading> | 'not asked'
 export type UnreadRules = 'likely' | 'possible'
 
 /** Returns the firewall rules, or undefined if the check has not read them. */
-export function readingOf(firewall: FirewallFacts | undefined): FirewallReading | undefined {
+export function firewallIfRead(firewall: FirewallFacts | undefined): FirewallSnapshot | undefined {
   return firewall === 'not asked' ? undefined : valueIfOk(firewall)
 }
 

@@ -3,13 +3,13 @@ import { formatCount } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import { firewallGap } from '#core/firewall-gap.ts'
 import { limits } from '#core/limits.ts'
-import { type Noting, noteGap } from '#probe/gaps.ts'
-import { mayAdminister } from '#probe/host/capabilities.ts'
-import type { FirewallReading } from '#probe/host/firewall-reading.ts'
+import { type GapRecorder, noteGap } from '#probe/gaps.ts'
+import { hasNetAdmin } from '#probe/host/capabilities.ts'
+import type { FirewallSnapshot } from '#probe/host/firewall-reading.ts'
 import { failure } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { type FirewallFacts, notAsked } from './facts.ts'
-import { isTooLong, type Journey, listPackets } from './packet-to-follow.ts'
+import { isTooLong, listPackets, type PacketToTrace } from './packet-to-follow.ts'
 
 /** The maximum number of clients whose packets are traced one by one. With more, the clients are not just a few proxies. */
 export const fewClients = 10
@@ -19,7 +19,7 @@ export const fewClients = 10
  * Without the permission, sudo would log a complaint at every run.
  */
 export async function mayReadPacketFilter(isWanted: boolean, probes: Probes): Promise<boolean> {
-  if (isWanted || (await mayAdminister(probes))) return true
+  if (isWanted || (await hasNetAdmin(probes))) return true
   // If the privileged helper has failed, the right advice is to repair it.
   const isLost: boolean = probes.whyNoDoor !== undefined && probes.whyNoDoor.kind !== 'denied'
   noteGap(firewallGap('the firewall'), isLost ? { ...notAsked, hint: [] } : notAsked, probes)
@@ -56,10 +56,10 @@ export async function gatherPacketFilter(
 
 /** Keeps only the rules that may matter for these packets, because a firewall may have thousands. */
 export async function trimPacketFilter(
-  reading: FirewallReading,
-  journeys: readonly Journey[],
-  probes: Noting,
-): Promise<FirewallReading> {
+  reading: FirewallSnapshot,
+  journeys: readonly PacketToTrace[],
+  probes: GapRecorder,
+): Promise<FirewallSnapshot> {
   const { trimRuleset } = await import('#parsers/firewall/trim.ts')
   const ruleset = trimRuleset(reading.ruleset, listPackets(journeys))
   if (isTooLong(ruleset, journeys)) {
@@ -75,10 +75,10 @@ export async function trimPacketFilter(
  * A rule that the check does not understand must not result in a plain OK.
  */
 export async function addDoubt(
-  reading: FirewallReading,
-  journeys: readonly Journey[],
-  probes: Noting,
-): Promise<FirewallReading> {
-  const doubt = (await import('./doubts.ts')).noteDoubt(reading.ruleset, journeys, probes)
+  reading: FirewallSnapshot,
+  journeys: readonly PacketToTrace[],
+  probes: GapRecorder,
+): Promise<FirewallSnapshot> {
+  const doubt = (await import('./doubts.ts')).noteUndecidableRule(reading.ruleset, journeys, probes)
   return doubt === undefined ? reading : { ...reading, doubt }
 }

@@ -3,11 +3,11 @@ import { formatAction } from '@lvs/plugin/text'
 import { makeReporter } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
 import { follow } from '#parsers/firewall/follow.ts'
-import { matchAll, trace } from '#parsers/firewall/match.ts'
+import { matchAll, toTracedPacket } from '#parsers/firewall/match.ts'
 import type { Packet } from '#parsers/firewall/packet.ts'
 import type { Condition, Ruleset } from '#parsers/firewall/ruleset.ts'
 import type { Failure } from '#probe/outcome.ts'
-import { findBlockades, type Journey } from './packet-to-follow.ts'
+import { findBlockedPackets, type PacketToTrace } from './packet-to-follow.ts'
 import { packetFilterRules } from './rules.ts'
 import { hintToPass, hintToRaise, nameChain, nameRule } from './words.ts'
 
@@ -82,7 +82,7 @@ const clientBehaviours: readonly ClientBehaviour[] = [
  * Reports firewall rules that let some packets of ordinary clients pass, but not all.
  * `factsOf` returns what these packets belong to, and whether clients use this host.
  */
-export function judgeLimits<J extends Journey>(
+export function judgeLimits<J extends PacketToTrace>(
   ruleset: Ruleset,
   journeys: readonly J[],
   nameServices: (journeys: readonly J[]) => string,
@@ -96,25 +96,27 @@ export function judgeLimits<J extends Journey>(
     const changed = journeys
       .filter(({ hooks, packet }) => concerns(packet) && follow(ruleset, hooks, packet) === undefined)
       .map((journey, at) => ({ at, journey, hooks: journey.hooks, packet: { ...journey.packet, ...change } }))
-    return findBlockades(ruleset, changed, ({ at }) => `${at}`).flatMap(({ stop, journeys: stopped }) => {
-      const { packet } = stopped[0].journey
-      // A limit may also accept packets: then a later rule drops the rest.
-      const limit =
-        limits.find(({ rule }) => rule === stop.rule) ??
-        limits.find(({ rule }) => matchAll(rule.conditions, trace(packet)) !== 'no')
-      if (limit === undefined || stop.how !== 'dropped') return []
-      const cause = { ...stop, ...limit, isMissing: false }
-      const limited = stopped.map(({ journey }) => journey)
-      const services = nameServices(limited)
-      const text = `the firewall ${describe(services, { chain: nameChain(cause), rule: nameRule(cause) })}`
-      const { about, clients = kind === 'bytes' ? 'slow' : undefined } = factsOf(limited)
-      return report('firewall-limit', text, {
-        about,
-        clients,
-        values: { limit: kind, filterRule: nameRule(cause) },
-        actions: change.isUnlucky ? hintToPass(cause, [packet]) : hintToRaise(limit),
-      })
-    })
+    return findBlockedPackets(ruleset, changed, ({ at }) => `${at}`).flatMap(
+      ({ stop, journeys: stopped }) => {
+        const { packet } = stopped[0].journey
+        // A limit may also accept packets: then a later rule drops the rest.
+        const limit =
+          limits.find(({ rule }) => rule === stop.rule) ??
+          limits.find(({ rule }) => matchAll(rule.conditions, toTracedPacket(packet)) !== 'no')
+        if (limit === undefined || stop.how !== 'dropped') return []
+        const cause = { ...stop, ...limit, isMissing: false }
+        const limited = stopped.map(({ journey }) => journey)
+        const services = nameServices(limited)
+        const text = `the firewall ${describe(services, { chain: nameChain(cause), rule: nameRule(cause) })}`
+        const { about, clients = kind === 'bytes' ? 'slow' : undefined } = factsOf(limited)
+        return report('firewall-limit', text, {
+          about,
+          clients,
+          values: { limit: kind, filterRule: nameRule(cause) },
+          actions: change.isUnlucky ? hintToPass(cause, [packet]) : hintToRaise(limit),
+        })
+      },
+    )
   })
 }
 

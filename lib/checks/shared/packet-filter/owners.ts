@@ -7,10 +7,10 @@ import type { Packet } from '#parsers/firewall/packet.ts'
 import type { Chain } from '#parsers/firewall/ruleset.ts'
 
 /** A program that writes firewall rules. It would restore a deleted rule, so the fix must go through this program. */
-type Owner = 'keepalived' | 'fail2ban' | 'ufw' | 'firewalld' | 'Docker' | 'Kubernetes'
+type FirewallRuleOwner = 'keepalived' | 'fail2ban' | 'ufw' | 'firewalld' | 'Docker' | 'Kubernetes'
 
 /** Patterns for the names of each program's tables, chains and sets. Users write the rules of DOCKER-USER themselves. */
-const signs: Readonly<Record<Owner, RegExp>> = {
+const signs: Readonly<Record<FirewallRuleOwner, RegExp>> = {
   keepalived: /^nft \w+ keepalived |--match-set keepalived/,
   fail2ban: / f2b-/,
   ufw: /^\S+ \S+ ufw6?-/,
@@ -19,9 +19,9 @@ const signs: Readonly<Record<Owner, RegExp>> = {
   Kubernetes: /^\S+ \S+ KUBE-|^nft \w+ kube-proxy /,
 }
 
-export function findOwner({ chain, rule }: FilterPosition): Owner | undefined {
+export function findOwner({ chain, rule }: FilterPosition): FirewallRuleOwner | undefined {
   const line: string = `${chain.table} ${chain.name} ${rule.text}`
-  return (Object.keys(signs) as Owner[]).find(each => signs[each].test(line))
+  return (Object.keys(signs) as FirewallRuleOwner[]).find(each => signs[each].test(line))
 }
 
 /** Returns the steps to remove a rule through its owner, or undefined if no program owns it. */

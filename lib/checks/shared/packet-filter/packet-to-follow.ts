@@ -2,12 +2,12 @@
 
 import { limits } from '#core/limits.ts'
 import { countReachable } from '#parsers/firewall/chain-index.ts'
-import { exceedsLimit, follow, type Stop } from '#parsers/firewall/follow.ts'
+import { exceedsLimit, follow, type PacketStop } from '#parsers/firewall/follow.ts'
 import type { Packet } from '#parsers/firewall/packet.ts'
 import type { Hook, Ruleset } from '#parsers/firewall/ruleset.ts'
 
 /** A packet to trace, and the netfilter hooks that it must pass. */
-export interface Journey {
+export interface PacketToTrace {
   readonly hooks: readonly Hook[]
   readonly packet: Packet
   /** Clients that have recently sent or received such packets. */
@@ -17,8 +17,8 @@ export interface Journey {
 }
 
 /** A rule or policy that stops packets, and all packets that it stops. */
-export interface Blockade<J extends Journey> {
-  readonly stop: Stop
+export interface BlockedPackets<J extends PacketToTrace> {
+  readonly stop: PacketStop
   readonly journeys: readonly [J, ...J[]]
 }
 
@@ -26,12 +26,12 @@ export interface Blockade<J extends Journey> {
  * Traces all packets, and returns the rules that stop them.
  * Of packets with the same `subjectOf`, only the first stopped one is kept.
  */
-export function findBlockades<J extends Journey>(
+export function findBlockedPackets<J extends PacketToTrace>(
   ruleset: Ruleset,
   journeys: readonly J[],
   subjectOf: (journey: J) => string,
-): Blockade<J>[] {
-  const found = new Map<string, { readonly stop: Stop; readonly journeys: [J, ...J[]] }>()
+): BlockedPackets<J>[] {
+  const found = new Map<string, { readonly stop: PacketStop; readonly journeys: [J, ...J[]] }>()
   const blocked = new Set<string>()
   for (const journey of journeys) {
     const stop = follow(ruleset, journey.hooks, journey.packet) ?? followClients(ruleset, journey)
@@ -49,7 +49,7 @@ export function findBlockades<J extends Journey>(
   return [...found.values()]
 }
 
-export function isTooLong(ruleset: Ruleset, journeys: readonly Journey[]): boolean {
+export function isTooLong(ruleset: Ruleset, journeys: readonly PacketToTrace[]): boolean {
   return (
     countReachable(ruleset) > limits.metRules &&
     journeys.some(({ hooks, packet }) => exceedsLimit(ruleset, hooks, packet))
@@ -60,9 +60,9 @@ export function isTooLong(ruleset: Ruleset, journeys: readonly Journey[]): boole
  * Returns the rule that drops the packet for all recent clients. A ban of some clients is intended.
  * A ban of all who have used the service is not: they may be behind one proxy.
  */
-function followClients(ruleset: Ruleset, journey: Journey): Stop | undefined {
+function followClients(ruleset: Ruleset, journey: PacketToTrace): PacketStop | undefined {
   const { hooks, packet, clients = [], mayHaveOthers } = journey
-  let stop: Stop | undefined
+  let stop: PacketStop | undefined
   const field = clientFieldOf(packet)
   for (const client of clients) {
     stop = follow(ruleset, hooks, { ...packet, [field]: client })
@@ -82,7 +82,7 @@ function clientFieldOf({ source }: Packet): 'source' | 'address' {
 }
 
 /** The packets for which the rules must be kept. */
-export function listPackets(journeys: readonly Journey[]): Packet[] {
+export function listPackets(journeys: readonly PacketToTrace[]): Packet[] {
   const known = new Map(
     journeys.flatMap(({ packet, clients = [] }) => clients.map(each => [each, packet] as const)),
   )

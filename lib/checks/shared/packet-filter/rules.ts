@@ -1,4 +1,4 @@
-import { cannotTell, type Rules } from '#core/rule.ts'
+import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 
 /** Where and how the firewall stops a packet. */
@@ -44,7 +44,7 @@ export const packetFilterRules = {
     reads: ['firewall'],
   },
   'firewall-unreadable': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'with --firewall: the check cannot read the rules of the firewall',
     reads: ['firewall'],
   },

@@ -2,17 +2,17 @@
 
 import { joinWords, plural, quoteWord, shorten } from '@lvs/plugin/text'
 import { keepFilterRule } from '#advice/lasting.ts'
-import { type Action, cutting, fix, runCommand } from '#core/action.ts'
+import { type Action, disruptiveStep, fix, runCommand } from '#core/action.ts'
 import type { Values } from '#core/values.ts'
 import { describeRule as summarizeRule } from '#parsers/firewall/describe-rule.ts'
-import type { FilterPosition, Stop } from '#parsers/firewall/follow.ts'
+import type { FilterPosition, PacketStop } from '#parsers/firewall/follow.ts'
 import type { Packet } from '#parsers/firewall/packet.ts'
 import { type Chain, programIn, type Rule, removalOf } from '#parsers/firewall/ruleset.ts'
 import type { FirewallFacts } from './facts.ts'
 import { adviseOwner, findOwner, findZoneOf } from './owners.ts'
 
 /** Names the rule that decides, or only its chain for a policy: `iptables INPUT -p tcp --dport 80 -j DROP`. */
-export function nameRule(stop: Stop): string {
+export function nameRule(stop: PacketStop): string {
   const { rule, chain } = stop
   if (stop.isMissing || rule === undefined) return nameChain(stop)
   return shorten(`${nameChain(stop)} ${nameContent(chain, rule)}`, 160)
@@ -22,23 +22,23 @@ export function nameRule(stop: Stop): string {
  * Formats the deciding rule in parentheses, for the end of a sentence.
  * If a rule is missing, it names the chain that should have it.
  */
-export function describeRule(stop: Stop): string {
+export function describeRule(stop: PacketStop): string {
   const { clients = [] } = stop
   const who = `${plural(clients.length, 'the only recent client', 'all recent clients')}, ${joinWords(clients, 2)}`
   const rule = stop.isMissing ? `, which no rule of ${nameChain(stop)} allows` : ` (${nameRule(stop)})`
   return clients.length === 0 ? rule : ` for ${who}${rule}`
 }
 
-export function valuesOfStop(stop: Stop): Values {
+export function valuesOfStop(stop: PacketStop): Values {
   return { [stop.isMissing ? 'chain' : 'filterRule']: nameRule(stop), how: stop.how, to: stop.to }
 }
 
-export function ruleOfStop({ isMissing }: Stop): 'firewall' | 'firewall-refuses' {
+export function ruleOfStop({ isMissing }: PacketStop): 'firewall' | 'firewall-refuses' {
   return isMissing ? 'firewall' : 'firewall-refuses'
 }
 
 /** Returns the variant `keepalived` if keepalived wrote the rule itself. The findings about keepalived.conf explain such drops. */
-export function variantOfStop({ chain, rule }: Stop): 'keepalived' | undefined {
+export function variantOfStop({ chain, rule }: PacketStop): 'keepalived' | undefined {
   return rule !== undefined && findOwner({ chain, rule }) === 'keepalived' ? 'keepalived' : undefined
 }
 
@@ -54,20 +54,20 @@ function nameContent({ table }: Chain, rule: Rule): string {
 }
 
 /** Names a chain: `iptables INPUT`, `iptables -t raw PREROUTING`, `nft inet filter input`. */
-export function nameChain({ chain: { table, name } }: Pick<Stop, 'chain'>): string {
+export function nameChain({ chain: { table, name } }: Pick<PacketStop, 'chain'>): string {
   const [program = '', ...names] = table.split(' ')
   return `${/^ip6?tables/.test(program) ? programIn(program, names) : table} ${name}`
 }
 
 /** The action that lets these packets pass: remove the rule that drops them, or add the one that is missing. */
-export function hintToPass(stop: Stop, packets: readonly [Packet, ...Packet[]]): Action[] {
+export function hintToPass(stop: PacketStop, packets: readonly [Packet, ...Packet[]]): Action[] {
   const { chain, rule, isMissing } = stop
   if (isMissing || rule === undefined) return [allow(chain, packets)]
   const byOwner = adviseOwner({ chain, rule }, packets[0])
   const removal = removalOf(chain, rule)
   // Unlike a rule that drops packets, such a rule may serve other clients.
   const isNat: boolean = /\b(?:[ds]nat|masquerade|redirect|netmap|tproxy)\b/i.test(rule.text)
-  const command = removal && isNat ? cutting(removal, 'any service that needs this rule') : removal
+  const command = removal && isNat ? disruptiveStep(removal, 'any service that needs this rule') : removal
   return byOwner ?? [keepFilterRule(fix('Remove the rule', command))]
 }
 
@@ -126,7 +126,7 @@ function listForNft(values: readonly (string | number)[]): string {
 }
 
 function describeForNft(packet: Packet, ports: readonly number[], sources: readonly string[]): string {
-  if (isKnown(packet)) return 'ct state established,related'
+  if (isEstablishedPacket(packet)) return 'ct state established,related'
   const { family, protocol, address } = packet
   const ip = family === 6 ? 'ip6' : 'ip'
   const from = sources.length === 0 ? '' : `${ip} saddr ${listForNft(sources)} `
@@ -139,12 +139,12 @@ function describeForNft(packet: Packet, ports: readonly number[], sources: reado
  * True if the packet belongs to an established connection.
  * Any firewall needs a rule for these, to let in the responses to this host's requests.
  */
-function isKnown({ states }: Packet): boolean {
+function isEstablishedPacket({ states }: Packet): boolean {
   return states?.every(each => each === 'established') === true
 }
 
 function describeForIptables(packet: Packet, ports: readonly number[], sources: readonly string[]): string {
-  if (isKnown(packet)) return '-m conntrack --ctstate ESTABLISHED,RELATED'
+  if (isEstablishedPacket(packet)) return '-m conntrack --ctstate ESTABLISHED,RELATED'
   const { protocol, address } = packet
   const name = protocol === 'ipencap' ? '4' : (spellings[protocol] ?? protocol)
   const from = sources.length === 0 ? '' : `-s ${sources.join(',')} `

@@ -4,20 +4,20 @@
  */
 
 import { familyOf as familyOfAddress } from '#core/address.ts'
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import type { Switch } from '#parsers/keepalived/candidate.ts'
 import type { DescribedHmac, DescribedInstance } from '#parsers/keepalived/configuration.ts'
 import { toBits } from '#parsers/keepalived/values/address.ts'
 import { unknownVersion } from '#parsers/keepalived/version.ts'
-import type { Deafness } from './course.ts'
+import type { AdvertRefusalReason } from './course.ts'
 import { familyOf } from './identity.ts'
-import type { Seat } from './layout.ts'
+import type { DirectorInstance } from './layout.ts'
 import { findDevice } from './trackers.ts'
 import { type Traits, traitsOf } from './traits.ts'
 
 /** Why an instance does not receive or accept an advert. */
 export interface AdvertRefusal {
-  readonly reason: Deafness
+  readonly reason: AdvertRefusalReason
   /** True if the advert never arrives. One that arrives restarts the timer of a MASTER, even if keepalived rejects it. */
   readonly isLost?: true
   /** With skip_check_adv_addr, a BACKUP only checks this if the advert is from another sender than the last one. */
@@ -25,13 +25,13 @@ export interface AdvertRefusal {
   readonly own?: string
   readonly theirs?: string
   /** The line to change. Absent: that of the instance. */
-  readonly mark?: Mark | undefined
+  readonly mark?: LineMark | undefined
   /** True if that line is in the file of the sender. */
   readonly blamesSender?: true
 }
 
 /** Assumed values for facts that the configuration files do not show. */
-export interface Guesses {
+export interface AdvertAssumptions {
   /** The keepalived version to assume for directors with an unknown one. */
   readonly version?: string
   /** Assume that a unicast peer is not another director, where the files leave that open. */
@@ -43,7 +43,7 @@ export interface Guesses {
   readonly isHeldBack?: true
 }
 
-export function findTraits({ host }: Seat, guesses: Guesses): Traits {
+export function findTraits({ host }: DirectorInstance, guesses: AdvertAssumptions): Traits {
   const { version } = host.model.global
   return traitsOf(version === unknownVersion ? (guesses.version ?? version) : version)
 }
@@ -52,11 +52,19 @@ export function hasSwitch({ candidate }: DescribedInstance, name: Switch): boole
   return candidate?.conduct?.switches.includes(name) === true
 }
 
-export function findRefusal(sender: Seat, receiver: Seat, guesses: Guesses): AdvertRefusal | undefined {
+export function findRefusal(
+  sender: DirectorInstance,
+  receiver: DirectorInstance,
+  guesses: AdvertAssumptions,
+): AdvertRefusal | undefined {
   return findLoss(sender, receiver, guesses) ?? findRejection(sender, receiver, guesses)
 }
 
-function findLoss(sender: Seat, receiver: Seat, guesses: Guesses): AdvertRefusal | undefined {
+function findLoss(
+  sender: DirectorInstance,
+  receiver: DirectorInstance,
+  guesses: AdvertAssumptions,
+): AdvertRefusal | undefined {
   const [theirs, own] = [sender.instance, receiver.instance]
   if (theirs.routerId?.value !== own.routerId?.value)
     return { ...differ('virtual_router_id', own.routerId, theirs.routerId), isLost: true }
@@ -73,7 +81,11 @@ function findLoss(sender: Seat, receiver: Seat, guesses: Guesses): AdvertRefusal
   return undefined
 }
 
-function findRejection(sender: Seat, receiver: Seat, guesses: Guesses): AdvertRefusal | undefined {
+function findRejection(
+  sender: DirectorInstance,
+  receiver: DirectorInstance,
+  guesses: AdvertAssumptions,
+): AdvertRefusal | undefined {
   const [theirs, own] = [sender.instance, receiver.instance]
   const traits = findTraits(receiver, guesses)
   if (theirs.version.value !== own.version.value) return differ('version', own.version, theirs.version)
@@ -106,9 +118,9 @@ function listAdvertised({ vips }: DescribedInstance): DescribedInstance['vips'] 
   return vips.filter(({ excluded }) => !excluded)
 }
 
-type MarkedNumber = { readonly value: number; readonly mark?: Mark } | undefined
+type MarkedNumber = { readonly value: number; readonly mark?: LineMark } | undefined
 
-function differ(reason: Deafness, own: MarkedNumber, theirs: MarkedNumber): AdvertRefusal {
+function differ(reason: AdvertRefusalReason, own: MarkedNumber, theirs: MarkedNumber): AdvertRefusal {
   return { reason, own: String(own?.value), theirs: String(theirs?.value), mark: own?.mark }
 }
 
@@ -132,14 +144,14 @@ function acceptsSignature(
  * Returns the addresses at which an instance may receive unicast.
  * Without unicast_src_ip, only those of the whole host are known, or none.
  */
-function listOwn({ instance, host }: Seat): readonly string[] {
+function listOwn({ instance, host }: DirectorInstance): readonly string[] {
   const family = familyOf(instance)
   if (instance.unicastSource !== undefined) return [instance.unicastSource.value]
   return host.addresses.filter(each => familyOfAddress(each) === family)
 }
 
 /** True if the unicast peers of one instance contain the other. Returns undefined if the files do not show it. */
-export function listsPeer(seat: Seat, peer: Seat): boolean | undefined {
+export function listsPeer(seat: DirectorInstance, peer: DirectorInstance): boolean | undefined {
   const listed = seat.instance.unicastPeers.map(({ value }) => value)
   const own = listOwn(peer)
   if (own.length > 0) return own.some(each => listed.includes(each))
@@ -159,7 +171,7 @@ export function listsPeer(seat: Seat, peer: Seat): boolean | undefined {
  * Compares the source addresses of two instances.
  * Positive if the first has the higher address, which wins a tie between two MASTERs. Returns undefined if that is unknown.
  */
-export function compareSources(one: Seat, other: Seat): number | undefined {
+export function compareSources(one: DirectorInstance, other: DirectorInstance): number | undefined {
   const [own, theirs] = [listSources(one), listSources(other)]
   if (own.length === 0 || theirs.length === 0) return undefined
   if (own.every(each => theirs.every(their => each > their))) return 1
@@ -170,7 +182,7 @@ export function compareSources(one: Seat, other: Seat): number | undefined {
  * Returns the possible source addresses of an instance's adverts.
  * keepalived uses the first address of the interface, and for IPv6 its link-local one.
  */
-function listSources(seat: Seat): bigint[] {
+function listSources(seat: DirectorInstance): bigint[] {
   const { unicastSource, vips, useVmac } = seat.instance
   if (unicastSource !== undefined) return [toBits(unicastSource.value)]
   const virtual = new Set(seat.host.model.instances.flatMap(each => each.vips.map(({ address }) => address)))

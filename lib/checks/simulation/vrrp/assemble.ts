@@ -1,43 +1,43 @@
-/** Builds the VRRP state machine for one election (`Arena`), in the state that the directors report. */
-import { type AdvertRefusal, findRefusal, type Guesses, hasSwitch } from './adverts.ts'
-import { isDisturbing } from './clock.ts'
-import type { Arena, Seat } from './layout.ts'
+/** Builds the VRRP state machine for one election (`VrrpElection`), in the state that the directors report. */
+import { type AdvertAssumptions, type AdvertRefusal, findRefusal, hasSwitch } from './adverts.ts'
+import { postponesAdverts } from './clock.ts'
+import type { DirectorInstance, VrrpElection } from './layout.ts'
 import {
-  type Condition,
   findDownTimer,
-  hearAsBackup,
+  type InstanceCondition,
   isHolding,
   isLive,
-  type Machine,
-  type Node,
   type Role,
-  type Settings,
+  receiveAsBackup,
+  type SimulatedInstance,
+  type VrrpMachine,
+  type VrrpSettings,
 } from './machine.ts'
-import { isEager } from './priority.ts'
+import { startsAsMasterAtOnce } from './priority.ts'
 
 /**
  * The maximum number of instances with one virtual_router_id that is simulated.
  * No real network has more, and the work grows with the square of the number.
  */
-export const largestCircle = 64
+export const maxInstancesPerRouterId = 64
 
 /** The part of an election that no event changes: its instances, their settings, and the advert paths between them. */
-interface Wiring {
-  readonly seats: readonly Seat[]
-  readonly settings: readonly Settings[]
+interface AdvertTopology {
+  readonly seats: readonly DirectorInstance[]
+  readonly settings: readonly VrrpSettings[]
   /** The advert paths. `from` and `to` are indexes into `seats`. */
   readonly wires: readonly {
     readonly from: number
     readonly to: number
     readonly refusal: AdvertRefusal | undefined
   }[]
-  readonly places: ReadonlyMap<Seat, number>
+  readonly places: ReadonlyMap<DirectorInstance, number>
 }
 
 /** The state of an instance before the event. */
-export interface Stance {
+export interface InitialInstanceState {
   readonly role: Role
-  readonly condition: Condition
+  readonly condition: InstanceCondition
   /** The part of its priority that no known tracker explains. */
   readonly offset: number
   /** It is in FAULT state for an unknown reason. */
@@ -47,29 +47,29 @@ export interface Stance {
 }
 
 /** The timing of the timers, which cannot be observed. Each simulation run assumes other values. */
-export interface Chance {
+export interface TimerPhases {
   /** The part of its interval that has passed since the last advert of an instance, from 0 to 1. */
-  readonly phaseOf: (seat: Seat) => number
-  readonly latenessOf: (seat: Seat) => number
+  readonly phaseOf: (seat: DirectorInstance) => number
+  readonly latenessOf: (seat: DirectorInstance) => number
 }
 
-export interface Start {
-  readonly wiring: Wiring
-  readonly stances: readonly Stance[]
-  readonly isFiltered: (sender: Seat, receiver: Seat) => boolean
-  readonly winsTie: Machine['winsTie']
+export interface InitialMachineState {
+  readonly wiring: AdvertTopology
+  readonly stances: readonly InitialInstanceState[]
+  readonly isFiltered: (sender: DirectorInstance, receiver: DirectorInstance) => boolean
+  readonly winsTie: VrrpMachine['winsTie']
 }
 
-const wirings = new WeakMap<Arena, Map<string, Wiring>>()
+const wirings = new WeakMap<VrrpElection, Map<string, AdvertTopology>>()
 const filtered: AdvertRefusal = { reason: 'packet filter', isLost: true }
 
-export function findWiring(arena: Arena, guesses: Guesses): Wiring {
+export function findAdvertTopology(arena: VrrpElection, guesses: AdvertAssumptions): AdvertTopology {
   const known = wirings.getOrInsertComputed(arena, () => new Map())
   return known.getOrInsertComputed(`${guesses.version} ${guesses.peersDiffer} ${guesses.isHeldBack}`, () => {
     const { seats } = arena
     const places = new Map(seats.map((seat, at) => [seat, at]))
     const wires = seats.flatMap((sender, from) =>
-      (sender.circle.length > largestCircle ? [] : sender.circle)
+      (sender.circle.length > maxInstancesPerRouterId ? [] : sender.circle)
         .filter(({ director }) => director !== sender.director)
         .map(receiver => ({
           from,
@@ -81,7 +81,7 @@ export function findWiring(arena: Arena, guesses: Guesses): Wiring {
   })
 }
 
-function readSettings({ instance }: Seat): Settings {
+function readSettings({ instance }: DirectorInstance): VrrpSettings {
   const { advertInterval, version, nopreempt, candidate } = instance
   return {
     interval: Math.max(0.01, advertInterval.value),
@@ -92,17 +92,20 @@ function readSettings({ instance }: Seat): Settings {
     answersLower: !hasSwitch(instance, 'lower_prio_no_advert'),
     answersHigher: hasSwitch(instance, 'higher_prio_send_advert'),
     ignoresAdverts: hasSwitch(instance, 'owner_ignore_adverts'),
-    isEager: isEager(instance),
+    isEager: startsAsMasterAtOnce(instance),
   }
 }
 
-export function assemble({ wiring, stances, isFiltered, winsTie }: Start, chance: Chance): Machine {
-  const units = new Map<readonly Seat[], Node[]>()
+export function assembleMachine(
+  { wiring, stances, isFiltered, winsTie }: InitialMachineState,
+  chance: TimerPhases,
+): VrrpMachine {
+  const units = new Map<readonly DirectorInstance[], SimulatedInstance[]>()
   const nodes = wiring.seats.map((seat, at) => {
-    const { role, condition } = stances[at] as Stance
-    const settings = wiring.settings[at] as Settings
+    const { role, condition } = stances[at] as InitialInstanceState
+    const settings = wiring.settings[at] as VrrpSettings
     const unit = units.getOrInsertComputed(seat.unit, () => [])
-    const node: Node = {
+    const node: SimulatedInstance = {
       seat,
       settings,
       unit,
@@ -125,7 +128,7 @@ export function assemble({ wiring, stances, isFiltered, winsTie }: Start, chance
     return node
   })
   for (const wire of wiring.wires) {
-    const [from, to] = [nodes[wire.from] as Node, nodes[wire.to] as Node]
+    const [from, to] = [nodes[wire.from] as SimulatedInstance, nodes[wire.to] as SimulatedInstance]
     const link = {
       from,
       to,
@@ -134,14 +137,14 @@ export function assemble({ wiring, stances, isFiltered, winsTie }: Start, chance
     from.outgoing.push(link)
     to.incoming.push(link)
   }
-  const machine: Machine = { nodes, now: 0, queue: [], winsTie }
+  const machine: VrrpMachine = { nodes, now: 0, queue: [], winsTie }
   setTimers(machine, chance)
   for (const unit of units.values()) if (unit[0]?.role === 'BACKUP') setWaiting(unit, chance)
   return machine
 }
 
 /** Sets the timers as if each BACKUP had received the last advert of each MASTER. */
-function setTimers(machine: Machine, { phaseOf }: Chance): void {
+function setTimers(machine: VrrpMachine, { phaseOf }: TimerPhases): void {
   for (const node of machine.nodes) {
     const passed = phaseOf(node.seat) * node.settings.interval
     node.downTimer = findDownTimer(node)
@@ -154,9 +157,9 @@ function setTimers(machine: Machine, { phaseOf }: Chance): void {
     for (const link of heard) {
       // It is BACKUP, so it has accepted this sender before their settings came to differ.
       if (heard.length === 1) node.lastSender = link.from
-      const missed = link.from.incoming.some(isDisturbing) ? node.settings.downAdverts : 1
+      const missed = link.from.incoming.some(postponesAdverts) ? node.settings.downAdverts : 1
       machine.now = -phaseOf(link.from.seat) * missed * link.from.settings.interval
-      hearAsBackup(machine, link, link.from.condition.priority)
+      receiveAsBackup(machine, link, link.from.condition.priority)
     }
   }
   machine.now = 0
@@ -166,7 +169,7 @@ function setTimers(machine: Machine, { phaseOf }: Chance): void {
  * Sets the state of BACKUPs that are waiting to preempt.
  * If one member holds a sync group back, the others have long wanted to take over. Otherwise a preempt_delay is running.
  */
-function setWaiting(unit: readonly Node[], { phaseOf }: Chance): void {
+function setWaiting(unit: readonly SimulatedInstance[], { phaseOf }: TimerPhases): void {
   const eager = unit.filter(node => !node.incoming.some(isHolding))
   for (const node of eager) {
     const rest = 1 - phaseOf(node.seat)

@@ -5,23 +5,23 @@
 import type { DescribedModel } from '#parsers/keepalived/configuration.ts'
 import { unknownVersion } from '#parsers/keepalived/version.ts'
 import { findTraits, hasSwitch, listsPeer } from './adverts.ts'
-import { findWiring, largestCircle } from './assemble.ts'
-import { type Before, findBefore } from './before.ts'
+import { findAdvertTopology, maxInstancesPerRouterId } from './assemble.ts'
+import { findPreEventState, type PreEventState } from './before.ts'
 import type { Doubt } from './course.ts'
 import { familyOf } from './identity.ts'
-import type { Arena, Seat } from './layout.ts'
-import { findEffect, isEager, owner } from './priority.ts'
-import type { Happening } from './steps.ts'
+import type { DirectorInstance, VrrpElection } from './layout.ts'
+import { findEffect, startsAsMasterAtOnce, vrrpOwnerPriority } from './priority.ts'
+import type { SimulationEvent } from './steps.ts'
 import { keyOf, listWatches } from './trackers.ts'
 import { typicalVersions } from './traits.ts'
 import {
+  type AssumedState,
   type Assumption,
   isDoubtfulProcess,
   isDroppable,
-  read,
+  readTrackerValue,
   reportOf,
   stateOf,
-  type World,
 } from './world.ts'
 
 /**
@@ -30,11 +30,14 @@ import {
  */
 const maxUnseen = 6
 
-const known = new WeakMap<World['reports'], Map<Arena, readonly Before[]>>()
+const known = new WeakMap<AssumedState['reports'], Map<VrrpElection, readonly PreEventState[]>>()
 
 /** Returns the states before the event that fit the reports best. The first is the most likely one. */
-export function listBefores(arena: Arena, reports: World['reports']): readonly Before[] {
-  const make = (assumption: Assumption): Before => findBefore(arena, { reports, assumption })
+export function listPreEventStates(
+  arena: VrrpElection,
+  reports: AssumedState['reports'],
+): readonly PreEventState[] {
+  const make = (assumption: Assumption): PreEventState => findPreEventState(arena, { reports, assumption })
   return known
     .getOrInsertComputed(reports, () => new Map())
     .getOrInsertComputed(arena, () => {
@@ -48,7 +51,7 @@ export function listBefores(arena: Arena, reports: World['reports']): readonly B
       ].map(make)
       const least = Math.min(...all.map(({ misfits }) => misfits))
       const fitting = all.filter(({ misfits }) => misfits === least)
-      const best = fitting[0] as Before
+      const best = fitting[0] as PreEventState
       return [
         ...fitting,
         ...addFailures(best.world.assumption, unseen)
@@ -73,18 +76,18 @@ function addFailures(proved: Assumption, unseen: readonly Assumption[]): Assumpt
 }
 
 /** Returns additional states to try for an event in which keepalived reads its file. */
-export function listBootBefores(arena: Arena, { world, stances }: Before): Before[] {
+export function listPreLoadStates(arena: VrrpElection, { world, stances }: PreEventState): PreEventState[] {
   const stuck = arena.seats.find((_, at) => stances[at]?.isStuck)
   const cures: Assumption[] =
     stuck === undefined
       ? []
       : [{ isCured: true, doubt: { director: stuck.director, kind: 'tracker unseen' } }]
   return [...listVersions(arena), ...cures].map(each =>
-    findBefore(arena, { ...world, assumption: { ...world.assumption, ...each } }),
+    findPreEventState(arena, { ...world, assumption: { ...world.assumption, ...each } }),
   )
 }
 
-function listAbsences({ seats }: Arena, reports: World['reports']): Assumption[] {
+function listAbsences({ seats }: VrrpElection, reports: AssumedState['reports']): Assumption[] {
   const unknown = Map.groupBy(
     seats.filter(seat => stateOf(reports, seat) === undefined),
     ({ director }) => director,
@@ -100,9 +103,9 @@ function listAbsences({ seats }: Arena, reports: World['reports']): Assumption[]
   })
 }
 
-function listUnseen({ seats }: Arena, reports: World['reports']): Assumption[] {
+function listUnseen({ seats }: VrrpElection, reports: AssumedState['reports']): Assumption[] {
   return [...Map.groupBy(seats, ({ director }) => director)].flatMap(([director, own]) => {
-    const { unseen, director: reported } = reportOf(reports, own[0] as Seat)
+    const { unseen, director: reported } = reportOf(reports, own[0] as DirectorInstance)
     const isSilent = reported.keepalived === 'unknown'
     if (unseen.size === 0 && !isSilent) return []
     const watches = own
@@ -122,7 +125,7 @@ function listUnseen({ seats }: Arena, reports: World['reports']): Assumption[] {
   })
 }
 
-function listDrops({ seats }: Arena): Assumption[] {
+function listDrops({ seats }: VrrpElection): Assumption[] {
   for (const seat of seats) {
     const script = listWatches(seat.instance).find(each => isDroppable(seat, each))
     const kind = seat.host.model.global.version === unknownVersion ? 'version unknown' : 'tracker unseen'
@@ -132,7 +135,7 @@ function listDrops({ seats }: Arena): Assumption[] {
   return []
 }
 
-function listDroppedProcesses(arena: Arena): Assumption[] {
+function listDroppedProcesses(arena: VrrpElection): Assumption[] {
   const seat = arena.seats.find(seat =>
     listWatches(seat.instance).some(each => isDoubtfulProcess(seat, each)),
   )
@@ -146,16 +149,16 @@ function listDroppedProcesses(arena: Arena): Assumption[] {
 }
 
 /** Lists the assumptions that the reports cannot rule out. With files alone, the reports are themselves the result of a guess. */
-function listGuesses(arena: Arena, { wiring, hasUnexplainedSplit }: Before): Assumption[] {
+function listGuesses(arena: VrrpElection, { wiring, hasUnexplainedSplit }: PreEventState): Assumption[] {
   const director = arena.seats[0]?.director ?? ''
   const changesAdverts = (guess: Assumption): boolean =>
-    findWiring(arena, guess).wires.some(
+    findAdvertTopology(arena, guess).wires.some(
       ({ refusal }, at) => refusal?.reason !== wiring.wires[at]?.refusal?.reason,
     )
   const unsure = arena.seats.find(
     seat =>
       seat.instance.unicastPeers.length > 0 &&
-      seat.circle.length <= largestCircle &&
+      seat.circle.length <= maxInstancesPerRouterId &&
       seat.circle.some(peer => peer.director !== seat.director && listsPeer(seat, peer) === undefined),
   )
   const peers: Assumption[] =
@@ -179,7 +182,7 @@ function listGuesses(arena: Arena, { wiring, hasUnexplainedSplit }: Before): Ass
   return guesses
 }
 
-function listVersions({ seats }: Arena): Assumption[] {
+function listVersions({ seats }: VrrpElection): Assumption[] {
   const director = seats.find(({ host }) => host.model.global.version === unknownVersion)?.director
   return director === undefined
     ? []
@@ -191,10 +194,10 @@ function notModelled(director: string, subject: string): Doubt {
 }
 
 const crashes = new WeakMap<DescribedModel, boolean>()
-const blindSpots = new WeakMap<Arena, Doubt | undefined>()
+const blindSpots = new WeakMap<VrrpElection, Doubt | undefined>()
 
 /** Returns a doubt if the election or the event has a feature that the model cannot simulate at all. */
-export function findBlindSpot(arena: Arena, event: Happening): Doubt | undefined {
+export function findUnsupportedFeature(arena: VrrpElection, event: SimulationEvent): Doubt | undefined {
   const { seats } = arena
   const blind = seats.find(({ instance }) => instance.candidate?.conduct === undefined)
   // If only one director is left, no priority matters.
@@ -224,7 +227,7 @@ export function findBlindSpot(arena: Arena, event: Happening): Doubt | undefined
  * True if the instance tracks a script with `weight 0 reverse`.
  * After a reload, keepalived miscounts the faults of such an instance, and nothing shows that.
  */
-function isMiscounted({ instance }: Seat): boolean {
+function isMiscounted({ instance }: DirectorInstance): boolean {
   return listWatches(instance).some(each => each.kind === 'script' && each.weight === 0 && each.isReversed)
 }
 
@@ -232,31 +235,38 @@ function isMiscounted({ instance }: Seat): boolean {
  * True if the first timer of the instance expires together with the startup delay.
  * If the timer wins, the VIPs are bound up to two adverts later.
  */
-function racesWithDelay(seat: Seat): boolean {
+function racesWithDelay(seat: DirectorInstance): boolean {
   const { startup = 0, afterBoot = 0 } = seat.host.model.global.delays ?? {}
-  return isEager(seat.instance) && startup + afterBoot > 0 && findTraits(seat, {}).isDeafWhileDelayed
+  return (
+    startsAsMasterAtOnce(seat.instance) && startup + afterBoot > 0 && findTraits(seat, {}).isDeafWhileDelayed
+  )
 }
 
 /** True if the instance sends AH adverts before it has received the sequence number of the MASTER, which may then reject them. */
-function missesSequence(seat: Seat): boolean {
-  return isEager(seat.instance) && seat.instance.authentication?.type === 'AH'
+function missesSequence(seat: DirectorInstance): boolean {
+  return startsAsMasterAtOnce(seat.instance) && seat.instance.authentication?.type === 'AH'
 }
 
 /**
  * Returns a doubt if AH adverts pass in only one direction. With AH, keepalived rejects an old sequence number, and a
  * director that does not hear the other one cannot learn the new one.
  */
-export function findReplay({ wiring: { seats, wires }, isFiltered }: Before): Doubt | undefined {
+export function findReplay({ wiring: { seats, wires }, isFiltered }: PreEventState): Doubt | undefined {
   const usesAh = (at: number): boolean => seats[at]?.instance.authentication?.type === 'AH'
   const open = wires.filter(
     ({ from, to, refusal }) =>
-      usesAh(from) && refusal === undefined && !isFiltered(seats[from] as Seat, seats[to] as Seat),
+      usesAh(from) &&
+      refusal === undefined &&
+      !isFiltered(seats[from] as DirectorInstance, seats[to] as DirectorInstance),
   )
   const pairs = new Set(open.map(({ from, to }) => `${from} ${to}`))
   const oneWay = open.find(({ from, to }) => !pairs.has(`${to} ${from}`))
   return (
     oneWay &&
-    notModelled((seats[oneWay.from] as Seat).director, 'auth_type AH with adverts in only one direction')
+    notModelled(
+      (seats[oneWay.from] as DirectorInstance).director,
+      'auth_type AH with adverts in only one direction',
+    )
   )
 }
 
@@ -264,11 +274,12 @@ export function findReplay({ wiring: { seats, wires }, isFiltered }: Before): Do
  * Returns a doubt if one interface of an instance recovers while another one is still down, or if the other one follows and
  * restarts the instance.
  */
-export function findEarlyReturn({ wiring, world }: Before, event: Happening): Doubt | undefined {
+export function findEarlyReturn({ wiring, world }: PreEventState, event: SimulationEvent): Doubt | undefined {
   if (event.kind !== 'recovers' || event.tracker.kind !== 'interface') return undefined
-  const isAffected = (seat: Seat): boolean => {
+  const isAffected = (seat: DirectorInstance): boolean => {
     const down = listWatches(seat.instance).filter(
-      each => each.kind === 'interface' && findEffect(each, read(world, seat, keyOf(each))) === 'FAULT',
+      each =>
+        each.kind === 'interface' && findEffect(each, readTrackerValue(world, seat, keyOf(each))) === 'FAULT',
     )
     const state = stateOf(world.reports, seat)
     const hasLeftFault = typeof state === 'object' && state.role !== 'FAULT'
@@ -296,14 +307,14 @@ function mayCrash({ global, instances }: DescribedModel): boolean {
   })
 }
 
-function findUnmodelled({ seats, lots }: Arena): Doubt | undefined {
+function findUnmodelled({ seats, lots }: VrrpElection): Doubt | undefined {
   for (const seat of seats) {
     const subject = describeUnmodelled(seat)
     if (subject !== undefined) return notModelled(seat.director, subject)
   }
   for (const { claims } of lots) {
     const hosts = new Set<unknown>()
-    const first = claims[0]?.seat as Seat
+    const first = claims[0]?.seat as DirectorInstance
     for (const { seat } of claims) {
       if (hosts.has(seat.host)) return notModelled(seat.director, 'a VIP in two instances')
       hosts.add(seat.host)
@@ -317,10 +328,14 @@ function findUnmodelled({ seats, lots }: Arena): Doubt | undefined {
   return undefined
 }
 
-function describeUnmodelled({ instance, circle, director }: Seat): string | undefined {
-  if (circle.length > largestCircle) return `more than ${largestCircle} instances with one virtual_router_id`
+function describeUnmodelled({ instance, circle, director }: DirectorInstance): string | undefined {
+  if (circle.length > maxInstancesPerRouterId)
+    return `more than ${maxInstancesPerRouterId} instances with one virtual_router_id`
   const others = circle.flatMap(each => (each.director === director ? [] : each.instance))
-  if (instance.priority.value === owner && others.some(({ priority }) => priority.value === owner))
+  if (
+    instance.priority.value === vrrpOwnerPriority &&
+    others.some(({ priority }) => priority.value === vrrpOwnerPriority)
+  )
     return 'priority 255 on two directors'
   if (
     instance.version.value === 3 &&

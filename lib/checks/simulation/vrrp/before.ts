@@ -2,17 +2,23 @@
 
 /** The state of an election before the event. The reported roles and priorities take precedence over what the trackers imply. */
 import { compareSources } from './adverts.ts'
-import { assemble, type Chance, findWiring, type Stance, type Start } from './assemble.ts'
-import { findCalm, run } from './clock.ts'
-import type { Arena, Seat } from './layout.ts'
-import { type Condition, isAccepted, isLive, never, type Role, yieldsTo } from './machine.ts'
+import {
+  assembleMachine,
+  findAdvertTopology,
+  type InitialInstanceState,
+  type InitialMachineState,
+  type TimerPhases,
+} from './assemble.ts'
+import { findEarliestRoleChange, runMachine } from './clock.ts'
+import type { DirectorInstance, VrrpElection } from './layout.ts'
+import { type InstanceCondition, isAccepted, isLive, never, type Role, yieldsTo } from './machine.ts'
 import { findEffect } from './priority.ts'
 import { keyOf } from './trackers.ts'
-import { listActive, read, reportOf, stateOf, toCondition, type World } from './world.ts'
+import { type AssumedState, listActive, readTrackerValue, reportOf, stateOf, toCondition } from './world.ts'
 
 /** The state of an election before the event. The reported roles and priorities take precedence over what the trackers imply. */
-export interface Before extends Start {
-  readonly world: World
+export interface PreEventState extends InitialMachineState {
+  readonly world: AssumedState
   /** How many reports contradict the assumption. */
   readonly misfits: number
   /** True if two instances are MASTER although they should receive each other's adverts. */
@@ -23,12 +29,12 @@ export interface Before extends Start {
   readonly ties: { guessedFor?: string }
 }
 
-export const noChance: Chance = { phaseOf: () => 0, latenessOf: () => 0 }
+export const zeroTimerPhases: TimerPhases = { phaseOf: () => 0, latenessOf: () => 0 }
 
-export function findBefore(arena: Arena, world: World): Before {
+export function findPreEventState(arena: VrrpElection, world: AssumedState): PreEventState {
   const { reports, assumption } = world
-  const ties: Before['ties'] = {}
-  const winsTie = (one: Seat, other: Seat): boolean => {
+  const ties: PreEventState['ties'] = {}
+  const winsTie = (one: DirectorInstance, other: DirectorInstance): boolean => {
     const known = compareSources(one, other)
     if (known !== undefined) return known > 0
     ties.guessedFor = one.director
@@ -36,17 +42,17 @@ export function findBefore(arena: Arena, world: World): Before {
       reportOf(reports, one).order > reportOf(reports, other).order === (assumption.lastWinsTies === true)
     )
   }
-  const isDeaf: Start['isFiltered'] = (sender, receiver) =>
+  const isDeaf: InitialMachineState['isFiltered'] = (sender, receiver) =>
     reportOf(reports, receiver).director.deafTo?.includes(sender.director) === true
   const reported = explainAll(arena, world)
-  const first: Start = {
-    wiring: findWiring(arena, assumption),
+  const first: InitialMachineState = {
+    wiring: findAdvertTopology(arena, assumption),
     stances: reported,
     isFiltered: isDeaf,
     winsTie,
   }
   const unheard = findUnheard(first, world)
-  const isFiltered: Start['isFiltered'] = (sender, receiver) =>
+  const isFiltered: InitialMachineState['isFiltered'] = (sender, receiver) =>
     isDeaf(sender, receiver) || unheard.get(sender)?.has(receiver) === true
   const { stances, surprises, isUnsettled } = fillRoles({ ...first, isFiltered }, world)
   const misfits = reported.filter(
@@ -64,18 +70,18 @@ export function findBefore(arena: Arena, world: World): Before {
   }
 }
 
-function explainAll({ seats }: Arena, world: World): Stance[] {
+function explainAll({ seats }: VrrpElection, world: AssumedState): InitialInstanceState[] {
   const implied = new Map(seats.map(seat => [seat, imply(world, seat)]))
   const faulty = new Set(seats.flatMap(seat => (implied.get(seat)?.isFault ? [seat.unit] : [])))
   const states = new Map(seats.map(seat => [seat, stateOf(world.reports, seat)]))
   // The members of a sync group share their role, but the log may not show it for all.
-  const roles = new Map<readonly Seat[], Role>()
+  const roles = new Map<readonly DirectorInstance[], Role>()
   for (const [{ unit }, state] of states) {
     const role = state === 'off' ? state : state?.role
     if (role !== undefined && (role === 'FAULT' || !roles.has(unit))) roles.set(unit, role)
   }
   return seats.map(seat => {
-    const condition = implied.get(seat) as Condition
+    const condition = implied.get(seat) as InstanceCondition
     const state = states.get(seat)
     const isFaulty = faulty.has(seat.unit)
     const guess = world.assumption.absent === seat.director ? 'off' : isFaulty ? 'FAULT' : 'BACKUP'
@@ -94,22 +100,27 @@ function explainAll({ seats }: Arena, world: World): Stance[] {
   })
 }
 
-function imply(world: World, seat: Seat): Condition {
-  const effects = listActive(world, seat).map(each => findEffect(each, read(world, seat, keyOf(each))))
-  return toCondition(seat, effects, key => read(world, seat, key))
+function imply(world: AssumedState, seat: DirectorInstance): InstanceCondition {
+  const effects = listActive(world, seat).map(each =>
+    findEffect(each, readTrackerValue(world, seat, keyOf(each))),
+  )
+  return toCondition(seat, effects, key => readTrackerValue(world, seat, key))
 }
 
 /**
  * Infers lost adverts: if a MASTER has not yielded to a better one, it does not get its adverts.
  * Returns the receivers for each sender.
  */
-function findUnheard(start: Start, { assumption: { hearing } }: World): Map<Seat, Set<Seat>> {
-  const unheard = new Map<Seat, Set<Seat>>()
+function findUnheard(
+  start: InitialMachineState,
+  { assumption: { hearing } }: AssumedState,
+): Map<DirectorInstance, Set<DirectorInstance>> {
+  const unheard = new Map<DirectorInstance, Set<DirectorInstance>>()
   const isMaster = (at: number): boolean => start.stances[at]?.role === 'MASTER'
   if (hearing === 'both ways' || !start.wiring.wires.some(({ from, to }) => isMaster(from) && isMaster(to)))
     return unheard
-  const machine = assemble(start, noChance)
-  const add = (sender: Seat, receiver: Seat) =>
+  const machine = assembleMachine(start, zeroTimerPhases)
+  const add = (sender: DirectorInstance, receiver: DirectorInstance) =>
     unheard.getOrInsertComputed(sender, () => new Set()).add(receiver)
   for (const link of machine.nodes.flatMap(({ role, incoming }) => (role === 'MASTER' ? incoming : []))) {
     if (!isLive(link) || !isAccepted(link) || !yieldsTo(machine, link)) continue
@@ -124,13 +135,13 @@ function findUnheard(start: Start, { assumption: { hearing } }: World): Map<Seat
  * `surprises` counts the known roles that could not last.
  */
 function fillRoles(
-  start: Start,
-  { reports }: World,
-): Pick<Before, 'stances' | 'isUnsettled'> & { surprises: number } {
+  start: InitialMachineState,
+  { reports }: AssumedState,
+): Pick<PreEventState, 'stances' | 'isUnsettled'> & { surprises: number } {
   const { stances } = start
-  const machine = assemble(start, noChance)
-  if (findCalm(machine) === never) return { stances, surprises: 0, isUnsettled: false }
-  const isUnsettled = !run(machine, never)
+  const machine = assembleMachine(start, zeroTimerPhases)
+  if (findEarliestRoleChange(machine) === never) return { stances, surprises: 0, isUnsettled: false }
+  const isUnsettled = !runMachine(machine, never)
   const open = new Set(machine.nodes.map(({ seat }) => seat.unit))
   for (const { seat } of machine.nodes) if (stateOf(reports, seat) !== undefined) open.delete(seat.unit)
   const surprises = machine.nodes.filter(

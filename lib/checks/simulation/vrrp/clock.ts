@@ -2,13 +2,13 @@
 import {
   type AdvertLink,
   deliver,
-  expire,
+  expireTimer,
   isAccepted,
   isHolding,
   isLive,
-  type Machine,
-  type Node,
   never,
+  type SimulatedInstance,
+  type VrrpMachine,
   yieldsTo,
 } from './machine.ts'
 
@@ -18,7 +18,7 @@ const maxRounds = 16
 const maxWork = 3_000_000
 
 /** Runs the machine until the given time. Returns false if it gives up before the roles have settled. */
-export function run(machine: Machine, until: number): boolean {
+export function runMachine(machine: VrrpMachine, until: number): boolean {
   const { nodes } = machine
   const { interval, round, delay } = measure(nodes)
   const started = nodes.reduce((latest, { notBefore }) => Math.max(latest, notBefore), -never)
@@ -26,7 +26,7 @@ export function run(machine: Machine, until: number): boolean {
   let horizon = machine.now + patience
   for (let work = 0; work < maxWork; work += nodes.length) {
     deliver(machine)
-    const calm = findCalm(machine)
+    const calm = findEarliestRoleChange(machine)
     if (calm === never && until === never) return true
     if (machine.now < started) horizon = Math.max(horizon, Math.max(calm, started) + patience)
     else skip(machine, Math.floor((Math.min(calm, until) - machine.now - 2 * round) / interval) * interval)
@@ -36,14 +36,14 @@ export function run(machine: Machine, until: number): boolean {
     if (next === until) return true
     for (const node of nodes) {
       if (node.due > next) continue
-      expire(machine, node)
+      expireTimer(machine, node)
       deliver(machine)
     }
   }
   return false
 }
 
-function measure(nodes: readonly Node[]): { interval: number; round: number; delay: number } {
+function measure(nodes: readonly SimulatedInstance[]): { interval: number; round: number; delay: number } {
   let [interval, adverts, delay] = [0.01, 1, 0]
   for (const { settings } of nodes) {
     interval = Math.max(interval, settings.interval)
@@ -54,14 +54,14 @@ function measure(nodes: readonly Node[]): { interval: number; round: number; del
 }
 
 /** Advances the clock without simulating. During a long delay, each advert is like the one before. */
-function skip(machine: Machine, seconds: number): void {
+function skip(machine: VrrpMachine, seconds: number): void {
   if (seconds <= 0) return
   machine.now += seconds
   for (const node of machine.nodes) if (node.due < machine.now) node.due += seconds
 }
 
 /** Returns the earliest time at which a role can change. */
-export function findCalm(machine: Machine): number {
+export function findEarliestRoleChange(machine: VrrpMachine): number {
   let calm = never
   for (const node of machine.nodes) {
     const { role, incoming, unit } = node
@@ -72,14 +72,15 @@ export function findCalm(machine: Machine): number {
       return machine.now
     if (role !== 'BACKUP' || node !== unit[0]) continue
     let held = machine.now
-    for (let at = 0; at < unit.length && held < never; at++) held = Math.max(held, findHeld(unit[at] as Node))
+    for (let at = 0; at < unit.length && held < never; at++)
+      held = Math.max(held, findHeld(unit[at] as SimulatedInstance))
     calm = Math.min(calm, held)
   }
   return calm
 }
 
 /** Returns the time until which a BACKUP keeps its sync group from taking over. */
-function findHeld(node: Node): number {
+function findHeld(node: SimulatedInstance): number {
   if (node.wants) return -never
   let held = node.due
   for (const link of node.incoming) {
@@ -87,7 +88,7 @@ function findHeld(node: Node): number {
       !isLive(link) ||
       !isAccepted(link) ||
       link.from.due >= node.due ||
-      link.from.incoming.some(isDisturbing)
+      link.from.incoming.some(postponesAdverts)
     )
       continue
     if (isHolding(link)) return never
@@ -97,6 +98,6 @@ function findHeld(node: Node): number {
 }
 
 /** True if a MASTER rejects the adverts of this link. Each rejected advert postpones its own next advert, perhaps for ever. */
-export function isDisturbing(link: AdvertLink): boolean {
+export function postponesAdverts(link: AdvertLink): boolean {
   return isLive(link) && !isAccepted(link) && link.to.settings.answersLower
 }

@@ -1,10 +1,10 @@
 /** Decides whether a BACKUP takes the VIPs from a living MASTER, as vrrp_state_backup() of keepalived does. */
 import type { Tracker } from '#parsers/keepalived/candidate.ts'
-import type { Tracked } from '../situation.ts'
-import type { Obstacle } from './course.ts'
+import type { TrackerRef } from '../situation.ts'
+import type { FailoverObstacle } from './course.ts'
 
 /** The priorities of one instance on the MASTER and on a BACKUP. */
-export interface Contest {
+export interface PriorityComparison {
   readonly instance: string
   /** The priorities with all weights. */
   readonly master: number
@@ -14,7 +14,7 @@ export interface Contest {
 }
 
 /** What keeps a BACKUP from taking over. */
-interface Defeat extends Contest {
+interface PreemptionBlocker extends PriorityComparison {
   readonly kind: 'nopreempt' | 'weight'
 }
 
@@ -27,7 +27,9 @@ export function preempts(backup: number, master: number, nopreempt: boolean): bo
  * Returns what keeps a BACKUP from taking over, if anything.
  * `contests` has one entry for each member of a sync group: the group only moves if the BACKUP wins them all.
  */
-export function findDefeat<Own extends Contest>(contests: readonly Own[]): (Own & Defeat) | undefined {
+export function findPreemptionBlocker<Own extends PriorityComparison>(
+  contests: readonly Own[],
+): (Own & PreemptionBlocker) | undefined {
   const lost = contests.filter(
     ({ master, backup, nopreempt }) => !preempts(backup, master, nopreempt === true),
   )
@@ -41,18 +43,21 @@ export function findDefeat<Own extends Contest>(contests: readonly Own[]): (Own 
  * `failing` are the trackers that lower the priority of the BACKUP.
  */
 export function toObstacle(
-  defeat: Defeat,
+  defeat: PreemptionBlocker,
   directors: { readonly director: string; readonly holder: string },
   tracker?: Tracker,
-  failing: readonly Tracked[] = [],
-): Obstacle {
+  failing: readonly TrackerRef[] = [],
+): FailoverObstacle {
   const { kind, instance, master: holderPriority, backup: priority } = defeat
   const [weight, neededWeight] = tracker ? [tracker.weight, suggestWeight(tracker, defeat)] : [0, 0]
   return { kind, ...directors, instance, holderPriority, priority, weight, neededWeight, failing }
 }
 
 /** A round weight with which the BACKUP wins, if all directors use it. 0 if none is enough. */
-function suggestWeight({ kind, weight }: Tracker, { kind: reason, master, backup }: Defeat): number {
+function suggestWeight(
+  { kind, weight }: Tracker,
+  { kind: reason, master, backup }: PreemptionBlocker,
+): number {
   const needed = Math.ceil((Math.abs(weight) + master - backup + 1) / 10) * 10
   // Priorities end at 1 and 254.
   const isPossible = needed <= 253 && backup > 1 && master < 254

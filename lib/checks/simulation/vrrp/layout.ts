@@ -10,7 +10,7 @@ import { findDevice, keyOf, listUses } from './trackers.ts'
 export type Host = Pick<Director, 'name' | 'model' | 'addresses'>
 
 /** One VRRP instance on one director. */
-export interface Seat {
+export interface DirectorInstance {
   readonly director: string
   readonly host: Host
   readonly instance: DescribedInstance
@@ -19,42 +19,42 @@ export interface Seat {
   /** True if the instance is in the new file of a reload. */
   readonly isNext: boolean
   /** The members of its sync group, or itself alone. */
-  unit: readonly Seat[]
+  unit: readonly DirectorInstance[]
   /** All instances with the same network, address family and virtual_router_id. Its adverts are meant for them. */
-  circle: readonly Seat[]
+  circle: readonly DirectorInstance[]
 }
 
 /** VIPs that the same instances claim on the same interfaces. */
-export interface Lot {
+export interface ClaimedVips {
   readonly vips: readonly string[]
-  readonly claims: readonly Claim[]
+  readonly claims: readonly VipClaim[]
 }
 
-export interface Claim {
-  readonly seat: Seat
+export interface VipClaim {
+  readonly seat: DirectorInstance
   readonly device: string | undefined
 }
 
 /** An election: the instances that are connected by adverts, sync groups or VIPs. */
-export interface Arena {
-  readonly seats: readonly Seat[]
-  readonly lots: readonly Lot[]
+export interface VrrpElection {
+  readonly seats: readonly DirectorInstance[]
+  readonly lots: readonly ClaimedVips[]
 }
 
-export interface ArenaLayout {
-  readonly arenas: readonly Arena[]
+export interface ElectionLayout {
+  readonly arenas: readonly VrrpElection[]
   /** The elections in which a director uses a tracker, by the name of the director and keyOf(). */
-  readonly users: ReadonlyMap<string, ReadonlyMap<string, ReadonlySet<Arena>>>
+  readonly users: ReadonlyMap<string, ReadonlyMap<string, ReadonlySet<VrrpElection>>>
 }
 
 /** The cached layout. All simulated failures of a cluster start from the same models. */
 const latest = new WeakMap<
   DescribedModel,
-  { readonly hosts: readonly Host[]; readonly layout: ArenaLayout }
+  { readonly hosts: readonly Host[]; readonly layout: ElectionLayout }
 >()
 
 /** Splits the instances of these directors into elections. `next` is a director with the model that it reloads. */
-export function findLayout(hosts: readonly Host[], next?: Host): ArenaLayout {
+export function findLayout(hosts: readonly Host[], next?: Host): ElectionLayout {
   const first = hosts[0]?.model
   if (first === undefined || next !== undefined) return makeLayout(hosts, next)
   const known = latest.get(first)
@@ -67,16 +67,16 @@ export function findLayout(hosts: readonly Host[], next?: Host): ArenaLayout {
   return layout
 }
 
-function makeLayout(hosts: readonly Host[], next?: Host): ArenaLayout {
-  const present = hosts.flatMap(each => listSeats(each, false))
-  const seats = next === undefined ? present : [...present, ...listSeats(next, true)]
+function makeLayout(hosts: readonly Host[], next?: Host): ElectionLayout {
+  const present = hosts.flatMap(each => listDirectorInstances(each, false))
+  const seats = next === undefined ? present : [...present, ...listDirectorInstances(next, true)]
   const networkOf = findNetworks(next === undefined ? [seats] : [present, seats])
   const circles = Map.groupBy(
     seats,
     seat => `${networkOf(seat)} ${familyOf(seat.instance)} ${seat.instance.routerId?.value}`,
   )
   for (const circle of circles.values()) for (const seat of circle) seat.circle = circle
-  const lots = listLots(seats)
+  const lots = listClaimedVips(seats)
   const successions = Map.groupBy(
     seats.filter(({ director }) => director === next?.name),
     // The oldest version has the least strict key.
@@ -88,7 +88,7 @@ function makeLayout(hosts: readonly Host[], next?: Host): ArenaLayout {
     ...successions.values(),
     ...lots.map(({ claims }) => claims.map(({ seat }) => seat)),
   ])
-  const lotsByRoot = Map.groupBy(lots, ({ claims }) => rootOf((claims[0] as Claim).seat))
+  const lotsByRoot = Map.groupBy(lots, ({ claims }) => rootOf((claims[0] as VipClaim).seat))
   const arenas = [...Map.groupBy(seats, rootOf)].map(([root, own]) => ({
     seats: own,
     lots: lotsByRoot.get(root) ?? [],
@@ -96,11 +96,19 @@ function makeLayout(hosts: readonly Host[], next?: Host): ArenaLayout {
   return { arenas, users: indexUsers(arenas) }
 }
 
-function listSeats(host: Host, isNext: boolean): Seat[] {
+function listDirectorInstances(host: Host, isNext: boolean): DirectorInstance[] {
   const { instances, syncGroups } = host.model
   const groups = new Map(syncGroups.flatMap(group => group.members.map(({ value }) => [value, group])))
   const seats = instances.map(
-    (instance, order): Seat => ({ director: host.name, host, instance, order, isNext, unit: [], circle: [] }),
+    (instance, order): DirectorInstance => ({
+      director: host.name,
+      host,
+      instance,
+      order,
+      isNext,
+      unit: [],
+      circle: [],
+    }),
   )
   for (const unit of Map.groupBy(seats, seat => groups.get(seat.instance.name) ?? seat).values())
     for (const seat of unit) seat.unit = unit
@@ -126,9 +134,9 @@ interface Network {
  * So two interfaces count as connected if their instances have something in common. Two interfaces of one director never do.
  * A later one of `batches` cannot change what an earlier one has shown.
  */
-function findNetworks(batches: readonly (readonly Seat[])[]): (seat: Seat) => number {
+function findNetworks(batches: readonly (readonly DirectorInstance[])[]): (seat: DirectorInstance) => number {
   const networks = new Map<string, Network>()
-  const find = ({ director, instance }: Seat): Network => {
+  const find = ({ director, instance }: DirectorInstance): Network => {
     const port = `${director}\0${instance.interface?.value ?? `\0${instance.name}`}`
     return networks.getOrInsertComputed(port, () => ({
       id: networks.size,
@@ -144,7 +152,7 @@ function findNetworks(batches: readonly (readonly Seat[])[]): (seat: Seat) => nu
   }
   for (const batch of batches) {
     for (const listClues of clues) {
-      const first = new Map<string, Seat>()
+      const first = new Map<string, DirectorInstance>()
       for (const seat of batch)
         for (const clue of listClues(seat.instance)) join(find(first.getOrInsert(clue, seat)), find(seat))
     }
@@ -152,8 +160,8 @@ function findNetworks(batches: readonly (readonly Seat[])[]): (seat: Seat) => nu
   return seat => find(seat).id
 }
 
-function listLots(seats: readonly Seat[]): Lot[] {
-  const wanted = new Map<string, { readonly claims: Claim[]; signature: string }>()
+function listClaimedVips(seats: readonly DirectorInstance[]): ClaimedVips[] {
+  const wanted = new Map<string, { readonly claims: VipClaim[]; signature: string }>()
   for (const [at, seat] of seats.entries()) {
     const { instance } = seat
     const vips = instance.vips.map(vip => ({ address: vip.address, device: findDevice(instance, vip) }))
@@ -173,10 +181,12 @@ function listLots(seats: readonly Seat[]): Lot[] {
 }
 
 /** Union-find: returns a function that gives the same representative for all instances that the lists connect. */
-function connect(lists: readonly (readonly Seat[])[]): (seat: Seat) => Seat {
-  const parents = new Map<Seat, Seat>()
-  const findRoot = (seat: Seat): Seat => {
-    const path: Seat[] = []
+function connect(
+  lists: readonly (readonly DirectorInstance[])[],
+): (seat: DirectorInstance) => DirectorInstance {
+  const parents = new Map<DirectorInstance, DirectorInstance>()
+  const findRoot = (seat: DirectorInstance): DirectorInstance => {
+    const path: DirectorInstance[] = []
     let root = seat
     for (let above = parents.get(root); above !== undefined; above = parents.get(root)) {
       path.push(root)
@@ -187,15 +197,15 @@ function connect(lists: readonly (readonly Seat[])[]): (seat: Seat) => Seat {
   }
   for (const list of lists) {
     for (const seat of list) {
-      const [root, own] = [findRoot(list[0] as Seat), findRoot(seat)]
+      const [root, own] = [findRoot(list[0] as DirectorInstance), findRoot(seat)]
       if (root !== own) parents.set(own, root)
     }
   }
   return findRoot
 }
 
-function indexUsers(arenas: readonly Arena[]): ArenaLayout['users'] {
-  const users = new Map<string, Map<string, Set<Arena>>>()
+function indexUsers(arenas: readonly VrrpElection[]): ElectionLayout['users'] {
+  const users = new Map<string, Map<string, Set<VrrpElection>>>()
   for (const arena of arenas) {
     for (const { director, instance } of arena.seats) {
       const own = users.getOrInsertComputed(director, () => new Map())

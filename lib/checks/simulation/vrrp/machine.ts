@@ -4,14 +4,14 @@
  */
 import type { AdvertRefusal } from './adverts.ts'
 import { preempts } from './election.ts'
-import type { Seat } from './layout.ts'
-import { owner } from './priority.ts'
+import type { DirectorInstance } from './layout.ts'
+import { vrrpOwnerPriority } from './priority.ts'
 
 /** The VRRP state of an instance. `off`: its keepalived does not run. */
 export type Role = 'MASTER' | 'BACKUP' | 'FAULT' | 'off'
 
 /** The combined effect of all trackers on an instance. */
-export interface Condition {
+export interface InstanceCondition {
   readonly priority: number
   readonly isFault: boolean
   /** True while a script without weight has not returned its first result. */
@@ -20,7 +20,7 @@ export interface Condition {
   readonly isCut: boolean
 }
 
-export interface Settings {
+export interface VrrpSettings {
   readonly interval: number
   readonly isVersion3: boolean
   readonly downAdverts: number
@@ -35,17 +35,17 @@ export interface Settings {
 }
 
 /** The changing state of one instance in the simulation. */
-export interface Node {
-  readonly seat: Seat
-  readonly settings: Settings
+export interface SimulatedInstance {
+  readonly seat: DirectorInstance
+  readonly settings: VrrpSettings
   /** The members of its sync group, or itself alone. */
-  readonly unit: readonly Node[]
+  readonly unit: readonly SimulatedInstance[]
   readonly incoming: AdvertLink[]
   readonly outgoing: AdvertLink[]
   /** The seconds by which its timers expire late. */
   readonly lateness: number
   role: Role
-  condition: Condition
+  condition: InstanceCondition
   /** True if its timer has expired, and it waits for the rest of its sync group to take over. */
   wants: boolean
   /** When its timer expires: a MASTER then sends its next advert, and a BACKUP takes over. */
@@ -53,7 +53,7 @@ export interface Node {
   downTimer: number
   /** With version 3, a BACKUP learns the interval from the adverts. */
   masterInterval: number
-  lastSender: Node | undefined
+  lastSender: SimulatedInstance | undefined
   /** The end of preempt_delay, once that has begun. */
   preemptsAt: number | undefined
   /** The end of vrrp_startup_delay. */
@@ -65,37 +65,37 @@ export interface Node {
 }
 
 export interface AdvertLink {
-  readonly from: Node
-  readonly to: Node
+  readonly from: SimulatedInstance
+  readonly to: SimulatedInstance
   readonly refusal: AdvertRefusal | undefined
 }
 
-export interface Machine {
-  readonly nodes: readonly Node[]
+export interface VrrpMachine {
+  readonly nodes: readonly SimulatedInstance[]
   now: number
   /** Adverts that were sent and not yet delivered. Delivery takes no time. */
-  readonly queue: { readonly from: Node; readonly priority: number }[]
+  readonly queue: { readonly from: SimulatedInstance; readonly priority: number }[]
   /** True if the first instance has the higher address. */
-  readonly winsTie: (one: Seat, other: Seat) => boolean
+  readonly winsTie: (one: DirectorInstance, other: DirectorInstance) => boolean
 }
 
 export const never = Number.POSITIVE_INFINITY
 
-function findSkew({ settings, masterInterval }: Node, priority: number): number {
+function findSkew({ settings, masterInterval }: SimulatedInstance, priority: number): number {
   return ((256 - priority) / 256) * (settings.isVersion3 ? masterInterval : 1)
 }
 
-export function findDownTimer(node: Node): number {
+export function findDownTimer(node: SimulatedInstance): number {
   return node.settings.downAdverts * node.masterInterval + findSkew(node, node.condition.priority)
 }
 
-function restartTimer({ now }: Machine, node: Node): void {
+function restartTimer({ now }: VrrpMachine, node: SimulatedInstance): void {
   if (node.role === 'MASTER') node.due = now + node.settings.interval + node.lateness
   else if (node.role === 'BACKUP') node.due = Math.max(now, node.notBefore) + node.downTimer + node.lateness
   else node.due = never
 }
 
-function enter(machine: Machine, node: Node, role: Role): void {
+function enter(machine: VrrpMachine, node: SimulatedInstance, role: Role): void {
   if ((role === 'MASTER') !== (node.role === 'MASTER')) node.changes.push(machine.now)
   node.role = role
   node.wants = false
@@ -104,20 +104,20 @@ function enter(machine: Machine, node: Node, role: Role): void {
   restartTimer(machine, node)
 }
 
-function send({ queue }: Machine, from: Node, priority = from.condition.priority): void {
+function send({ queue }: VrrpMachine, from: SimulatedInstance, priority = from.condition.priority): void {
   if (!from.condition.isCut) queue.push({ from, priority })
 }
 
 /** Delivers all queued adverts, and the responses to them. */
-export function deliver(machine: Machine): void {
+export function deliver(machine: VrrpMachine): void {
   const { queue, nodes } = machine
   // Limit the deliveries: real responses take time, so they could go back and forth for ever.
   for (let at = 0; at < queue.length && at < 50 * nodes.length; at++) {
-    const { from, priority } = queue[at] as Machine['queue'][number]
+    const { from, priority } = queue[at] as VrrpMachine['queue'][number]
     for (const link of from.outgoing) {
       if (link.to.condition.isCut || link.refusal?.isLost || machine.now < link.to.deafUntil) continue
-      if (link.to.role === 'BACKUP') hearAsBackup(machine, link, priority)
-      else if (link.to.role === 'MASTER') hearAsMaster(machine, link, priority)
+      if (link.to.role === 'BACKUP') receiveAsBackup(machine, link, priority)
+      else if (link.to.role === 'MASTER') receiveAsMaster(machine, link, priority)
     }
   }
   queue.length = 0
@@ -150,7 +150,7 @@ export function isHolding(link: AdvertLink): boolean {
   )
 }
 
-export function hearAsBackup(machine: Machine, link: AdvertLink, priority: number): void {
+export function receiveAsBackup(machine: VrrpMachine, link: AdvertLink, priority: number): void {
   const { from, to: node } = link
   const { now } = machine
   const { nopreempt, preemptDelay, isVersion3 } = node.settings
@@ -176,7 +176,7 @@ export function hearAsBackup(machine: Machine, link: AdvertLink, priority: numbe
 }
 
 export function yieldsTo(
-  { winsTie }: Machine,
+  { winsTie }: VrrpMachine,
   { from, to }: AdvertLink,
   priority = from.condition.priority,
 ): boolean {
@@ -184,7 +184,7 @@ export function yieldsTo(
   return priority > own || (priority === own && winsTie(from.seat, to.seat))
 }
 
-function hearAsMaster(machine: Machine, link: AdvertLink, priority: number): void {
+function receiveAsMaster(machine: VrrpMachine, link: AdvertLink, priority: number): void {
   const { from, to: node } = link
   const { answersLower, answersHigher, isVersion3 } = node.settings
   const isHeard = isAccepted(link)
@@ -198,7 +198,7 @@ function hearAsMaster(machine: Machine, link: AdvertLink, priority: number): voi
   if (answersLower) restartTimer(machine, node)
 }
 
-export function expire(machine: Machine, node: Node): void {
+export function expireTimer(machine: VrrpMachine, node: SimulatedInstance): void {
   if (node.role === 'MASTER') {
     send(machine, node)
     restartTimer(machine, node)
@@ -213,7 +213,7 @@ export function expire(machine: Machine, node: Node): void {
   }
 }
 
-function takeOver(machine: Machine, unit: readonly Node[]): void {
+function takeOver(machine: VrrpMachine, unit: readonly SimulatedInstance[]): void {
   for (const member of unit) {
     enter(machine, member, 'MASTER')
     send(machine, member)
@@ -221,16 +221,16 @@ function takeOver(machine: Machine, unit: readonly Node[]): void {
 }
 
 /** Stops an instance. With `resigns`, a MASTER announces its end with priority 0. */
-export function end(machine: Machine, node: Node, resigns: boolean): void {
+export function stopInstance(machine: VrrpMachine, node: SimulatedInstance, resigns: boolean): void {
   if (resigns && node.role === 'MASTER') send(machine, node, 0)
   enter(machine, node, 'off')
 }
 
 /** Applies new tracker results to the members of a sync group, or to a single instance. */
-export function change(
-  machine: Machine,
-  unit: readonly Node[],
-  conditions: ReadonlyMap<Seat, Condition>,
+export function applyConditions(
+  machine: VrrpMachine,
+  unit: readonly SimulatedInstance[],
+  conditions: ReadonlyMap<DirectorInstance, InstanceCondition>,
 ): void {
   for (const node of unit) {
     const { priority } = node.condition
@@ -257,9 +257,15 @@ export function change(
  * Initializes a sync group or a single instance that keepalived has read at its start or at a reload, like
  * vrrp_complete_init() and vrrp_init_state(). `roleOf` returns the role of the same instance before the reload.
  */
-export function boot(machine: Machine, unit: readonly Node[], roleOf: (node: Node) => Role): void {
+export function boot(
+  machine: VrrpMachine,
+  unit: readonly SimulatedInstance[],
+  roleOf: (node: SimulatedInstance) => Role,
+): void {
   const isFault = unit.some(({ condition }) => condition.isFault)
-  const isEager = unit.every(({ settings, condition }) => settings.isEager && condition.priority === owner)
+  const isEager = unit.every(
+    ({ settings, condition }) => settings.isEager && condition.priority === vrrpOwnerPriority,
+  )
   if (isFault || unit.some(({ condition }) => condition.isWaiting)) {
     for (const node of unit) {
       enter(machine, node, 'FAULT')
@@ -271,7 +277,8 @@ export function boot(machine: Machine, unit: readonly Node[], roleOf: (node: Nod
     for (const node of unit) {
       enter(machine, node, 'BACKUP')
       node.wants = takesOverAtOnce || roleOf(node) === 'MASTER'
-      if (node.wants) node.downTimer = takesOverAtOnce ? 0 : node.masterInterval + findSkew(node, owner)
+      if (node.wants)
+        node.downTimer = takesOverAtOnce ? 0 : node.masterInterval + findSkew(node, vrrpOwnerPriority)
       restartTimer(machine, node)
     }
   }

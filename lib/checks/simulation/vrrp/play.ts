@@ -6,23 +6,25 @@
 
 import { isInSubnet, networkOf } from '#core/subnet.ts'
 import type { DescribedInstance, DescribedModel } from '#parsers/keepalived/configuration.ts'
-import type { Director, Event, InstanceState, Situation, Tracked } from '../situation.ts'
+import type { Director, Event, InstanceState, SimulatedCluster, TrackerRef } from '../situation.ts'
 import { hasSwitch } from './adverts.ts'
-import type { Course, VipCourse } from './course.ts'
-import { type Arena, type ArenaLayout, findLayout } from './layout.ts'
-import { leaveAlone, type Resolved, resolve } from './resolve.ts'
+import type { FailoverResult, VipFailoverResult } from './course.ts'
+import { type ElectionLayout, findLayout, type VrrpElection } from './layout.ts'
+import { type ElectionResult, resolveElection, resolveUntouchedElection } from './resolve.ts'
 import { findTrackers, isSameTracker, keyOf } from './trackers.ts'
-import { findReports, type World } from './world.ts'
+import { type AssumedState, findReports } from './world.ts'
 
-export function play(situation: Situation, event: Event): Course {
+export function simulateEvent(situation: SimulatedCluster, event: Event): FailoverResult {
   const { directors } = situation
   const own = directors.find(({ name }) => name === event.director)
   const next = own !== undefined && event.kind === 'reloads' ? { ...own, model: event.model } : undefined
   const layout = findLayout(directors, next)
   const reports = findReports(situation)
-  const resolved = new Map(listConcerned(layout, event).map(arena => [arena, resolve(arena, reports, event)]))
+  const resolved = new Map(
+    listConcerned(layout, event).map(arena => [arena, resolveElection(arena, reports, event)]),
+  )
   const idle = findIdle(reports, event.director)
-  const vips: VipCourse[] = []
+  const vips: VipFailoverResult[] = []
   for (const arena of layout.arenas)
     for (const course of resolved.get(arena)?.vips ?? idle(arena)) vips.push(course)
   const changed = directors.map(each => (each === own ? apply(each, event) : each))
@@ -30,20 +32,27 @@ export function play(situation: Situation, event: Event): Course {
   return dropSecondaries(situation, { after, vips })
 }
 
-function listConcerned({ arenas, users }: ArenaLayout, event: Event): Arena[] {
+function listConcerned({ arenas, users }: ElectionLayout, event: Event): VrrpElection[] {
   if (event.kind === 'fails' || event.kind === 'recovers')
     return [...(users.get(event.director)?.get(keyOf(event.tracker)) ?? [])]
   return arenas.filter(({ seats }) => seats.some(({ director }) => director === event.director))
 }
 
-const idles = new WeakMap<World['reports'], Map<string, WeakMap<Arena, readonly VipCourse[]>>>()
+const idles = new WeakMap<
+  AssumedState['reports'],
+  Map<string, WeakMap<VrrpElection, readonly VipFailoverResult[]>>
+>()
 
 /** Returns a cached lookup of the results for elections that an event does not touch. All failures of a director share them. */
-function findIdle(reports: World['reports'], director: string): (arena: Arena) => readonly VipCourse[] {
+function findIdle(
+  reports: AssumedState['reports'],
+  director: string,
+): (arena: VrrpElection) => readonly VipFailoverResult[] {
   const known = idles
     .getOrInsertComputed(reports, () => new Map())
     .getOrInsertComputed(director, () => new WeakMap())
-  const make = (arena: Arena): readonly VipCourse[] => leaveAlone(arena, reports, director)
+  const make = (arena: VrrpElection): readonly VipFailoverResult[] =>
+    resolveUntouchedElection(arena, reports, director)
   return arena => known.getOrInsertComputed(arena, make)
 }
 
@@ -60,7 +69,7 @@ function apply(director: Director, event: Event): Director {
       return { ...director, keepalived: 'running' }
     case 'fails':
     case 'recovers': {
-      const isOther = (each: Tracked): boolean => !isSameTracker(each, event.tracker)
+      const isOther = (each: TrackerRef): boolean => !isSameTracker(each, event.tracker)
       const failing = [
         ...director.failing.filter(isOther),
         ...(event.kind === 'fails' ? [event.tracker] : []),
@@ -81,7 +90,7 @@ function apply(director: Director, event: Event): Director {
  * Translates the failing trackers for a reloaded configuration.
  * With a new `reverse`, the same result of a tracker has the opposite meaning.
  */
-function translateFailing({ model, failing }: Director, next: Director['model']): Tracked[] {
+function translateFailing({ model, failing }: Director, next: Director['model']): TrackerRef[] {
   const [old, fresh] = [findTrackers(model), findTrackers(next)]
   const failed = new Set(failing.map(keyOf))
   const isKept = (key: string): boolean => old.has(key) && fresh.has(key)
@@ -91,7 +100,7 @@ function translateFailing({ model, failing }: Director, next: Director['model'])
   return [...failing.filter(each => !isKept(keyOf(each))), ...kept.map(([, { tracked }]) => tracked)]
 }
 
-export function addStates(directors: readonly Director[], resolved: Iterable<Resolved>): Director[] {
+export function addStates(directors: readonly Director[], resolved: Iterable<ElectionResult>): Director[] {
   const changes = new Map<string, [string, InstanceState][]>()
   const known = new Map(directors.map(({ name, instances }) => [name, instances]))
   for (const { states } of resolved) {
@@ -133,7 +142,7 @@ interface LostVip {
 }
 
 /** Corrects a result that has only followed the roles: the kernel removes secondary VIPs together with their primary one. */
-function dropSecondaries(before: Situation, course: Course): Course {
+function dropSecondaries(before: SimulatedCluster, course: FailoverResult): FailoverResult {
   if (before.directors.every(each => listSubnets(each).length === 0)) return course
   const courseOf = new Map(course.vips.flatMap(each => each.vips.map(vip => [vip, each] as const)))
   const losses = before.directors.flatMap((director, at) => {
@@ -155,7 +164,7 @@ function dropSecondaries(before: Situation, course: Course): Course {
 function findLosses(
   { name, lostVips = [] }: Director,
   { vips, primary, isSeen }: Subnet,
-  courseOf: ReadonlyMap<string, VipCourse>,
+  courseOf: ReadonlyMap<string, VipFailoverResult>,
 ): LostVip[] {
   const held = vips.filter(vip => courseOf.get(vip)?.before.includes(name))
   // After a short vacancy, keepalived has added the VIP again.
@@ -173,7 +182,7 @@ function findLosses(
   })
 }
 
-function split(course: VipCourse, lossOf: ReadonlyMap<string, LostVip>): VipCourse[] {
+function split(course: VipFailoverResult, lossOf: ReadonlyMap<string, LostVip>): VipFailoverResult[] {
   if (course.doubt !== undefined || !course.vips.some(vip => lossOf.has(vip))) return [course]
   return [...Map.groupBy(course.vips, vip => lossOf.get(vip)?.primary).values()].map(vips => {
     const loss = lossOf.get(vips[0] ?? '')

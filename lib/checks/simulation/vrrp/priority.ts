@@ -1,14 +1,14 @@
 /** Computes how trackers change the priority or the state of an instance, as in vrrp_track.c and track_file.c of keepalived. */
 import type { Tracker } from '#parsers/keepalived/candidate.ts'
 import type { DescribedInstance } from '#parsers/keepalived/configuration.ts'
-import { findReadings, type Reading } from './trackers.ts'
+import { findTrackerValues, type TrackerValue } from './trackers.ts'
 
 /** The priority of the VRRP address owner. No weight changes it. */
-export const owner = 255
+export const vrrpOwnerPriority = 255
 
 /** True if the instance becomes MASTER at once when keepalived starts. */
-export function isEager({ state, priority }: DescribedInstance): boolean {
-  return state.value === 'MASTER' && priority.value === owner
+export function startsAsMasterAtOnce({ state, priority }: DescribedInstance): boolean {
+  return state.value === 'MASTER' && priority.value === vrrpOwnerPriority
 }
 
 /** A change of the priority, or the FAULT state. */
@@ -16,7 +16,7 @@ export type TrackerEffect = number | 'FAULT'
 
 export function findEffect(
   { kind, weight, isReversed, ignoredFor }: Tracker,
-  reading: Reading,
+  reading: TrackerValue,
 ): TrackerEffect {
   if (ignoredFor !== undefined) return 0
   const hurts = (reading !== 0) !== (isReversed === true)
@@ -26,9 +26,9 @@ export function findEffect(
 }
 
 export function addEffects(priority: number, effects: readonly TrackerEffect[]): number {
-  if (priority === owner) return priority
+  if (priority === vrrpOwnerPriority) return priority
   const total = effects.reduce<number>((sum, each) => sum + (each === 'FAULT' ? 0 : each), priority)
-  return Math.max(1, Math.min(owner - 1, total))
+  return Math.max(1, Math.min(vrrpOwnerPriority - 1, total))
 }
 
 /** The priority with all weights. A tracker without weight does not change it. */
@@ -36,8 +36,8 @@ export function findPriority<Tracked extends Tracker>(
   { priority, trackers }: { readonly priority: number; readonly trackers: readonly Tracked[] },
   isFailing: (tracker: Tracked) => boolean = () => false,
 ): number {
-  const read = (tracker: Tracked): Reading =>
-    findReadings([tracker])[isFailing(tracker) ? 'failed' : 'healthy']
+  const read = (tracker: Tracked): TrackerValue =>
+    findTrackerValues([tracker])[isFailing(tracker) ? 'failed' : 'healthy']
   const effects = trackers.map(each => findEffect(each, read(each)))
   return addEffects(priority, effects)
 }

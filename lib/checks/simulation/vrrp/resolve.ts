@@ -1,45 +1,55 @@
 /** Simulates an event in one election under all assumptions, and reports which results are certain. */
 
 import { uniqueBy } from '#core/lists.ts'
-import type { Mark } from '#core/mark.ts'
-import type { Watch } from '#parsers/keepalived/candidate.ts'
-import type { InstanceState, Seconds, Tracked } from '../situation.ts'
+import type { LineMark } from '#core/mark.ts'
+import type { DetailedTracker } from '#parsers/keepalived/candidate.ts'
+import type { InstanceState, SecondsRange, TrackerRef } from '../situation.ts'
 import { findRefusal } from './adverts.ts'
-import { assemble } from './assemble.ts'
-import { findBlindSpot, findEarlyReturn, findReplay, listBefores, listBootBefores } from './assumptions.ts'
-import { type Before, findBefore, noChance } from './before.ts'
-import type { Doubt, Obstacle, VipCourse } from './course.ts'
-import { type Contest, findDefeat, toObstacle } from './election.ts'
-import type { Arena, Lot, Seat } from './layout.ts'
-import { isAccepted, isLive, type Machine, type Node } from './machine.ts'
+import { assembleMachine } from './assemble.ts'
+import {
+  findEarlyReturn,
+  findReplay,
+  findUnsupportedFeature,
+  listPreEventStates,
+  listPreLoadStates,
+} from './assumptions.ts'
+import { findPreEventState, type PreEventState, zeroTimerPhases } from './before.ts'
+import type { Doubt, FailoverObstacle, VipFailoverResult } from './course.ts'
+import { findPreemptionBlocker, type PriorityComparison, toObstacle } from './election.ts'
+import type { ClaimedVips, DirectorInstance, VrrpElection } from './layout.ts'
+import { isAccepted, isLive, type SimulatedInstance, type VrrpMachine } from './machine.ts'
 import { findEffect } from './priority.ts'
-import { type EventPlan, type Happening, makePlan, nodeOf, stanceOf } from './steps.ts'
+import { type EventPlan, initialStateOf, makePlan, nodeOf, type SimulationEvent } from './steps.ts'
 import { findTrackers, isSameTracker, keyOf, listUses, listWatches } from './trackers.ts'
-import { type Fate, findTrials, listHolders, type Trial } from './trial.ts'
-import { stateOf, type World } from './world.ts'
+import { findTrials, listHolders, type Trial, type VipTrialOutcome } from './trial.ts'
+import { type AssumedState, stateOf } from './world.ts'
 
-export interface Resolved {
-  readonly vips: readonly VipCourse[]
+export interface ElectionResult {
+  readonly vips: readonly VipFailoverResult[]
   /** The states of the instances that run afterwards, unless their state stays unknown. */
-  readonly states: ReadonlyMap<Seat, InstanceState>
+  readonly states: ReadonlyMap<DirectorInstance, InstanceState>
 }
 
-interface Played {
-  readonly ending: Ending
+interface SimulatedAssumption {
+  readonly ending: FinalState
   readonly trials: readonly Trial[]
 }
 
-export function resolve(arena: Arena, reports: World['reports'], event: Happening): Resolved {
+export function resolveElection(
+  arena: VrrpElection,
+  reports: AssumedState['reports'],
+  event: SimulationEvent,
+): ElectionResult {
   const uses = findUses(arena.seats, event)
-  const playIn = (before: Before): Played => {
+  const playIn = (before: PreEventState): SimulatedAssumption => {
     const plan = makePlan(before, event)
     const trials = findTrials(arena, before, plan, event.kind === 'all start')
     return { ending: { before, plan, machine: (trials[0] as Trial).machine, event, uses }, trials }
   }
-  const befores = listBefores(arena, reports)
-  const best = befores[0] as Before
+  const befores = listPreEventStates(arena, reports)
+  const best = befores[0] as PreEventState
   const boots = event.kind === 'starts' || event.kind === 'reloads' || event.kind === 'all start'
-  const all = [...befores, ...(boots ? listBootBefores(arena, best) : [])].map(playIn)
+  const all = [...befores, ...(boots ? listPreLoadStates(arena, best) : [])].map(playIn)
   const director = best.ties.guessedFor
   // With files alone, either winner of a tie gives a healthy start.
   if (director !== undefined && event.kind !== 'all start') {
@@ -48,19 +58,21 @@ export function resolve(arena: Arena, reports: World['reports'], event: Happenin
       lastWinsTies: true,
       doubt: { director, kind: 'address unknown' },
     } as const
-    all.push(playIn(findBefore(arena, { reports, assumption })))
+    all.push(playIn(findPreEventState(arena, { reports, assumption })))
   }
-  const blindSpot = findBlindSpot(arena, event) ?? findReplay(best) ?? findEarlyReturn(best, event)
-  const { ending } = all[0] as Played
+  const blindSpot = findUnsupportedFeature(arena, event) ?? findReplay(best) ?? findEarlyReturn(best, event)
+  const { ending } = all[0] as SimulatedAssumption
   const trials = all.flatMap(each => each.trials)
-  const vips = arena.lots.map((lot, at): VipCourse => {
-    const fate = trials[0]?.fates[at] as Fate
-    const alike = trials.map(each => each.fates[at] as Fate).filter(each => isSameFate(each, fate))
+  const vips = arena.lots.map((lot, at): VipFailoverResult => {
+    const fate = trials[0]?.fates[at] as VipTrialOutcome
+    const alike = trials
+      .map(each => each.fates[at] as VipTrialOutcome)
+      .filter(each => isSameOutcome(each, fate))
     const doubt = blindSpot ?? (alike.length < trials.length ? findDoubt(all, at) : undefined)
     const isTracked = lot.claims.some(({ seat }) => uses.has(seat.unit))
     return {
       vips: lot.vips,
-      instance: nameLot(lot, event.director),
+      instance: nameInstanceOfVips(lot, event.director),
       before: listHolders(lot, best),
       after: fate.after,
       ...joinTimes(alike),
@@ -74,31 +86,38 @@ export function resolve(arena: Arena, reports: World['reports'], event: Happenin
 }
 
 /** Returns the result for an election that an event on this director does not touch. */
-export function leaveAlone(arena: Arena, reports: World['reports'], director: string): readonly VipCourse[] {
-  const before = listBefores(arena, reports)[0] as Before
-  const event: Happening = { kind: 'nothing' }
+export function resolveUntouchedElection(
+  arena: VrrpElection,
+  reports: AssumedState['reports'],
+  director: string,
+): readonly VipFailoverResult[] {
+  const before = listPreEventStates(arena, reports)[0] as PreEventState
+  const event: SimulationEvent = { kind: 'nothing' }
   if (before.isUnsettled || findReplay(before) !== undefined) {
-    const { vips } = resolve(arena, reports, event)
-    return vips.map((course, at) => ({ ...course, instance: nameLot(arena.lots[at] as Lot, director) }))
+    const { vips } = resolveElection(arena, reports, event)
+    return vips.map((course, at) => ({
+      ...course,
+      instance: nameInstanceOfVips(arena.lots[at] as ClaimedVips, director),
+    }))
   }
-  const machine = assemble(before, noChance)
-  const ending: Ending = { before, plan: makePlan(before, event), machine, event, uses: new Map() }
+  const machine = assembleMachine(before, zeroTimerPhases)
+  const ending: FinalState = { before, plan: makePlan(before, event), machine, event, uses: new Map() }
   return arena.lots.map(lot => {
     const after = listHolders(lot, before)
     const obstacles = listObstacles(lot, { after, isRestless: false }, ending)
-    return { vips: lot.vips, instance: nameLot(lot, director), before: after, after, obstacles }
+    return { vips: lot.vips, instance: nameInstanceOfVips(lot, director), before: after, after, obstacles }
   })
 }
 
-function nameLot({ claims }: Lot, director: string | undefined): string {
+function nameInstanceOfVips({ claims }: ClaimedVips, director: string | undefined): string {
   return (claims.findLast(({ seat }) => seat.director === director) ?? claims[0])?.seat.instance.name ?? ''
 }
 
-function keyOfFate({ after, isRestless }: Fate): string {
+function keyOfOutcome({ after, isRestless }: VipTrialOutcome): string {
   return isRestless ? `${after.join('\0')}\0` : after.join('\0')
 }
 
-function isSameFate(one: Fate, { after, isRestless }: Fate): boolean {
+function isSameOutcome(one: VipTrialOutcome, { after, isRestless }: VipTrialOutcome): boolean {
   return (
     one.isRestless === isRestless &&
     one.after.length === after.length &&
@@ -107,12 +126,12 @@ function isSameFate(one: Fate, { after, isRestless }: Fate): boolean {
 }
 
 /** Explains why the trials have different outcomes for some VIPs. `lot` is their index in the election. */
-function findDoubt(all: readonly Played[], lot: number): Doubt {
-  const fates = all.map(({ trials }) => trials.map(each => each.fates[lot] as Fate))
-  const outcomes = new Map(fates.flat().map(each => [keyOfFate(each), each]))
+function findDoubt(all: readonly SimulatedAssumption[], lot: number): Doubt {
+  const fates = all.map(({ trials }) => trials.map(each => each.fates[lot] as VipTrialOutcome))
+  const outcomes = new Map(fates.flat().map(each => [keyOfOutcome(each), each]))
 
-  const own = new Set(fates[0]?.map(keyOfFate))
-  const differing = all.find((_, at) => fates[at]?.some(each => !own.has(keyOfFate(each))))
+  const own = new Set(fates[0]?.map(keyOfOutcome))
+  const differing = all.find((_, at) => fates[at]?.some(each => !own.has(keyOfOutcome(each))))
   const [one = [], other = []] = outcomes.values().map(({ after }) => after)
   const director =
     [...other, ...one].find(name => one.includes(name) !== other.includes(name)) ?? one[0] ?? ''
@@ -121,8 +140,10 @@ function findDoubt(all: readonly Played[], lot: number): Doubt {
   return isListable ? { ...doubt, outcomes: [...outcomes.values().map(({ after }) => after)] } : doubt
 }
 
-function joinTimes(fates: readonly Fate[]): Pick<VipCourse, 'settled' | 'vacant' | 'shared'> {
-  const join = (name: 'settled' | 'vacant' | 'shared'): Seconds => {
+function joinTimes(
+  fates: readonly VipTrialOutcome[],
+): Pick<VipFailoverResult, 'settled' | 'vacant' | 'shared'> {
+  const join = (name: 'settled' | 'vacant' | 'shared'): SecondsRange => {
     let [least, max] = [Number.POSITIVE_INFINITY, 0]
     for (const fate of fates) {
       least = Math.min(least, fate[name]?.least ?? 0)
@@ -138,8 +159,8 @@ function joinTimes(fates: readonly Fate[]): Pick<VipCourse, 'settled' | 'vacant'
   }
 }
 
-function listStates({ before, machine, event, plan }: Ending, boots: boolean): Resolved['states'] {
-  const states = new Map<Seat, InstanceState>()
+function listStates({ before, machine, event, plan }: FinalState, boots: boolean): ElectionResult['states'] {
+  const states = new Map<DirectorInstance, InstanceState>()
   for (const { seat, role, condition } of machine.nodes) {
     const reported = stateOf(before.world.reports, plan.forebears?.get(seat) ?? seat)
     if (role === 'off' || reported === undefined) continue
@@ -147,24 +168,24 @@ function listStates({ before, machine, event, plan }: Ending, boots: boolean): R
     const isBooted = boots && seat.director === event.director
     const isKnown =
       (reported !== 'off' && reported.priority !== undefined) ||
-      (isBooted && condition.priority !== stanceOf(before, seat).condition.priority)
+      (isBooted && condition.priority !== initialStateOf(before, seat).condition.priority)
     states.set(seat, isKnown ? { role, priority: condition.priority } : { role })
   }
   return states
 }
 
 /** The final state of a simulation run. It shows why the VIPs are not where they should be. */
-interface Ending {
-  readonly before: Before
+interface FinalState {
+  readonly before: PreEventState
   readonly plan: EventPlan
-  readonly machine: Machine
-  readonly event: Happening
+  readonly machine: VrrpMachine
+  readonly event: SimulationEvent
   /** For each sync group or single instance that uses the tracker of the event: how it uses it. */
-  readonly uses: ReadonlyMap<readonly Seat[], Watch>
+  readonly uses: ReadonlyMap<readonly DirectorInstance[], DetailedTracker>
 }
 
-function findUses(seats: readonly Seat[], event: Happening): Ending['uses'] {
-  const uses = new Map<readonly Seat[], Watch>()
+function findUses(seats: readonly DirectorInstance[], event: SimulationEvent): FinalState['uses'] {
+  const uses = new Map<readonly DirectorInstance[], DetailedTracker>()
   if (event.kind !== 'fails' && event.kind !== 'recovers') return uses
   for (const { director, instance, unit } of seats) {
     if (director !== event.director) continue
@@ -175,12 +196,12 @@ function findUses(seats: readonly Seat[], event: Happening): Ending['uses'] {
 }
 
 function listObstacles(
-  lot: Lot,
-  { after, isRestless }: Pick<Fate, 'after' | 'isRestless'>,
-  ending: Ending,
-): Obstacle[] {
+  lot: ClaimedVips,
+  { after, isRestless }: Pick<VipTrialOutcome, 'after' | 'isRestless'>,
+  ending: FinalState,
+): FailoverObstacle[] {
   const { before, machine, event, uses } = ending
-  const isReplaced = (seat: Seat): boolean =>
+  const isReplaced = (seat: DirectorInstance): boolean =>
     event.kind === 'reloads' && seat.director === event.director && !seat.isNext
   const nodes = lot.claims.flatMap(({ seat }) => (isReplaced(seat) ? [] : nodeOf(before, machine, seat)))
   const holders = nodes.filter(({ seat }) => after.includes(seat.director))
@@ -197,14 +218,14 @@ function listObstacles(
   })
 }
 
-function at({ director }: Seat, mark: Mark | undefined): Pick<Obstacle, 'place'> {
+function at({ director }: DirectorInstance, mark: LineMark | undefined): Pick<FailoverObstacle, 'place'> {
   return mark === undefined ? {} : { place: { director, mark } }
 }
 
 /** Explains why several directors have the same VIPs. Each VIP owner but the best one should have yielded. */
-function explainSplit(holders: readonly Node[], { before }: Ending): Obstacle[] {
+function explainSplit(holders: readonly SimulatedInstance[], { before }: FinalState): FailoverObstacle[] {
   const ranked = holders.toSorted((one, other) => other.condition.priority - one.condition.priority)
-  const explain = (sender: Node, receiver: Node): Obstacle | undefined => {
+  const explain = (sender: SimulatedInstance, receiver: SimulatedInstance): FailoverObstacle | undefined => {
     const link = receiver.incoming.find(({ from }) => from === sender)
     const refusal =
       link === undefined ? findRefusal(sender.seat, receiver.seat, before.world.assumption) : link.refusal
@@ -226,7 +247,7 @@ function explainSplit(holders: readonly Node[], { before }: Ending): Obstacle[] 
       ...place,
     }
   }
-  return ranked.slice(1).flatMap((node, index): Obstacle | [] => {
+  return ranked.slice(1).flatMap((node, index): FailoverObstacle | [] => {
     const better = ranked.slice(0, index + 1)
     const deaf = [
       ...better.map(each => explain(each, node)),
@@ -244,11 +265,15 @@ function explainSplit(holders: readonly Node[], { before }: Ending): Obstacle[] 
 }
 
 /** Explains why a director with the better priority takes over late, or why a new priority does not move the VIPs. */
-function explainLateness(holder: Node, nodes: readonly Node[], { before, event }: Ending): Obstacle[] {
+function explainLateness(
+  holder: SimulatedInstance,
+  nodes: readonly SimulatedInstance[],
+  { before, event }: FinalState,
+): FailoverObstacle[] {
   const { seat, changes } = holder
   const hasPreempted =
     changes.length > 0 &&
-    nodes.some(each => each.role === 'BACKUP' && stanceOf(before, each.seat).role === 'MASTER')
+    nodes.some(each => each.role === 'BACKUP' && initialStateOf(before, each.seat).role === 'MASTER')
   const slowest = (hasPreempted ? holder.unit : []).reduce(
     (one, other) => (other.settings.preemptDelay > one.settings.preemptDelay ? other : one),
     holder,
@@ -274,15 +299,18 @@ function explainLateness(holder: Node, nodes: readonly Node[], { before, event }
 }
 
 /** The priority comparison between a member of a sync group and a MASTER whose adverts it accepts. */
-interface Duel extends Contest {
-  readonly member: Node
-  readonly from: Node
+interface MemberComparison extends PriorityComparison {
+  readonly member: SimulatedInstance
+  readonly from: SimulatedInstance
 }
 
 /** Caches why a sync group cannot take over, because that is the same for all its members. */
-const setbacks = new WeakMap<Ending, Map<readonly Node[], { failing: Tracked[]; defeat: Duel | undefined }>>()
+const setbacks = new WeakMap<
+  FinalState,
+  Map<readonly SimulatedInstance[], { failing: TrackerRef[]; defeat: MemberComparison | undefined }>
+>()
 
-function listContests(member: Node): Duel[] {
+function listPriorityComparisons(member: SimulatedInstance): MemberComparison[] {
   return member.incoming
     .filter(link => isLive(link) && isAccepted(link))
     .map(({ from }) => ({
@@ -297,10 +325,10 @@ function listContests(member: Node): Duel[] {
 
 function explainStandby(
   director: string,
-  node: Node | undefined,
-  holder: Node | undefined,
-  ending: Ending,
-): Obstacle | undefined {
+  node: SimulatedInstance | undefined,
+  holder: SimulatedInstance | undefined,
+  ending: FinalState,
+): FailoverObstacle | undefined {
   const { keepalived, model } = ending.before.world.reports.get(director)?.director ?? {}
   // A dead host could not send its configuration.
   if (keepalived === 'host down' && model?.instances.length === 0) return { kind: keepalived, director }
@@ -313,11 +341,11 @@ function explainStandby(
     .getOrInsertComputed(ending, () => new Map())
     .getOrInsertComputed(node.unit, unit => ({
       failing: node.role === 'FAULT' ? listFailing(unit, ending, true) : [],
-      defeat: findDefeat(unit.flatMap(listContests)),
+      defeat: findPreemptionBlocker(unit.flatMap(listPriorityComparisons)),
     }))
   if (node.role === 'FAULT') return { kind: 'FAULT', director, failing: setback.failing }
-  const defeat = findDefeat([
-    ...listContests(node),
+  const defeat = findPreemptionBlocker([
+    ...listPriorityComparisons(node),
     ...(setback.defeat === undefined ? [] : [setback.defeat]),
   ])
   if (defeat === undefined) return undefined
@@ -327,7 +355,7 @@ function explainStandby(
       ? undefined
       : { kind: 'sync group', director, instance, ...at(member.seat, member.seat.instance.mark) }
   const own = listWatches(from.seat.instance).find(each => isSameTracker(each, use) && !each.ignoredFor)
-  const failing: Tracked[] = listFailing([member], ending, false)
+  const failing: TrackerRef[] = listFailing([member], ending, false)
   return {
     ...toObstacle(defeat, { director, holder: holder.seat.director }, own, failing),
     ...(defeat.kind === 'nopreempt'
@@ -337,7 +365,11 @@ function explainStandby(
 }
 
 /** Returns the failed trackers that cause the FAULT state or, without `causesFault`, those that lower the priority. */
-function listFailing(nodes: readonly Node[], { plan }: Ending, causesFault: boolean): Tracked[] {
+function listFailing(
+  nodes: readonly SimulatedInstance[],
+  { plan }: FinalState,
+  causesFault: boolean,
+): TrackerRef[] {
   const found = nodes.flatMap(({ seat }) =>
     listWatches(seat.instance).filter(watch => {
       const key = keyOf(watch)

@@ -1,15 +1,15 @@
 import type { Director } from '../situation.ts'
-import type { Course } from './course.ts'
+import type { FailoverResult } from './course.ts'
 import { findLayout, type Host } from './layout.ts'
 import { addStates } from './play.ts'
-import { resolve } from './resolve.ts'
+import { resolveElection } from './resolve.ts'
 import { findReports } from './world.ts'
 
 /**
  * Computes the healthy state from the configuration files alone: all directors start at the same time, and all trackers
  * succeed.
  */
-export function settle(hosts: readonly Host[]): Course {
+export function simulateHealthyStart(hosts: readonly Host[]): FailoverResult {
   const stopped = hosts.map(
     ({ name, model, addresses }): Director => ({
       name,
@@ -22,7 +22,9 @@ export function settle(hosts: readonly Host[]): Course {
     }),
   )
   const reports = findReports({ directors: stopped })
-  const resolved = findLayout(stopped).arenas.map(arena => resolve(arena, reports, { kind: 'all start' }))
+  const resolved = findLayout(stopped).arenas.map(arena =>
+    resolveElection(arena, reports, { kind: 'all start' }),
+  )
   const running = stopped.map((each): Director => ({ ...each, keepalived: 'running' }))
   return {
     after: { directors: addStates(running, resolved) },

@@ -1,23 +1,33 @@
 /** Turns an event into timed steps that change the simulated instances. */
 import { unique } from '#core/lists.ts'
-import type { Watch } from '#parsers/keepalived/candidate.ts'
-import type { Event, Seconds } from '../situation.ts'
+import type { DetailedTracker } from '#parsers/keepalived/candidate.ts'
+import type { Event, SecondsRange } from '../situation.ts'
 import { findTraits } from './adverts.ts'
-import type { Stance } from './assemble.ts'
-import type { Before } from './before.ts'
+import type { InitialInstanceState } from './assemble.ts'
+import type { PreEventState } from './before.ts'
 import { identifyInstance } from './identity.ts'
-import type { Seat } from './layout.ts'
-import { boot, type Condition, change, end, type Machine, type Node, type Role } from './machine.ts'
+import type { DirectorInstance } from './layout.ts'
+import {
+  applyConditions,
+  boot,
+  type InstanceCondition,
+  type Role,
+  type SimulatedInstance,
+  stopInstance,
+  type VrrpMachine,
+} from './machine.ts'
 import { findEffect, type TrackerEffect } from './priority.ts'
-import { findTrackers, isSameTracker, keyOf, type Reading } from './trackers.ts'
-import { listActive, read, reportOf, runsScript, toCondition } from './world.ts'
+import { findTrackers, isSameTracker, keyOf, type TrackerValue } from './trackers.ts'
+import { listActive, readTrackerValue, reportOf, runsScript, toCondition } from './world.ts'
 
 /** An event, the start of all directors at once, or only the passing of time. */
-export type Happening = Event | { readonly kind: 'all start' | 'nothing'; readonly director?: undefined }
+export type SimulationEvent =
+  | Event
+  | { readonly kind: 'all start' | 'nothing'; readonly director?: undefined }
 
 interface Step {
   readonly at: number
-  readonly apply: (machine: Machine) => void
+  readonly apply: (machine: VrrpMachine) => void
 }
 
 export interface EventPlan {
@@ -26,21 +36,21 @@ export interface EventPlan {
    * The time from the event until keepalived notices it, such as the next runs of a script.
    * The simulation's time 0 is that moment.
    */
-  readonly noticed?: Seconds
+  readonly noticed?: SecondsRange
   /** Plans with the same key have the same result. */
   readonly key?: string
   /** Returns the value of a tracker after the event. */
-  readonly readAfter: (seat: Seat, key: string) => Reading
+  readonly readAfter: (seat: DirectorInstance, key: string) => TrackerValue
   /** For each instance after a reload, the same one before it. */
-  readonly forebears?: ReadonlyMap<Seat, Seat>
+  readonly forebears?: ReadonlyMap<DirectorInstance, DirectorInstance>
 }
 
 /** Seconds from the start until a script's first result. keepalived runs each script at once. */
 const firstAnswer = 0.001
 
-export function makePlan(before: Before, event: Happening): EventPlan {
+export function makePlan(before: PreEventState, event: SimulationEvent): EventPlan {
   const { world, wiring } = before
-  const readAfter: EventPlan['readAfter'] = (seat, key) => read(world, seat, key)
+  const readAfter: EventPlan['readAfter'] = (seat, key) => readTrackerValue(world, seat, key)
   const own = wiring.seats.filter(({ director }) => event.kind === 'all start' || director === event.director)
   switch (event.kind) {
     case 'nothing':
@@ -53,7 +63,7 @@ export function makePlan(before: Before, event: Happening): EventPlan {
       return planTracker(before, own, event)
     case 'starts':
     case 'all start': {
-      const stopped = own.filter(seat => stanceOf(before, seat).role === 'off')
+      const stopped = own.filter(seat => initialStateOf(before, seat).role === 'off')
       return { steps: listUnits(stopped).flatMap(unit => planBoot(before, unit)), readAfter }
     }
     case 'reloads':
@@ -61,36 +71,52 @@ export function makePlan(before: Before, event: Happening): EventPlan {
   }
 }
 
-export function stanceOf({ wiring, stances }: Before, seat: Seat): Stance {
-  return stances[wiring.places.get(seat) ?? 0] as Stance
+export function initialStateOf(
+  { wiring, stances }: PreEventState,
+  seat: DirectorInstance,
+): InitialInstanceState {
+  return stances[wiring.places.get(seat) ?? 0] as InitialInstanceState
 }
 
-export function nodeOf({ wiring }: Before, { nodes }: Pick<Machine, 'nodes'>, seat: Seat): Node {
-  return nodes[wiring.places.get(seat) ?? 0] as Node
+export function nodeOf(
+  { wiring }: PreEventState,
+  { nodes }: Pick<VrrpMachine, 'nodes'>,
+  seat: DirectorInstance,
+): SimulatedInstance {
+  return nodes[wiring.places.get(seat) ?? 0] as SimulatedInstance
 }
 
-function listUnits(seats: readonly Seat[]): (readonly Seat[])[] {
+function listUnits(seats: readonly DirectorInstance[]): (readonly DirectorInstance[])[] {
   return unique(seats.map(({ unit }) => unit))
 }
 
-function endAll(before: Before, seats: readonly Seat[], resigns: (seat: Seat) => boolean): Step {
-  const apply = (machine: Machine): void => {
-    for (const seat of seats) end(machine, nodeOf(before, machine, seat), resigns(seat))
+function endAll(
+  before: PreEventState,
+  seats: readonly DirectorInstance[],
+  resigns: (seat: DirectorInstance) => boolean,
+): Step {
+  const apply = (machine: VrrpMachine): void => {
+    for (const seat of seats) stopInstance(machine, nodeOf(before, machine, seat), resigns(seat))
   }
   return { at: 0, apply }
 }
 
-function changeAll(before: Before, at: number, conditions: ReadonlyMap<Seat, Condition>): Step {
+function changeAll(
+  before: PreEventState,
+  at: number,
+  conditions: ReadonlyMap<DirectorInstance, InstanceCondition>,
+): Step {
   const units = listUnits([...conditions.keys()])
-  const apply = (machine: Machine): void => {
-    for (const [first] of units) change(machine, nodeOf(before, machine, first as Seat).unit, conditions)
+  const apply = (machine: VrrpMachine): void => {
+    for (const [first] of units)
+      applyConditions(machine, nodeOf(before, machine, first as DirectorInstance).unit, conditions)
   }
   return { at, apply }
 }
 
 function planTracker(
-  before: Before,
-  own: readonly Seat[],
+  before: PreEventState,
+  own: readonly DirectorInstance[],
   event: Event & { kind: 'fails' | 'recovers' },
 ): EventPlan {
   const { world } = before
@@ -98,14 +124,17 @@ function planTracker(
   const known = own[0] && findTrackers(own[0].host.model).get(key)
   const reading = (event.kind === 'fails' ? known?.failed : known?.healthy) ?? 0
   const readAfter: EventPlan['readAfter'] = (seat, each) =>
-    each === key && seat.director === event.director ? reading : read(world, seat, each)
-  const [links, conditions] = [new Map<Seat, Condition>(), new Map<Seat, Condition>()]
+    each === key && seat.director === event.director ? reading : readTrackerValue(world, seat, each)
+  const [links, conditions] = [
+    new Map<DirectorInstance, InstanceCondition>(),
+    new Map<DirectorInstance, InstanceCondition>(),
+  ]
   const { kind, name } = event.tracker
-  const isIt = (watch: Watch): boolean => isSameTracker(watch, event.tracker)
+  const isIt = (watch: DetailedTracker): boolean => isSameTracker(watch, event.tracker)
   for (const seat of own) {
     const watches = listActive(world, seat)
     if (!watches.some(isIt) && (kind !== 'interface' || seat.instance.interface?.value !== name)) continue
-    const { role, condition, offset, isStuck, isExcused } = stanceOf(before, seat)
+    const { role, condition, offset, isStuck, isExcused } = initialStateOf(before, seat)
     if (role === 'off') continue
     const effects = watches.map((watch): TrackerEffect => {
       const effect = findEffect(watch, readAfter(seat, keyOf(watch)))
@@ -132,7 +161,7 @@ function planTracker(
   if (conditions.size === 0) return { steps: [], readAfter, key: kind === 'interface' ? undefined : '' }
   // It makes no difference which member takes a sync group into the FAULT state.
   const effects = [...conditions].map(([seat, { isFault, priority }]) => {
-    const isOnlyFault = isFault && priority === stanceOf(before, seat).condition.priority
+    const isOnlyFault = isFault && priority === initialStateOf(before, seat).condition.priority
     return isOnlyFault ? `${seat.unit[0]?.order}` : `${seat.order} ${isFault} ${priority}`
   })
   const planKey = `${event.director} ${noticed.least} ${noticed.most} ${unique(effects)}`
@@ -141,17 +170,22 @@ function planTracker(
   return { steps: [changeAll(before, 0, links), changeAll(before, noticed.most, conditions)], readAfter }
 }
 
-function planReload(before: Before, own: readonly Seat[]): Pick<EventPlan, 'steps' | 'forebears'> {
+function planReload(
+  before: PreEventState,
+  own: readonly DirectorInstance[],
+): Pick<EventPlan, 'steps' | 'forebears'> {
   const [old, next] = [own.filter(({ isNext }) => !isNext), own.filter(({ isNext }) => isNext)]
   const { reports, assumption } = before.world
-  const { keepalived } = reportOf(reports, own[0] as Seat).director
+  const { keepalived } = reportOf(reports, own[0] as DirectorInstance).director
   if (keepalived === 'stopped' || keepalived === 'host down' || assumption.absent === own[0]?.director)
     return { steps: [] }
-  const identify = (seat: Seat): string =>
+  const identify = (seat: DirectorInstance): string =>
     identifyInstance(seat.instance, findTraits(seat, assumption).version)
   const byKey = new Map(next.toReversed().map(seat => [identify(seat), seat]))
   const forebears = new Map(
-    old.flatMap(seat => (byKey.has(identify(seat)) ? [[byKey.get(identify(seat)) as Seat, seat]] : [])),
+    old.flatMap(seat =>
+      byKey.has(identify(seat)) ? [[byKey.get(identify(seat)) as DirectorInstance, seat]] : [],
+    ),
   )
   const steps = [
     endAll(before, old, seat => !byKey.has(identify(seat))),
@@ -164,9 +198,13 @@ function planReload(before: Before, own: readonly Seat[]): Pick<EventPlan, 'step
  * Plans the start or reload of a sync group or single instance.
  * `forebears` maps each instance to itself before a reload, and is absent at a start.
  */
-function planBoot(before: Before, unit: readonly Seat[], forebears?: EventPlan['forebears']): Step[] {
+function planBoot(
+  before: PreEventState,
+  unit: readonly DirectorInstance[],
+  forebears?: EventPlan['forebears'],
+): Step[] {
   const { world } = before
-  const first = unit[0] as Seat
+  const first = unit[0] as DirectorInstance
   const { director } = reportOf(world.reports, first)
   const { startup = 0, afterBoot = 0 } = (forebears === undefined && first.host.model.global.delays) || {}
   const delay = Math.max(startup, director.keepalived === 'host down' ? afterBoot : 0)
@@ -176,11 +214,11 @@ function planBoot(before: Before, unit: readonly Seat[], forebears?: EventPlan['
   const weighAll = (hasAnswers: boolean) =>
     new Map(unit.map(seat => [seat, weighBooted(before, seat, hasAnswers, forebears)]))
   const conditions = weighAll(false)
-  const roleOf = ({ seat }: Node): Role => {
+  const roleOf = ({ seat }: SimulatedInstance): Role => {
     const forebear = forebears?.get(seat)
-    return forebear === undefined ? 'off' : stanceOf(before, forebear).role
+    return forebear === undefined ? 'off' : initialStateOf(before, forebear).role
   }
-  const apply = (machine: Machine): void => {
+  const apply = (machine: VrrpMachine): void => {
     const nodes = nodeOf(before, machine, first).unit
     for (const node of nodes) Object.assign(node, { condition: conditions.get(node.seat), ...times })
     boot(machine, nodes, roleOf)
@@ -193,18 +231,18 @@ function planBoot(before: Before, unit: readonly Seat[], forebears?: EventPlan['
  * initialise_tracking_priorities().
  */
 function weighBooted(
-  before: Before,
-  seat: Seat,
+  before: PreEventState,
+  seat: DirectorInstance,
   hasAnswers: boolean,
   forebears: EventPlan['forebears'],
-): Condition {
+): InstanceCondition {
   const { world } = before
   const isReload = forebears !== undefined
   const waits = !isReload || !findTraits(seat, world.assumption).trustsNewScripts
   let isWaiting = false
   const watches = listActive(world, seat)
   const effects = watches.map((watch): TrackerEffect => {
-    const reading = read(world, seat, keyOf(watch))
+    const reading = readTrackerValue(world, seat, keyOf(watch))
     if (watch.kind !== 'script') return findEffect(watch, reading)
     // If keepalived already has the result of a script, it forgets `reverse`.
     const forward = {
@@ -219,7 +257,7 @@ function weighBooted(
     return 0
   })
   const forebear = forebears?.get(seat)
-  const { offset = 0, isStuck = false } = forebear === undefined ? {} : stanceOf(before, forebear)
+  const { offset = 0, isStuck = false } = forebear === undefined ? {} : initialStateOf(before, forebear)
   // An earlier reload may have caused an unexplained priority or FAULT state.
   // Otherwise a tracker causes it, and it persists.
   const lasts =
@@ -228,5 +266,8 @@ function weighBooted(
   const unexplained: TrackerEffect[] = lasts
     ? [offset, isStuck && !world.assumption.isCured ? 'FAULT' : 0]
     : []
-  return { ...toCondition(seat, [...effects, ...unexplained], key => read(world, seat, key)), isWaiting }
+  return {
+    ...toCondition(seat, [...effects, ...unexplained], key => readTrackerValue(world, seat, key)),
+    isWaiting,
+  }
 }

@@ -5,45 +5,45 @@
  * A file changes from 0 to 1.
  * With only positive weights that would help, so it changes to -254, which causes the FAULT state.
  */
-import type { Tracker, Watch } from '#parsers/keepalived/candidate.ts'
+import type { DetailedTracker, Tracker } from '#parsers/keepalived/candidate.ts'
 import type { DescribedInstance, DescribedModel, DescribedVip } from '#parsers/keepalived/configuration.ts'
-import type { Director, Seconds, Tracked } from '../situation.ts'
+import type { Director, SecondsRange, TrackerRef } from '../situation.ts'
 
 /** The value of a tracker. For a file it is the content. For other trackers, 0 means success and 1 means an error. */
-export type Reading = number
+export type TrackerValue = number
 
-interface Readings {
-  readonly healthy: Reading
-  readonly failed: Reading
+interface TrackerValues {
+  readonly healthy: TrackerValue
+  readonly failed: TrackerValue
 }
 
 /** A tracker of a director, with all its uses. */
-interface KnownTracker extends Readings {
-  readonly tracked: Tracked
+interface DirectorTracker extends TrackerValues {
+  readonly tracked: TrackerRef
   /** True if some instance does not ignore it. Only then does keepalived run a script. */
   readonly isUsed: boolean
   /** Returns the seconds until keepalived notices a new value. */
-  readonly noticed: (reading: Reading) => Seconds
+  readonly noticed: (reading: TrackerValue) => SecondsRange
 }
 
-const known = new WeakMap<DescribedModel, ReadonlyMap<string, KnownTracker>>()
-const uses = new WeakMap<DescribedInstance, readonly Watch[]>()
+const known = new WeakMap<DescribedModel, ReadonlyMap<string, DirectorTracker>>()
+const uses = new WeakMap<DescribedInstance, readonly DetailedTracker[]>()
 
-export function keyOf({ kind, name }: Tracked): string {
+export function keyOf({ kind, name }: TrackerRef): string {
   return `${kind} ${name}`
 }
 
-export function isSameTracker(one: Tracked, other: Tracked): boolean {
+export function isSameTracker(one: TrackerRef, other: TrackerRef): boolean {
   return one.name === other.name && one.kind === other.kind
 }
 
 /** Lists all trackers that can fail on a director, including the interfaces of its instances. */
-export function listTracked({ model }: Pick<Director, 'model'>): Tracked[] {
+export function listTracked({ model }: Pick<Director, 'model'>): TrackerRef[] {
   return [...findTrackers(model).values()].map(({ tracked }) => tracked)
 }
 
 /** Returns the trackers of a configuration, by `keyOf`. */
-export function findTrackers(model: DescribedModel): ReadonlyMap<string, KnownTracker> {
+export function findTrackers(model: DescribedModel): ReadonlyMap<string, DirectorTracker> {
   return known.getOrInsertComputed(model, () => {
     const byKey = Map.groupBy(model.instances.flatMap(listUses), keyOf)
     return new Map([...byKey].map(([key, watches]) => [key, describe(watches)]))
@@ -51,13 +51,13 @@ export function findTrackers(model: DescribedModel): ReadonlyMap<string, KnownTr
 }
 
 /** Returns the trackers of an instance, and the interfaces that it needs although it may not track them. */
-export function listUses(instance: DescribedInstance): readonly Watch[] {
+export function listUses(instance: DescribedInstance): readonly DetailedTracker[] {
   return uses.getOrInsertComputed(instance, collectUses)
 }
 
-function collectUses(instance: DescribedInstance): Watch[] {
+function collectUses(instance: DescribedInstance): DetailedTracker[] {
   const devices = new Set([instance.interface?.value, ...instance.vips.map(vip => findDevice(instance, vip))])
-  const needed = [...devices].flatMap((name): Watch[] =>
+  const needed = [...devices].flatMap((name): DetailedTracker[] =>
     name === undefined ? [] : [{ kind: 'interface', name, weight: 0, mark: instance.mark }],
   )
   return [...listWatches(instance), ...needed]
@@ -78,10 +78,10 @@ export function findDevice(
  * Returns the trackers of an instance.
  * The description of an old agent has no `candidate`, so they are then guessed from the names of the scripts and interfaces.
  */
-export function listWatches(instance: DescribedInstance): readonly Watch[] {
+export function listWatches(instance: DescribedInstance): readonly DetailedTracker[] {
   const { candidate, trackScripts, trackInterfaces, interface: own, mark } = instance
   if (candidate?.conduct !== undefined) return candidate.conduct.watches
-  const guess = (kind: Tracker['kind'], { value }: { readonly value: string }): Watch => ({
+  const guess = (kind: Tracker['kind'], { value }: { readonly value: string }): DetailedTracker => ({
     kind,
     name: value,
     weight: 0,
@@ -94,7 +94,7 @@ export function listWatches(instance: DescribedInstance): readonly Watch[] {
 }
 
 /** Returns the values that a tracker has when it is healthy and when it has failed, given all its uses. */
-export function findReadings(uses: readonly Tracker[]): Readings {
+export function findTrackerValues(uses: readonly Tracker[]): TrackerValues {
   const effective = uses.filter(({ ignoredFor }) => ignoredFor === undefined)
   const all = effective.length > 0 ? effective : uses
   const isFile = all[0]?.kind === 'file'
@@ -103,9 +103,17 @@ export function findReadings(uses: readonly Tracker[]): Readings {
   return isInverted ? { healthy: 1, failed: 0 } : { healthy: 0, failed: 1 }
 }
 
-function describe(uses: readonly Watch[]): KnownTracker {
-  const { kind, name, interval = 1, fall = 1, rise = 1, downDelay = 0, upDelay = 0 } = uses[0] as Watch
-  const noticed = (reading: Reading): Seconds => {
+function describe(uses: readonly DetailedTracker[]): DirectorTracker {
+  const {
+    kind,
+    name,
+    interval = 1,
+    fall = 1,
+    rise = 1,
+    downDelay = 0,
+    upDelay = 0,
+  } = uses[0] as DetailedTracker
+  const noticed = (reading: TrackerValue): SecondsRange => {
     const [runs, delay] = reading === 0 ? [rise, upDelay] : [fall, downDelay]
     if (kind === 'script') return { least: (runs - 1) * interval, most: runs * interval }
     // fork_delay does not count for a process that gets its name by exec.
@@ -114,7 +122,7 @@ function describe(uses: readonly Watch[]): KnownTracker {
   return {
     tracked: { kind, name },
     isUsed: uses.some(each => !each.ignoredFor),
-    ...findReadings(uses),
+    ...findTrackerValues(uses),
     noticed,
   }
 }

@@ -1,44 +1,49 @@
 /** Runs the plan of an event several times with different timer phases, and records who has the VIPs in each run. */
 import { unique } from '#core/lists.ts'
-import type { Seconds } from '../situation.ts'
-import { assemble, type Chance } from './assemble.ts'
-import { type Before, noChance } from './before.ts'
-import { findCalm, run } from './clock.ts'
-import type { Arena, Claim, Lot, Seat } from './layout.ts'
-import { deliver, type Machine, never } from './machine.ts'
-import { type EventPlan, nodeOf, stanceOf } from './steps.ts'
-import { keyOf, type Reading } from './trackers.ts'
-import { read, reportOf } from './world.ts'
+import type { SecondsRange } from '../situation.ts'
+import { assembleMachine, type TimerPhases } from './assemble.ts'
+import { type PreEventState, zeroTimerPhases } from './before.ts'
+import { findEarliestRoleChange, runMachine } from './clock.ts'
+import type { ClaimedVips, DirectorInstance, VipClaim, VrrpElection } from './layout.ts'
+import { deliver, never, type VrrpMachine } from './machine.ts'
+import { type EventPlan, initialStateOf, nodeOf } from './steps.ts'
+import { keyOf, type TrackerValue } from './trackers.ts'
+import { readTrackerValue, reportOf } from './world.ts'
 
 /** The seconds by which a timer of a real host can be late. If that changes the result, it is a race. */
 export const lateness = 0.03
 
 /** The outcome of one run for VIPs that move together. */
-export interface Fate {
+export interface VipTrialOutcome {
   readonly after: readonly string[]
   readonly isRestless: boolean
   /** The time of the last change of the VIP owners. */
-  readonly settled: Seconds | undefined
-  readonly vacant: Seconds
-  readonly shared: Seconds
+  readonly settled: SecondsRange | undefined
+  readonly vacant: SecondsRange
+  readonly shared: SecondsRange
 }
 
 export interface Trial {
   /** The state machine in its final state. */
-  readonly machine: Machine
-  readonly fates: readonly Fate[]
+  readonly machine: VrrpMachine
+  readonly fates: readonly VipTrialOutcome[]
 }
 
-const none: Seconds = { least: 0, most: 0 }
+const none: SecondsRange = { least: 0, most: 0 }
 const timeless = { settled: undefined, vacant: none, shared: none }
 
-const latest = new WeakMap<Before, { readonly key: string; readonly trials: readonly Trial[] }>()
+const latest = new WeakMap<PreEventState, { readonly key: string; readonly trials: readonly Trial[] }>()
 
 /**
  * Runs the trials for a plan, or reuses the last ones if the plan has the same key.
  * Consecutive trackers of a large sync group often have the same effect.
  */
-export function findTrials(arena: Arena, before: Before, plan: EventPlan, isOnce: boolean): readonly Trial[] {
+export function findTrials(
+  arena: VrrpElection,
+  before: PreEventState,
+  plan: EventPlan,
+  isOnce: boolean,
+): readonly Trial[] {
   const known = latest.get(before)
   if (known !== undefined && known.key === plan.key) return known.trials
   const trials = runTrials(arena, before, plan, isOnce)
@@ -46,19 +51,22 @@ export function findTrials(arena: Arena, before: Before, plan: EventPlan, isOnce
   return trials
 }
 
-function runTrials(arena: Arena, before: Before, plan: EventPlan, isOnce: boolean): Trial[] {
+function runTrials(arena: VrrpElection, before: PreEventState, plan: EventPlan, isOnce: boolean): Trial[] {
   const steps = plan.steps.toSorted((one, other) => one.at - other.at)
   const trials: Trial[] = []
-  for (const chance of isOnce ? [noChance] : listChances(arena, before)) {
-    const machine = assemble(before, chance)
+  for (const chance of isOnce ? [zeroTimerPhases] : listTimerPhases(arena, before)) {
+    const machine = assembleMachine(before, chance)
     for (const { at, apply } of steps) {
-      if (at > machine.now) run(machine, at)
+      if (at > machine.now) runMachine(machine, at)
       apply(machine)
     }
     deliver(machine)
-    const isCalm = findCalm(machine) === never
-    const restlessFrom = isCalm || run(machine, never) ? never : machine.now / 2
-    trials.push({ machine, fates: arena.lots.map(lot => findFate(lot, before, plan, machine, restlessFrom)) })
+    const isCalm = findEarliestRoleChange(machine) === never
+    const restlessFrom = isCalm || runMachine(machine, never) ? never : machine.now / 2
+    trials.push({
+      machine,
+      fates: arena.lots.map(lot => findTrialOutcome(lot, before, plan, machine, restlessFrom)),
+    })
     // No timer has played a part.
     if (isCalm && machine.now === 0) break
   }
@@ -69,28 +77,31 @@ function runTrials(arena: Arena, before: Before, plan: EventPlan, isOnce: boolea
  * Returns the timer phases to try.
  * First the extremes: just after an advert and just before one, with each director as the fastest. Then some mixtures.
  */
-function listChances({ seats }: Arena, { world, wiring }: Before): Chance[] {
+function listTimerPhases({ seats }: VrrpElection, { world, wiring }: PreEventState): TimerPhases[] {
   const names = unique(seats.map(({ director }) => director))
   const extremes = names.slice(0, 8).flatMap(fastest =>
     [0.001, 0.999].map(phase => ({
       phaseOf: () => phase,
-      latenessOf: ({ director }: Seat) => (director === fastest ? 0 : lateness),
+      latenessOf: ({ director }: DirectorInstance) => (director === fastest ? 0 : lateness),
     })),
   )
   const isSimple =
     names.length <= 2 &&
     wiring.wires.every(({ refusal }) => refusal === undefined) &&
     new Set(wiring.settings.map(({ interval }) => interval)).size === 1
-  const mixtures = Array.from({ length: isSimple ? 0 : seats.length > 40 ? 2 : 12 }, (_, round): Chance => {
-    const draw = (seat: Seat, salt: number): number =>
-      scatter(round * 7919 + reportOf(world.reports, seat).order * 104_729 + salt)
-    // The members of a sync group have become MASTER together, so those with the same interval send together.
-    return {
-      phaseOf: seat =>
-        draw(seat, (seat.unit[0]?.order ?? 0) * 31 + seat.instance.advertInterval.value * 1009 + 1),
-      latenessOf: seat => draw(seat, 0) * lateness,
-    }
-  })
+  const mixtures = Array.from(
+    { length: isSimple ? 0 : seats.length > 40 ? 2 : 12 },
+    (_, round): TimerPhases => {
+      const draw = (seat: DirectorInstance, salt: number): number =>
+        scatter(round * 7919 + reportOf(world.reports, seat).order * 104_729 + salt)
+      // The members of a sync group have become MASTER together, so those with the same interval send together.
+      return {
+        phaseOf: seat =>
+          draw(seat, (seat.unit[0]?.order ?? 0) * 31 + seat.instance.advertInterval.value * 1009 + 1),
+        latenessOf: seat => draw(seat, 0) * lateness,
+      }
+    },
+  )
   return [...extremes, ...mixtures]
 }
 
@@ -100,30 +111,39 @@ function scatter(seed: number): number {
 }
 
 /** True unless the VIP is on an interface without link, where it is of no use. */
-function isUsable({ seat, device }: Claim, readIn: (seat: Seat, key: string) => Reading): boolean {
+function isUsable(
+  { seat, device }: VipClaim,
+  readIn: (seat: DirectorInstance, key: string) => TrackerValue,
+): boolean {
   return device === undefined || readIn(seat, keyOf({ kind: 'interface', name: device })) === 0
 }
 
-const knownHolders = new WeakMap<Before, Map<Lot, readonly string[]>>()
+const knownHolders = new WeakMap<PreEventState, Map<ClaimedVips, readonly string[]>>()
 
-export function listHolders(lot: Lot, before: Before): readonly string[] {
-  const holds = (claim: Claim): boolean =>
-    stanceOf(before, claim.seat).role === 'MASTER' &&
-    isUsable(claim, (seat, key) => read(before.world, seat, key))
+export function listHolders(lot: ClaimedVips, before: PreEventState): readonly string[] {
+  const holds = (claim: VipClaim): boolean =>
+    initialStateOf(before, claim.seat).role === 'MASTER' &&
+    isUsable(claim, (seat, key) => readTrackerValue(before.world, seat, key))
   return knownHolders
     .getOrInsertComputed(before, () => new Map())
     .getOrInsertComputed(lot, () => listNames(before, lot.claims.filter(holds)))
 }
 
-function listNames({ world }: Before, claims: readonly Claim[]): string[] {
+function listNames({ world }: PreEventState, claims: readonly VipClaim[]): string[] {
   if (claims.length <= 1) return claims.map(({ seat }) => seat.director)
   const names = new Set(claims.map(({ seat }) => seat.director))
   return [...world.reports.keys()].filter(name => names.has(name))
 }
 
-function findFate(lot: Lot, before: Before, plan: EventPlan, machine: Machine, restlessFrom: number): Fate {
+function findTrialOutcome(
+  lot: ClaimedVips,
+  before: PreEventState,
+  plan: EventPlan,
+  machine: VrrpMachine,
+  restlessFrom: number,
+): VipTrialOutcome {
   const first = listHolders(lot, before)
-  const isStill = ({ seat }: Claim): boolean => nodeOf(before, machine, seat).changes.length === 0
+  const isStill = ({ seat }: VipClaim): boolean => nodeOf(before, machine, seat).changes.length === 0
   // Only a plan without a key can change an interface.
   if (plan.key !== undefined && lot.claims.every(isStill))
     return { after: first, isRestless: false, ...timeless }
@@ -131,10 +151,10 @@ function findFate(lot: Lot, before: Before, plan: EventPlan, machine: Machine, r
     .filter(claim => isUsable(claim, plan.readAfter))
     .map(claim => {
       const { changes } = nodeOf(before, machine, claim.seat)
-      const times = stanceOf(before, claim.seat).role === 'MASTER' ? [-never, ...changes] : changes
+      const times = initialStateOf(before, claim.seat).role === 'MASTER' ? [-never, ...changes] : changes
       return { claim, times: isLost(lot, claim, before, plan) && times[0] === 0 ? times.slice(2) : times }
     })
-  const listClaimsAt = (time: number): Claim[] =>
+  const listClaimsAt = (time: number): VipClaim[] =>
     spans.filter(({ times }) => times.findLastIndex(each => each <= time) % 2 === 0).map(({ claim }) => claim)
   const moments = unique([0, ...spans.flatMap(({ times }) => times.filter(each => each > 0))]).sort(
     (one, other) => one - other,
@@ -155,7 +175,7 @@ function findFate(lot: Lot, before: Before, plan: EventPlan, machine: Machine, r
     changed = true
   }
   // The first state also lasts while keepalived has not noticed the event.
-  const count = (seconds: number, isFirst: boolean): Seconds => {
+  const count = (seconds: number, isFirst: boolean): SecondsRange => {
     const { least, most } = (isFirst && plan.noticed) || none
     return { least: seconds + least, most: seconds + most }
   }
@@ -172,15 +192,20 @@ function findFate(lot: Lot, before: Before, plan: EventPlan, machine: Machine, r
  * True if a reload that moves a VIP between two MASTER instances loses it.
  * keepalived goes through its old instances in order, so the later one removes it again.
  */
-function isLost({ claims }: Lot, { seat }: Claim, before: Before, { forebears }: EventPlan): boolean {
+function isLost(
+  { claims }: ClaimedVips,
+  { seat }: VipClaim,
+  before: PreEventState,
+  { forebears }: EventPlan,
+): boolean {
   const forebear = forebears?.get(seat)
-  if (forebears === undefined || forebear === undefined || stanceOf(before, forebear).role !== 'MASTER')
+  if (forebears === undefined || forebear === undefined || initialStateOf(before, forebear).role !== 'MASTER')
     return false
   return claims.some(
     ({ seat: giver }) =>
       giver.host === forebear.host &&
       giver.order > forebear.order &&
-      stanceOf(before, giver).role === 'MASTER' &&
+      initialStateOf(before, giver).role === 'MASTER' &&
       forebears.values().some(each => each === giver),
   )
 }

@@ -1,16 +1,16 @@
 /** Looks up the state of each instance and tracker in the directors' reports, with an assumption for all that they leave open. */
-import type { Watch } from '#parsers/keepalived/candidate.ts'
+import type { DetailedTracker } from '#parsers/keepalived/candidate.ts'
 import { changes, isNewer, unknownVersion } from '#parsers/keepalived/version.ts'
-import type { Director, InstanceState, Situation } from '../situation.ts'
-import { type Guesses, hasSwitch } from './adverts.ts'
+import type { Director, InstanceState, SimulatedCluster } from '../situation.ts'
+import { type AdvertAssumptions, hasSwitch } from './adverts.ts'
 import type { Doubt } from './course.ts'
-import type { Seat } from './layout.ts'
-import type { Condition } from './machine.ts'
+import type { DirectorInstance } from './layout.ts'
+import type { InstanceCondition } from './machine.ts'
 import { addEffects, type TrackerEffect } from './priority.ts'
-import { findTrackers, keyOf, listWatches, type Reading } from './trackers.ts'
+import { findTrackers, keyOf, listWatches, type TrackerValue } from './trackers.ts'
 
 /** One set of assumptions for what the directors' reports leave open. */
-export interface Assumption extends Guesses {
+export interface Assumption extends AdvertAssumptions {
   /** What to report if this assumption changes the result. */
   readonly doubt?: Doubt
   /** Trackers with unknown state that are assumed to fail: for each director, their keys of `keyOf`. */
@@ -38,14 +38,14 @@ interface DirectorReport {
 }
 
 /** The reports of all directors, with one set of assumptions for what they leave open. */
-export interface World {
+export interface AssumedState {
   readonly reports: ReadonlyMap<string, DirectorReport>
   readonly assumption: Assumption
 }
 
-const reports = new WeakMap<Situation, World['reports']>()
+const reports = new WeakMap<SimulatedCluster, AssumedState['reports']>()
 
-export function findReports(situation: Situation): World['reports'] {
+export function findReports(situation: SimulatedCluster): AssumedState['reports'] {
   const prepare = (director: Director, order: number): [string, DirectorReport] => {
     const failing = new Set(director.failing.map(keyOf))
     return [
@@ -56,12 +56,15 @@ export function findReports(situation: Situation): World['reports'] {
   return reports.getOrInsertComputed(situation, () => new Map(situation.directors.map(prepare)))
 }
 
-export function reportOf(all: World['reports'], { director }: Seat): DirectorReport {
+export function reportOf(all: AssumedState['reports'], { director }: DirectorInstance): DirectorReport {
   return all.get(director) as DirectorReport
 }
 
 /** Returns the reported state of an instance: `off` if it does not run, and undefined if its state is unknown. */
-export function stateOf(all: World['reports'], seat: Seat): InstanceState | 'off' | undefined {
+export function stateOf(
+  all: AssumedState['reports'],
+  seat: DirectorInstance,
+): InstanceState | 'off' | undefined {
   const { keepalived, instances } = reportOf(all, seat).director
   if (seat.isNext || keepalived === 'stopped' || keepalived === 'host down') return 'off'
   return Object.hasOwn(instances, seat.instance.name) ? instances[seat.instance.name] : undefined
@@ -71,7 +74,11 @@ export function stateOf(all: World['reports'], seat: Seat): InstanceState | 'off
  * Returns the value of a tracker under the assumption.
  * A reload does not change that value, so the loaded model takes precedence.
  */
-export function read({ reports: all, assumption }: World, seat: Seat, key: string): Reading {
+export function readTrackerValue(
+  { reports: all, assumption }: AssumedState,
+  seat: DirectorInstance,
+  key: string,
+): TrackerValue {
   const { director, failing } = reportOf(all, seat)
   const fails = failing.has(key) || assumption.failing?.get(director.name)?.has(key)
   const known = findTrackers(director.model).get(key) ?? findTrackers(seat.host.model).get(key)
@@ -79,7 +86,7 @@ export function read({ reports: all, assumption }: World, seat: Seat, key: strin
 }
 
 /** Returns the trackers of an instance that keepalived really uses under the assumption. */
-export function listActive({ assumption }: World, seat: Seat): readonly Watch[] {
+export function listActive({ assumption }: AssumedState, seat: DirectorInstance): readonly DetailedTracker[] {
   const all = listWatches(seat.instance)
   const { dropsScripts, dropsProcesses } = assumption
   if (!dropsScripts && !dropsProcesses) return all
@@ -89,14 +96,18 @@ export function listActive({ assumption }: World, seat: Seat): readonly Watch[] 
 }
 
 /** True if this version of keepalived may ignore a tracked process of a sync group. A distribution may have fixed this. */
-export function isDoubtfulProcess({ host }: Seat, { kind, isOfGroup }: Watch): boolean {
+export function isDoubtfulProcess({ host }: DirectorInstance, { kind, isOfGroup }: DetailedTracker): boolean {
   if (kind !== 'process' || !isOfGroup) return false
   const { version } = host.model.global
   return version === unknownVersion || isNewer(changes.tracksGroupProcesses.since, version)
 }
 
 /** True if keepalived runs this script. It only does if some instance of the loaded file uses it. */
-export function runsScript({ reports: all, assumption }: World, seat: Seat, key: string): boolean {
+export function runsScript(
+  { reports: all, assumption }: AssumedState,
+  seat: DirectorInstance,
+  key: string,
+): boolean {
   const { model } = reportOf(all, seat).director
   if (!findTrackers(model).get(key)?.isUsed) return false
   return (
@@ -114,8 +125,11 @@ export function runsScript({ reports: all, assumption }: World, seat: Seat, key:
  * group or with priority 255.
  */
 export function isDroppable(
-  { instance, host }: { readonly instance: Seat['instance']; readonly host: Pick<Director, 'model'> },
-  { kind, weight, isOfGroup }: Watch,
+  {
+    instance,
+    host,
+  }: { readonly instance: DirectorInstance['instance']; readonly host: Pick<Director, 'model'> },
+  { kind, weight, isOfGroup }: DetailedTracker,
 ): boolean {
   const { version } = host.model.global
   const isAffected = instance.candidate?.group !== undefined || instance.priority.value === 255
@@ -129,10 +143,10 @@ export function isDroppable(
 }
 
 export function toCondition(
-  seat: Seat,
+  seat: DirectorInstance,
   effects: readonly TrackerEffect[],
-  readInterface: (key: string) => Reading,
-): Condition {
+  readInterface: (key: string) => TrackerValue,
+): InstanceCondition {
   const { instance } = seat
   const lacksPeers = instance.unicastPeers.length === 0 && hasSwitch(instance, 'unicast_fault_no_peer')
   const own = instance.interface?.value

@@ -3,7 +3,7 @@ import { listenForAdverts } from '#probe/host/adverts.ts'
 import type { Outcome } from '#probe/outcome.ts'
 import type { AdvertFacts, VipPlace } from '../facts.ts'
 import type { RequestContext } from '../gather-context.ts'
-import { mapSideBySide } from '../plan.ts'
+import { mapVipsInParallel } from '../plan.ts'
 
 /** With --listen, captures the VRRP adverts on the interfaces of the VIPs. */
 export async function listenForVips(
@@ -12,7 +12,7 @@ export async function listenForVips(
 ): Promise<AdvertFacts[] | undefined> {
   const { listen: seconds } = context.options
   if (seconds === undefined) return undefined
-  return mapSideBySide(chooseInterfaces(places, context), async name => ({
+  return mapVipsInParallel(chooseInterfaces(places, context), async name => ({
     interface: name,
     seconds,
     senders: await listenForAdverts(name, seconds, context.probes, context.deadline),

@@ -1,10 +1,10 @@
 import { state } from '@lvs/plugin'
 import { clean, formatPhrase, type Phrase, quote, say } from '@lvs/plugin/text'
 import { type Action, elsewhere, fix, inspect, rollOut } from '#core/action.ts'
-import { type About, joinAbout } from '#core/finding.ts'
+import { joinAbout, type ProblemSubjects } from '#core/finding.ts'
 import { hostAt } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
-import { type Sender, sendAtOnce } from '#parsers/arp/advert.ts'
+import { type AdvertSender, sendAtOnce } from '#parsers/arp/advert.ts'
 import { compareFiles } from '#parsers/log/rejection-errors.ts'
 import { showAdverts } from '../actions.ts'
 import { nameVips } from '../asked-vip.ts'
@@ -46,11 +46,11 @@ export function judgeAdverts(heard: AdvertFacts, facts: ConflictFacts): Finding[
 }
 
 /** True if an advert has one of the VIPs, or the VRID of an instance of --config. */
-function isOurs(sender: Sender, facts: ConflictFacts): boolean {
+function isOurs(sender: AdvertSender, facts: ConflictFacts): boolean {
   return hasOurVip(sender, facts) || instancesOf(sender, facts).length > 0
 }
 
-function hasOurVip({ addresses }: Sender, { vips }: ConflictFacts): boolean {
+function hasOurVip({ addresses }: AdvertSender, { vips }: ConflictFacts): boolean {
   return vips.some(({ vip }) => addresses.includes(vip))
 }
 
@@ -59,24 +59,24 @@ function hasOurVip({ addresses }: Sender, { vips }: ConflictFacts): boolean {
  * In one cluster it is only a failover if one began after the other had stopped.
  * Two clusters are never allowed to share a VRID.
  */
-function listConflicts(senders: readonly Sender[]): [Sender, Sender][] {
+function listConflicts(senders: readonly AdvertSender[]): [AdvertSender, AdvertSender][] {
   return senders.flatMap((one, at) =>
     senders
       .slice(at + 1)
       .filter(other => other.vrid === one.vrid && other.family === one.family && other.source !== one.source)
       .filter(other => !isCluster(one, other) || sendAtOnce(one, other))
-      .map((other): [Sender, Sender] => [one, other]),
+      .map((other): [AdvertSender, AdvertSender] => [one, other]),
   )
 }
 
 /** True if two senders belong to one cluster: they have a common VIP, or the adverts of one contain none. */
-function isCluster(one: Sender, other: Sender): boolean {
+function isCluster(one: AdvertSender, other: AdvertSender): boolean {
   const common = one.addresses.some(each => other.addresses.includes(each))
   return common || one.addresses.length === 0 || other.addresses.length === 0
 }
 
-function explainPair(one: Sender, other: Sender, device: string, facts: ConflictFacts): Finding {
-  const show = (each: Sender) => describeSender(each, facts)
+function explainPair(one: AdvertSender, other: AdvertSender, device: string, facts: ConflictFacts): Finding {
+  const show = (each: AdvertSender) => describeSender(each, facts)
   const values = { vrid: one.vrid, interface: device, senders: `${one.source},${other.source}` }
   if (isCluster(one, other)) {
     const text = say`two directors send VRRP adverts for virtual router ${one.vrid} on ${device}: ${show(one)} and ${show(other)}, expected one MASTER`
@@ -87,7 +87,7 @@ function explainPair(one: Sender, other: Sender, device: string, facts: Conflict
     const about = aboutRouter(one, [...one.addresses, ...other.addresses], facts)
     return report('split-brain', text, { about, values, actions })
   }
-  const withVips = (each: Sender) => say`${show(each)} for ${each.addresses.join(', ')}`
+  const withVips = (each: AdvertSender) => say`${show(each)} for ${each.addresses.join(', ')}`
   const text = say`two clusters use VRID ${one.vrid} on ${device}: ${withVips(one)}, and ${withVips(other)}, expected one`
   const ours = [one, other].flatMap(each => (hasOurVip(each, facts) ? each.addresses : []))
   return report('vrid-twice', text, {
@@ -101,7 +101,11 @@ function explainPair(one: Sender, other: Sender, device: string, facts: Conflict
  * Builds the subject of a finding: the advertised VIPs, and the instances of --config that have the sender's VRID.
  * Adverts do not contain their excluded VIPs.
  */
-function aboutRouter(sender: Sender, advertised: readonly string[], facts: ConflictFacts): About {
+function aboutRouter(
+  sender: AdvertSender,
+  advertised: readonly string[],
+  facts: ConflictFacts,
+): ProblemSubjects {
   const same = instancesOf(sender, facts)
   const heard = same.filter(({ vips }) => vips.some(vip => advertised.includes(vip)))
   const instances = heard.length > 0 ? heard : same
@@ -115,7 +119,7 @@ function aboutRouter(sender: Sender, advertised: readonly string[], facts: Confl
  * Reports another cluster that uses the VRID of an instance.
  * It can silence this cluster: each drops the adverts of the other, and the lower priority gives up.
  */
-function judgeForeign(sender: Sender, device: string, facts: ConflictFacts): Finding[] {
+function judgeForeign(sender: AdvertSender, device: string, facts: ConflictFacts): Finding[] {
   const { vrid, addresses } = sender
   const instances = instancesOf(sender, facts)
   const [first] = instances
@@ -128,7 +132,7 @@ function judgeForeign(sender: Sender, device: string, facts: ConflictFacts): Fin
 }
 
 /** Names the sender of adverts: `lvs1 (192.0.2.1, priority 150)`. */
-function describeSender({ mac, source, priority }: Sender, facts: ConflictFacts): Phrase {
+function describeSender({ mac, source, priority }: AdvertSender, facts: ConflictFacts): Phrase {
   const owner = findOwner(mac, facts)
   const name = directorAt(source, facts) ?? (owner.kind === 'director' ? owner.name : source)
   return name === source
@@ -139,7 +143,7 @@ function describeSender({ mac, source, priority }: Sender, facts: ConflictFacts)
 /** Reports VIPs that a host holds, but for which it sends no adverts. */
 function judgeSilence(
   { interface: device, seconds }: AdvertFacts,
-  senders: readonly Sender[],
+  senders: readonly AdvertSender[],
   facts: ConflictFacts,
 ): Finding[] {
   const silent = facts.vips.filter(vip => {
@@ -172,7 +176,7 @@ function judgeSilence(
  */
 function isAdvertised(
   { vip, rounds }: VipFacts,
-  senders: readonly Sender[],
+  senders: readonly AdvertSender[],
   { instances }: ConflictFacts,
 ): boolean {
   const instance = instanceOf(vip, instances)

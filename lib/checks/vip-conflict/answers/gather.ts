@@ -12,7 +12,7 @@ import { valueIfOk } from '#probe/outcome.ts'
 import type { ConflictFacts, HostFacts, VipFacts } from '../facts.ts'
 import type { RequestContext } from '../gather-context.ts'
 import type { ConflictOptions, NamedHost } from '../options.ts'
-import { mapSideBySide } from '../plan.ts'
+import { mapVipsInParallel } from '../plan.ts'
 
 /** A director or a real server, before the check knows its MAC. */
 interface KnownHost extends NamedHost {
@@ -72,7 +72,7 @@ export async function findMacs(
     ...ownAddressesOf(interfaces.ok ? interfaces.value : []),
   ])
   const missing = new Set(known.flatMap(({ address }) => address ?? []).filter(each => !found.has(each)))
-  await mapSideBySide([...missing], target => probes.ping(singlePing(target), deadline))
+  await mapVipsInParallel([...missing], target => probes.ping(singlePing(target), deadline))
   return missing.size > 0
 }
 

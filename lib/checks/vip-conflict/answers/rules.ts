@@ -1,4 +1,4 @@
-import { cannotTell, type Rules } from '#core/rule.ts'
+import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 
 interface DuplicateValues {
@@ -85,19 +85,19 @@ export const answerRules = {
     reads: requests,
   },
   'hand-over': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     shows: 'sole owner',
     breaks: ['VIP'],
     when: 'two hosts answer one after the other, as in a failover, and a second round of requests is unclear too or does not fit into the time limit',
     reads: requests,
   },
   'director-unknown': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'a host answers that may be a director whose MAC is unknown. With --owner: all directors share a virtual MAC, and no adverts show which one is MASTER',
     reads: requests,
   },
   'no-such-director': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: '--owner names a director that the check does not know',
     reads: ['keepalived.conf'],
   },

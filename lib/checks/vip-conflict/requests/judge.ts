@@ -9,7 +9,7 @@ import { aboutRealServers, directorsWithoutMac, findOwner, knowsDirectors } from
 import { type ConflictRule, report } from '../rules.ts'
 
 /** Reports why the check could not probe a VIP, and what the kernel knows about it instead. */
-export function judgeNotAsked(vip: VipFacts, facts: ConflictFacts, names: string): Finding[] {
+export function judgeUnprobedVip(vip: VipFacts, facts: ConflictFacts, names: string): Finding[] {
   const reason = findReason(vip)
   if (reason === undefined) return []
   const [rule, { kind, text, hint }] = reason

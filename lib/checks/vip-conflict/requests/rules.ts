@@ -1,43 +1,43 @@
-import { cannotTell, type Rules } from '#core/rule.ts'
+import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 
 /** The rules for a check that cannot find out which hosts hold a VIP. */
 export const requestRules = {
   'not-permitted': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'this user may not send requests, or may not listen for adverts',
     reads: ['arping', 'ndisc6', 'tcpdump'],
   },
   'no-program': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     cases: { 'if the setup could not install it': 'advice' },
     when: 'arping, ndisc6 or tcpdump is not installed',
     reads: ['arping', 'ndisc6', 'tcpdump'],
   },
   'cannot-ask': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'arping, ndisc6, tcpdump or ip failed or was not understood, or --listen is too short to hear three adverts',
     reads: ['arping', 'ndisc6', 'tcpdump', 'ip address'],
   },
   'off-link': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'this host is not in the network of the VIP, and routers do not forward ARP',
     reads: ['ip route get', 'ip address'],
   },
   'no-link-to-vip': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'the interface of this host in the network of the VIP is down',
     reads: ['ip address'],
     formerId: 'interface-down',
   },
   'nothing-to-ask': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     shows: 'file',
     breaks: [],
     when: 'keepalived.conf cannot be read or has no VIP, or it has too many VIPs for the time limit',
     reads: ['keepalived.conf'],
   },
   'file-unreadable': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'a file of --peer or --neighbour cannot be read',
     reads: ['peer and backups'],
   },

@@ -3,16 +3,16 @@ import { say } from '@lvs/plugin/text'
 import { type Action, fix } from '#core/action.ts'
 import { parseEndpoint } from '#core/endpoint.ts'
 import type { Finding } from '#findings.ts'
-import { endOf } from '#probe/net/connection-facts.ts'
+import { findEarliestExpiry } from '#probe/net/connection-facts.ts'
 import type { Failure, FailureKind } from '#probe/outcome.ts'
-import type { Conversation, HttpAttempt, TcpAttempt } from '../facts.ts'
+import type { HttpAttempt, ServiceAttempt, TcpAttempt } from '../facts.ts'
 import type { HttpGiven } from '../http/options.ts'
 import { type TlsChoice, usesTls } from '../http/request.ts'
 import { type ProxyChoice, proxyVersionOf, type ServiceOptions } from '../options.ts'
 import type { serverRules } from '../rules.ts'
 import { chosenStates, type TcpGiven } from '../tcp/options.ts'
 import { judgeCertificate } from '../tls/judge/certificate.ts'
-import { type Addressee, type AttemptVerdict, measureTime } from './judge.ts'
+import { type AttemptVerdict, measureTime, type ProbedServer } from './judge.ts'
 
 /** The rule for each kind of failure that is the server's fault. */
 const ruleOfFailure: Readonly<Partial<Record<FailureKind, keyof typeof serverRules>>> = {
@@ -26,8 +26,8 @@ const ruleOfFailure: Readonly<Partial<Record<FailureKind, keyof typeof serverRul
 
 /** Reports a request without a usable response: CRITICAL if the server is at fault, UNKNOWN if this host could not send it. */
 export function reportFailure(
-  server: Addressee,
-  { connection }: Conversation,
+  server: ProbedServer,
+  { connection }: ServiceAttempt,
   { kind, text, hint, code }: Failure,
   options: ServiceOptions & Partial<Pick<TcpGiven, 'refuse'>>,
 ): Finding {
@@ -45,7 +45,7 @@ export function reportFailure(
  * Suggests --tcp if the port may not speak HTTP. `-H VIP -p 5432` may come from a command of check_tcp.
  * Such a server accepts the connection, but not the request.
  */
-function adviseTcp({ connection }: Conversation, options: HttpGiven | TcpGiven): Action[] | undefined {
+function adviseTcp({ connection }: ServiceAttempt, options: HttpGiven | TcpGiven): Action[] | undefined {
   if (connection === undefined || !('onredirect' in options) || usesTls(options)) return undefined
   const { port = 80, url, 'IP-address': address } = options
   const mayMeanTcp: boolean = port !== 80 && (url ?? address) === undefined
@@ -58,8 +58,8 @@ const shortenAnswer = [
 
 /** Like `reportFailure`, for a connection that may use TLS or the PROXY protocol. Its certificate is evaluated too. */
 export function judgeFailure(
-  server: Addressee,
-  attempt: Conversation,
+  server: ProbedServer,
+  attempt: ServiceAttempt,
   trouble: Failure,
   options: HttpGiven | TcpGiven,
 ): AttemptVerdict {
@@ -75,7 +75,9 @@ export function judgeFailure(
   const metrics = [...failed.metrics, ...certificate.metrics]
   // An expired certificate is untrusted too: that is one problem.
   const isExpired =
-    firstConnection === undefined && connection?.tls !== undefined && endOf(connection.tls).daysLeft < 0
+    firstConnection === undefined &&
+    connection?.tls !== undefined &&
+    findEarliestExpiry(connection.tls).daysLeft < 0
   if (failed.rule === 'certificate-untrusted' && isExpired)
     return { finding: { ...certificate, metrics }, reason }
   if (certificate.state === 'OK') return { finding: { ...failed, metrics }, reason }

@@ -4,7 +4,7 @@ import type { Metric } from '@lvs/plugin'
 import { overload } from '@lvs/plugin/runner'
 import { type Phrase, say } from '@lvs/plugin/text'
 import { parseEndpoint } from '#core/endpoint.ts'
-import { type About, combineProblems, type Reporter } from '#core/finding.ts'
+import { combineProblems, type ProblemSubjects, type Reporter } from '#core/finding.ts'
 import { hostAt } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import type { Timed, TlsFacts } from '#probe/net/connection-facts.ts'
@@ -29,7 +29,7 @@ export interface AttemptVerdict {
 }
 
 /** What is wrong with the content of a response. */
-export type Complaint = Pick<AttemptVerdict, 'finding' | 'reason'>
+export type ResponseProblem = Pick<AttemptVerdict, 'finding' | 'reason'>
 
 /** The result for a real server that was probed directly. */
 export interface RealServerVerdict extends AttemptVerdict {
@@ -39,7 +39,7 @@ export interface RealServerVerdict extends AttemptVerdict {
 }
 
 /** The server that one test request went to, as the subject of findings. */
-export interface Addressee {
+export interface ProbedServer {
   /** The name with which each sentence about the server begins. */
   readonly name: Phrase
   /** Reports a finding, and adds what it is about. */
@@ -50,12 +50,12 @@ export function hostOf(endpoint: string): string {
   return parseEndpoint(endpoint)?.host ?? endpoint
 }
 
-export function isAboutUdp(about: About | undefined): boolean {
+export function isAboutUdp(about: ProblemSubjects | undefined): boolean {
   return about?.services?.[0]?.startsWith('UDP ') === true
 }
 
 /** Names a VIP endpoint, with `/udp` for UDP, because a name server has two virtual servers on one port. */
-export function nameVip(endpoint: string, about: About): string {
+export function nameVip(endpoint: string, about: ProblemSubjects): string {
   return isAboutUdp(about) ? `${endpoint}/udp` : endpoint
 }
 
@@ -63,7 +63,7 @@ export function nameVip(endpoint: string, about: About): string {
  * Builds the name and the reporter for a server.
  * `about` has `host` if a real server was probed directly, which does not show what clients get.
  */
-export function describeServer(endpoint: string, about: About): Addressee {
+export function describeServer(endpoint: string, about: ProblemSubjects): ProbedServer {
   if (about.host === undefined)
     return {
       name: nameVip(endpoint, about),
@@ -87,7 +87,7 @@ export function measureTime(limits: ServiceOptions, seconds: number | undefined,
 
 /** Evaluates the response time. The result is UNKNOWN if it depends on time that this host has lost to overload. */
 export function judgeTime(
-  server: Addressee,
+  server: ProbedServer,
   text: Phrase,
   { totalMs, lostMs = 0 }: Partial<Timed>,
   limits: ServiceOptions,

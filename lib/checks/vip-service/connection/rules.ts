@@ -1,4 +1,4 @@
-import { cannotTell, type Rules } from '#core/rule.ts'
+import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 
 /** What the rules for a failed service and for a wrong response have in common. They are symptoms, and explain no other problem. */
@@ -46,7 +46,7 @@ export const connectionRules = {
     when: 'the answer takes longer than -w or -c allows',
   },
   'cannot-ask': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     values: declareValues<{ skipped?: number; port?: number }>(),
     when: 'this host lacks an address for the name, a route, a file or a permission, or the answer exceeds a limit of the check',
   },

@@ -10,32 +10,32 @@ import { fix, inspect } from '#core/action.ts'
 import { parseAddress } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'
 import { parseEndpoint } from '#core/endpoint.ts'
-import type { About } from '#core/finding.ts'
+import type { ProblemSubjects } from '#core/finding.ts'
 import type { DatabaseResult } from '#core/observed.ts'
 import { hostAt } from '#core/phrase.ts'
-import { describePause, describeReplication, isBroken } from '#core/replication.ts'
+import { describePause, describeReplication, isReplicationBroken } from '#core/replication.ts'
 import type { Finding } from '#findings.ts'
 import { isNearLimit } from '#parsers/exchange/condition.ts'
-import { type Protocol, productNames, type Standing } from '#parsers/exchange/standing.ts'
+import { type HandshakeResult, type Protocol, productNames } from '#parsers/exchange/standing.ts'
 import { hostOf } from '../connection/judge.ts'
 import type { ServiceFacts, TcpAttempt } from '../facts.ts'
 import { report } from '../rules.ts'
 import { type TcpGiven, usesLogin } from '../tcp/options.ts'
 
 /** A database server that has served the check. */
-interface Database extends Pick<Standing, 'isReadOnly' | 'condition'> {
+interface Database extends Pick<HandshakeResult, 'isReadOnly' | 'condition'> {
   readonly protocol: Protocol
   readonly endpoint: string
   /** The name with which each sentence about the server begins. */
   readonly name: Phrase
-  readonly about: About
+  readonly about: ProblemSubjects
 }
 
 export function addDatabases(
   verdict: Finding,
   { vip, realServers }: ServiceFacts<TcpAttempt>,
   options: TcpGiven,
-  about: About,
+  about: ProblemSubjects,
 ): Finding {
   const { protocol } = options
   if (protocol === undefined || protocol === 'smtp') return verdict
@@ -44,7 +44,7 @@ export function addDatabases(
       if (standing?.kind !== 'serves') return []
       const address: string = parseAddress(hostOf(endpoint))?.text ?? connection?.address ?? hostOf(endpoint)
       const name: Phrase = say`${isDirect ? hostAt(address, endpoint) : endpoint}: ${productNames[protocol]}`
-      const own: About = isDirect ? { ...about, realServers: [address] } : about
+      const own: ProblemSubjects = isDirect ? { ...about, realServers: [address] } : about
       return { ...standing, protocol, endpoint, name, about: own }
     })
   const [throughVip, direct] = [list(vip, false), list(realServers, true)]
@@ -152,7 +152,7 @@ function judgeReplica(database: Database): Finding | undefined {
   if (replication === undefined || !isReadOnly || replication.reason === 'no source') return undefined
   // One run cannot see how long this has lasted. The monitoring system repeats the check before it notifies.
   const isUndated: boolean = replication.state === 'interrupted' && replication.seconds === undefined
-  if (!isBroken(replication) && !isUndated) return undefined
+  if (!isReplicationBroken(replication) && !isUndated) return undefined
   return report('replication-stopped', say`${name} ${describeReplication(replication)}`, {
     about,
     values: { seconds: replication.seconds, code: replication.code, ...describePause(replication) },

@@ -1,4 +1,4 @@
-import type { Pause } from '#core/replication.ts'
+import type { ReplicationPause } from '#core/replication.ts'
 import type { Rules } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 
@@ -26,7 +26,7 @@ export const databaseRules = {
   'replication-stopped': {
     ...ofDatabase,
     basis: 'risk',
-    values: declareValues<Pause & { seconds?: number; code?: number }>(),
+    values: declareValues<ReplicationPause & { seconds?: number; code?: number }>(),
     when: 'with --protocol: a replica does not follow its primary, or is 5 min behind',
   },
 } as const satisfies Rules

@@ -16,8 +16,8 @@ import { BoundedBytes } from '#probe/http/bounded-bytes.ts'
 import type { Target } from '#probe/net/target.ts'
 import { failure, type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
-import type { AskedService } from '../facts.ts'
-import { askService, notAsked } from '../gather.ts'
+import type { ServiceTarget } from '../facts.ts'
+import { factsWithoutRequests, probeService } from '../gather.ts'
 import { withoutTls } from '../options.ts'
 import { findQuestion, readOptionalModel } from '../real-servers/gather.ts'
 import type { DnsAnswer, DnsAttempt, DnsFacts } from './facts.ts'
@@ -27,15 +27,15 @@ import { type DnsGiven, nameServerOf, needsRecords } from './options.ts'
 /** Sends the DNS query through the VIP, from one or many source ports, and to each real server. */
 export async function gatherDns(options: DnsGiven, probes: Probes, deadline: Deadline): Promise<DnsFacts> {
   const model = await readOptionalModel(options, probes, deadline)
-  if (!model.ok) return notAsked(model)
+  if (!model.ok) return factsWithoutRequests(model)
   const protocol = options.transport === 'tcp' ? 'TCP' : 'UDP'
-  const service: AskedService = { ...nameServerOf(options), protocol, model: model.value }
+  const service: ServiceTarget = { ...nameServerOf(options), protocol, model: model.value }
   const chosen = await chooseQuestion(options, service)
-  if (!chosen.ok) return notAsked(chosen)
+  if (!chosen.ok) return factsWithoutRequests(chosen)
   const query: Query = { question: chosen.value, options, probes }
-  const askOver = (protocol: AskedService['protocol']) =>
-    askService(withoutTls(options), { ...service, protocol }, probes, deadline, (target, until) =>
-      (protocol === 'TCP' ? askOverTcp : askAsClient)(query, target, until),
+  const askOver = (protocol: ServiceTarget['protocol']) =>
+    probeService(withoutTls(options), { ...service, protocol }, probes, deadline, (target, until) =>
+      (protocol === 'TCP' ? queryOverTcp : queryWithFallbacks)(query, target, until),
     )
   const [facts, overTcp] = await Promise.all([
     askOver(protocol),
@@ -44,7 +44,7 @@ export async function gatherDns(options: DnsGiven, probes: Probes, deadline: Dea
   return { ...facts, question: query.question, overTcp }
 }
 
-async function chooseQuestion(options: DnsGiven, service: AskedService): Promise<Outcome<DnsQuestion>> {
+async function chooseQuestion(options: DnsGiven, service: ServiceTarget): Promise<Outcome<DnsQuestion>> {
   const { query, type } = options
   if (query !== undefined) {
     const reverse: string | undefined = findReverseName(query)
@@ -83,14 +83,14 @@ const wrongId: string = 'the answer has another id than the query'
  * Queries as a resolver does. It begins without EDNS, which every server understands.
  * For a truncated response, it tries EDNS and then TCP.
  */
-async function askAsClient(query: Query, target: Target, deadline: Deadline): Promise<DnsAttempt> {
-  const first: DnsAttempt = await askOverUdp(query, target, deadline)
+async function queryWithFallbacks(query: Query, target: Target, deadline: Deadline): Promise<DnsAttempt> {
+  const first: DnsAttempt = await queryOverUdp(query, target, deadline)
   const isIncomplete = first.answer?.isTruncated && first.answeredFrom === undefined
   if (!isIncomplete || !needsRecords(query.options)) return first
   const same: Target = { ...target, host: first.connection?.address ?? target.host }
-  const larger: DnsAttempt = await askOverUdp(query, same, withinSeconds(ednsSeconds, deadline), ednsBytes)
+  const larger: DnsAttempt = await queryOverUdp(query, same, withinSeconds(ednsSeconds, deadline), ednsBytes)
   const isWhole = larger.answer?.isTruncated === false && larger.answer.rcode === first.answer?.rcode
-  const second: DnsAttempt = isWhole ? larger : await askOverTcp(query, same, deadline)
+  const second: DnsAttempt = isWhole ? larger : await queryOverTcp(query, same, deadline)
   if (second.trouble !== undefined) return { ...first, tcpTrouble: second.trouble }
   const { endpoint, lost, totalMs = 0, lostMs = 0 } = first
   return {
@@ -102,7 +102,7 @@ async function askAsClient(query: Query, target: Target, deadline: Deadline): Pr
   }
 }
 
-async function askOverUdp(
+async function queryOverUdp(
   query: Query,
   target: Target,
   deadline: Deadline,
@@ -132,7 +132,7 @@ async function askOverUdp(
 const lengthBytes: number = 2
 const maxBytes: number = lengthBytes + 65_535
 
-async function askOverTcp(query: Query, target: Target, deadline: Deadline): Promise<DnsAttempt> {
+async function queryOverTcp(query: Query, target: Target, deadline: Deadline): Promise<DnsAttempt> {
   const endpoint: string = formatEndpoint(target.host, target.port)
   const id: number = Math.floor(Math.random() * ids)
   const message: Buffer = writeQuery(query.question, id)

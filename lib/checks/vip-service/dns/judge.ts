@@ -1,10 +1,15 @@
 import { joinWords, quote, say } from '@lvs/plugin/text'
 import { type Action, elsewhere, fix, inspect } from '#core/action.ts'
-import type { About } from '#core/finding.ts'
+import type { ProblemSubjects } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
 import type { DnsQuestion } from '#parsers/dns/message.ts'
 import { isPeersFault } from '#probe/outcome.ts'
-import { type Addressee, type AttemptVerdict, type Complaint, describeServer } from '../connection/judge.ts'
+import {
+  type AttemptVerdict,
+  describeServer,
+  type ProbedServer,
+  type ResponseProblem,
+} from '../connection/judge.ts'
 import { reportFailure } from '../connection/judge-failure.ts'
 import type { ServiceOptions } from '../options.ts'
 import { judgeReply } from '../udp/judge-datagrams.ts'
@@ -17,14 +22,18 @@ interface DnsExpectation extends DnsGiven, ServiceOptions {
 }
 
 /** Evaluates one query. `about` has `host` if the server is not a VIP. */
-export function judgeDns(attempt: DnsAttempt, expected: DnsExpectation, about: About): AttemptVerdict {
-  const server: Addressee = describeServer(attempt.endpoint, about)
+export function judgeDns(
+  attempt: DnsAttempt,
+  expected: DnsExpectation,
+  about: ProblemSubjects,
+): AttemptVerdict {
+  const server: ProbedServer = describeServer(attempt.endpoint, about)
   const { trouble, answer } = attempt
   if (trouble !== undefined)
     return { finding: reportFailure(server, attempt, trouble, expected), reason: trouble.text }
   if (answer === undefined) throw new Error('an attempt has neither an answer nor a failure')
   const answers: string = `answers ${expected.question?.name} ${expected.question?.type} with ${describeAnswer(answer)}`
-  const problem: Complaint | undefined =
+  const problem: ResponseProblem | undefined =
     judgeCode(server, answers, answer, expected) ??
     judgeTruncation(server, attempt, expected) ??
     judgeRecords(server, answers, answer, expected)
@@ -47,11 +56,11 @@ const adviceOnCodes: Readonly<Record<string, Action>> = {
 }
 
 function judgeCode(
-  server: Addressee,
+  server: ProbedServer,
   answers: string,
   { rcode }: DnsAnswer,
   expected: DnsGiven,
-): Complaint | undefined {
+): ResponseProblem | undefined {
   const codes: readonly string[] = chosenCodes(expected) ?? ['NOERROR']
   if (codes.includes(rcode)) return undefined
   const advice: Action | undefined = codes.includes('NOERROR') ? adviceOnCodes[rcode] : undefined
@@ -67,10 +76,10 @@ function judgeCode(
 }
 
 function judgeTruncation(
-  { name, report }: Addressee,
+  { name, report }: ProbedServer,
   { answer, answeredFrom, tcpTrouble }: DnsAttempt,
   expected: DnsGiven,
-): Complaint | undefined {
+): ResponseProblem | undefined {
   if (!answer?.isTruncated || !needsRecords(expected) || answeredFrom !== undefined) return undefined
   const reason: string =
     tcpTrouble === undefined
@@ -85,13 +94,13 @@ function judgeTruncation(
 }
 
 function judgeRecords(
-  { name, report }: Addressee,
+  { name, report }: ProbedServer,
   answers: string,
   answer: DnsAnswer,
   expected: DnsExpectation,
-): Complaint | undefined {
+): ResponseProblem | undefined {
   const { found, unexpected, records, unread } = answer
-  const complain = (reason: string, ending: string): Complaint => ({
+  const complain = (reason: string, ending: string): ResponseProblem => ({
     finding: report('dns-answer', say`${name} ${answers}, ${ending}`),
     reason,
   })

@@ -1,9 +1,9 @@
-import type { Kind } from '@lvs/plugin'
+import type { OptionValueType } from '@lvs/plugin'
 import { parseAddress, parseNetwork } from '#core/address.ts'
 import { explainLongName } from '#core/endpoint.ts'
 
 /** A name without its last dot, the root, or an address. */
-export const queryName: Kind<string> = {
+export const queryName: OptionValueType<string> = {
   placeholder: 'NAME',
   expected: 'a DNS name such as www.example.com, or an address',
   example: 'www.example.com',
@@ -20,7 +20,7 @@ export const queryName: Kind<string> = {
 }
 
 /** One word of a list, in any case. */
-function keyword(placeholder: string, what: string, words: string): Kind<string> {
+function keyword(placeholder: string, what: string, words: string): OptionValueType<string> {
   return {
     placeholder,
     expected: `${what}: ${words}`,
@@ -29,20 +29,20 @@ function keyword(placeholder: string, what: string, words: string): Kind<string>
   }
 }
 
-export const recordType: Kind<string> = keyword(
+export const recordType: OptionValueType<string> = keyword(
   'TYPE',
   'a type of record',
   'A, AAAA, ANY, CAA, CNAME, DNAME, DNSKEY, DS, HINFO, MX, NAPTR, NS, NSEC, PTR, RP, RRSIG, SOA, SRV, SSHFP, TLSA, TXT',
 )
 
-export const responseCode: Kind<string> = keyword(
+export const responseCode: OptionValueType<string> = keyword(
   'CODE',
   'a response code',
   'NOERROR, NXDOMAIN, REFUSED, SERVFAIL, FORMERR, NOTIMP, NOTAUTH',
 )
 
 /** The value of -a: an address, a network, or words. A list of addresses is rejected here, so that it is split as in check_dns. */
-export const recordData: Kind<string> = {
+export const recordData: OptionValueType<string> = {
   placeholder: 'TEXT',
   expected: 'an address, a network, a name or a text',
   example: '192.0.2.80',

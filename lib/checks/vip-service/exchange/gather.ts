@@ -1,7 +1,7 @@
 import { quote } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import type { Protocol } from '#parsers/exchange/standing.ts'
-import type { Exchange } from '#probe/net/target.ts'
+import type { HandshakeRequest } from '#probe/net/target.ts'
 import { failure, type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { TcpAttempt } from '../facts.ts'
@@ -14,13 +14,13 @@ import { type TcpGiven, usesLogin } from '../tcp/options.ts'
  * Builds the settings for the protocol handshake, with the login from --auth-file.
  * The result contains the password, so it must not become a part of the facts.
  */
-export async function readExchange(
+export async function readHandshakeRequest(
   protocol: Protocol,
   options: TcpGiven,
   probes: Probes,
-): Promise<Outcome<Exchange>> {
+): Promise<Outcome<HandshakeRequest>> {
   const { user, database, 'auth-file': file = '' } = options
-  const exchange: Exchange = protocol === 'postgresql' ? { protocol, user, database } : { protocol }
+  const exchange: HandshakeRequest = protocol === 'postgresql' ? { protocol, user, database } : { protocol }
   const line = usesLogin(options) ? await readSource(file, undefined, probes) : undefined
   if (line === undefined) return success(exchange)
   if (!line.ok) return line
@@ -35,7 +35,7 @@ export async function readExchange(
 }
 
 /** Removes the password from the error of an attempt. The client library of a database may repeat it there. */
-export function hidePassword(attempt: TcpAttempt, { password }: Exchange): TcpAttempt {
+export function hidePassword(attempt: TcpAttempt, { password }: HandshakeRequest): TcpAttempt {
   const { trouble } = attempt
   if (!password || trouble === undefined) return attempt
   return { ...attempt, trouble: { ...trouble, text: hideEchoes([password])(trouble.text) } }

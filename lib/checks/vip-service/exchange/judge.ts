@@ -5,10 +5,10 @@
 
 import { quote, say } from '@lvs/plugin/text'
 import { type Action, fix, inspect, orElse } from '#core/action.ts'
-import type { About } from '#core/finding.ts'
-import { type Protocol, productNames, type Standing } from '#parsers/exchange/standing.ts'
-import { isBlocked, unblock } from '#shared/blocked-host.ts'
-import type { Addressee, Complaint } from '../connection/judge.ts'
+import type { ProblemSubjects } from '#core/finding.ts'
+import { type HandshakeResult, type Protocol, productNames } from '#parsers/exchange/standing.ts'
+import { adviseMysqlUnblock, isMysqlHostBlocked } from '#shared/blocked-host.ts'
+import type { ProbedServer, ResponseProblem } from '../connection/judge.ts'
 import { type TcpGiven, usesLogin } from '../tcp/options.ts'
 
 const subjects: Readonly<Record<Protocol, string>> = { ...productNames, smtp: 'the mail server' }
@@ -25,7 +25,10 @@ const refusals = {
 } as const
 
 /** Describes a server that serves: `answers as Redis (writable)`. */
-export function describeStanding(protocol: Protocol, { isReadOnly, condition }: Standing): string {
+export function describeHandshakeResult(
+  protocol: Protocol,
+  { isReadOnly, condition }: HandshakeResult,
+): string {
   // Redis reports that it refuses writes. The others look the same with a full disk, so the check only knows their mode.
   const mode: string = protocol === 'redis' ? 'writable' : 'read-write mode'
   const role: string =
@@ -37,18 +40,18 @@ export function describeStanding(protocol: Protocol, { isReadOnly, condition }: 
  * Returns the problem that the handshake shows, or undefined if the server serves.
  * Only the VIP must be writable, because a real server may be a replica.
  */
-export function judgeStanding(
-  { name, report }: Addressee,
+export function judgeHandshakeResult(
+  { name, report }: ProbedServer,
   protocol: Protocol,
-  { kind, words = '', isReadOnly, condition: { refusal } = {} }: Standing,
+  { kind, words = '', isReadOnly, condition: { refusal } = {} }: HandshakeResult,
   options: TcpGiven,
-  about: About,
-): Complaint | undefined {
+  about: ProblemSubjects,
+): ResponseProblem | undefined {
   const subject: string = subjects[protocol]
   const judge = (
-    rule: Parameters<Addressee['report']>[0],
+    rule: Parameters<ProbedServer['report']>[0],
     reason: string,
-    facts: Parameters<Addressee['report']>[2],
+    facts: Parameters<ProbedServer['report']>[2],
   ) => ({
     finding: report(rule, say`${name}: ${reason}`, facts),
     reason,
@@ -64,7 +67,11 @@ export function judgeStanding(
     return judge('login-refused', `${subject} answers, but refuses the check: ${error}`, {
       case: isHarmless ? 'without --auth-file, if the error only concerns the check' : undefined,
       values: kind === 'unclear' ? { error } : {},
-      actions: [isBlocked(words) ? unblock('the database server') : adviseOnLogin(protocol, options)],
+      actions: [
+        isMysqlHostBlocked(words)
+          ? adviseMysqlUnblock('the database server')
+          : adviseOnLogin(protocol, options),
+      ],
     })
   }
   if (refusal === 'galera')
@@ -106,7 +113,7 @@ const limits: Readonly<Record<Protocol, string>> = {
 
 function adviseOnRejection(protocol: Protocol, words: string): Action {
   const subject: string = subjects[protocol]
-  if (isBlocked(words)) return unblock('the database server')
+  if (isMysqlHostBlocked(words)) return adviseMysqlUnblock('the database server')
   if (/too many|slots|max number|no more conn|ports are busy/i.test(words))
     return fix(`End idle connections to ${subject}, or raise ${limits[protocol]}`)
   if (/^MISCONF/.test(words))

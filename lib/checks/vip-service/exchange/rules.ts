@@ -1,4 +1,4 @@
-import { cannotTell, type Rules } from '#core/rule.ts'
+import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import { wrongAnswer } from '../connection/rules.ts'
 
@@ -24,7 +24,7 @@ export const exchangeRules = {
     when: 'with --protocol redis: the master has reached maxmemory, or has fewer replicas than min-replicas-to-write',
   },
   'login-refused': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     values: declareValues<{ error?: string }>(),
     cases: { 'without --auth-file, if the error only concerns the check': 'advice' },
     when: 'with --protocol: the server refuses the login or the host of the check, but clients may be served',

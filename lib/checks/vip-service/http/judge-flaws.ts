@@ -1,23 +1,27 @@
 import { group } from '@lvs/plugin'
 import { joinWords, plural } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
-import type { About } from '#core/finding.ts'
+import type { ProblemSubjects } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
-import { flaws } from '#parsers/http/flaws.ts'
+import { httpViolations } from '#parsers/http/flaws.ts'
 import type { HttpAttempt, ServiceFacts } from '../facts.ts'
 import { report } from '../rules.ts'
 
 const maxNamed = 3
 
 /** Adds one piece of advice for all responses that break a rule of HTTP. Clients accept them, so no connection has failed. */
-export function adviseOnFlaws(verdict: Finding, facts: ServiceFacts<HttpAttempt>, about: About): Finding {
+export function adviseOnFlaws(
+  verdict: Finding,
+  facts: ServiceFacts<HttpAttempt>,
+  about: ProblemSubjects,
+): Finding {
   const sloppy = [...facts.vip, ...facts.realServers].filter(each => each.flaws !== undefined)
   if (sloppy.length === 0) return verdict
   const servers = [...new Set(sloppy.map(({ endpoint }) => endpoint))]
   const others = servers.length - maxNamed
   const names = joinWords(others > 0 ? [...servers.slice(0, maxNamed), `${others} more`] : servers)
   const found = [...new Set(sloppy.flatMap(each => each.flaws ?? []))]
-  const reasons = found.map(flaw => flaws[flaw]).join('; ')
+  const reasons = found.map(flaw => httpViolations[flaw]).join('; ')
   const text = `${names} ${plural(servers.length, 'sends', 'send')} HTTP that strict clients and proxies may refuse: ${reasons}`
   const advice = report('sloppy-http', text, {
     about,

@@ -2,17 +2,17 @@ import { alerts, type Metric, type State, state } from '@lvs/plugin'
 import { count, describeRange, formatNumber, type Phrase, quote, say, shorten } from '@lvs/plugin/text'
 import { fix, inspect } from '#core/action.ts'
 import { parseAddress } from '#core/address.ts'
-import type { About } from '#core/finding.ts'
+import type { ProblemSubjects } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
-import { admitStatus, admitUrl } from '#parsers/foreign/admit.ts'
+import { redactForeignUrl, redactHttpStatus } from '#parsers/foreign/admit.ts'
 import {
-  type Addressee,
   type AttemptVerdict,
-  type Complaint,
   describeServer,
   formatSeconds,
   judgeAnswer,
   judgeTime,
+  type ProbedServer,
+  type ResponseProblem,
   toSeconds,
 } from '../connection/judge.ts'
 import { adviseProxy, adviseTls, judgeFailure } from '../connection/judge-failure.ts'
@@ -29,7 +29,7 @@ import {
 } from './request.ts'
 
 /** Evaluates one request. `about` has `host` if the server is not a VIP. */
-export function judgeHttp(attempt: HttpAttempt, options: HttpGiven, about: About): AttemptVerdict {
+export function judgeHttp(attempt: HttpAttempt, options: HttpGiven, about: ProblemSubjects): AttemptVerdict {
   const server = describeVirtualHost(attempt, options, about)
   if (attempt.trouble !== undefined) return judgeFailure(server, attempt, attempt.trouble, options)
   const certificate = judgeCertificate(server, attempt, options)
@@ -79,7 +79,11 @@ export function judgeHttp(attempt: HttpAttempt, options: HttpGiven, about: About
 }
 
 /** Names the server as `www.example.com at 192.0.2.10:80`, or by the endpoint alone if the request names no other host. */
-function describeVirtualHost({ endpoint }: HttpAttempt, options: HttpGiven, about: About): Addressee {
+function describeVirtualHost(
+  { endpoint }: HttpAttempt,
+  options: HttpGiven,
+  about: ProblemSubjects,
+): ProbedServer {
   const server = describeServer(endpoint, about)
   const name = virtualHostOf(options)
   if (options.link) return { ...server, name: say`${formatLink(options)} at ${server.name}` }
@@ -92,7 +96,7 @@ const listParts = inspect(
   "kubectl get --raw '/readyz?verbose'",
 )
 
-function judgeStatus({ name, report }: Addressee, attempt: HttpAttempt, options: HttpGiven): Finding[] {
+function judgeStatus({ name, report }: ProbedServer, attempt: HttpAttempt, options: HttpGiven): Finding[] {
   const { status = 0, statusLine = '', failedParts } = attempt
   const { expect } = options
   const fail = (expected: string, isClientError = false) => [
@@ -114,7 +118,7 @@ function judgeStatus({ name, report }: Addressee, attempt: HttpAttempt, options:
  * Reports a server that does not speak the requested HTTP/2.
  * Only the last response counts, because a server that only redirects to HTTPS seldom speaks HTTP/2.
  */
-function judgeVersion({ name, report }: Addressee, attempt: HttpAttempt, options: HttpGiven): Finding[] {
+function judgeVersion({ name, report }: ProbedServer, attempt: HttpAttempt, options: HttpGiven): Finding[] {
   const { statusLine, connection, hops } = attempt
   if (options['http-version'] !== '2') return []
   if (statusLine?.startsWith('HTTP/2 ') ?? connection?.tls?.protocol === 'h2') return []
@@ -125,7 +129,7 @@ function judgeVersion({ name, report }: Addressee, attempt: HttpAttempt, options
   return [report('http-version', say`${subject} does not speak HTTP/2${instead}`, { actions })]
 }
 
-function judgeRedirect({ name, report }: Addressee, attempt: HttpAttempt, options: HttpGiven): Finding[] {
+function judgeRedirect({ name, report }: ProbedServer, attempt: HttpAttempt, options: HttpGiven): Finding[] {
   const { status = 0, redirectProblem } = attempt
   const fail = (text: string, state?: State) => [
     report('redirect', say`${name} ${text}`, { state, values: { status } }),
@@ -137,13 +141,13 @@ function judgeRedirect({ name, report }: Addressee, attempt: HttpAttempt, option
     return fail(`answers ${describeStatus(attempt)} without a Location header`)
   const level = findRedirectState(options)
   if (level === undefined) return []
-  const to = location === undefined ? '' : ` to ${quote(admitUrl(location))}`
+  const to = location === undefined ? '' : ` to ${quote(redactForeignUrl(location))}`
   return fail(`redirects${to}, expected no redirect`, level)
 }
 
 const readMore = 'Read more of the page: --max-body BYTES'
 
-function judgeContent({ name, report }: Addressee, attempt: HttpAttempt, options: HttpGiven): Finding[] {
+function judgeContent({ name, report }: ProbedServer, attempt: HttpAttempt, options: HttpGiven): Finding[] {
   const fail = (text: string) => report('content', say`${name}: ${text}`)
   const doubt = (text: string, advice: string) =>
     report('content', say`${name}: ${text}`, {
@@ -193,10 +197,10 @@ function findHeader({ headers }: HttpAttempt, name: string): string | undefined 
 
 /** Judges -m. Of a page that exceeds --max-body, only Content-Length shows the size. */
 function judgeSize(
-  { name, report }: Addressee,
+  { name, report }: ProbedServer,
   attempt: HttpAttempt,
   options: HttpGiven,
-): Complaint | undefined {
+): ResponseProblem | undefined {
   const { pagesize } = options
   const { bodyBytes, bodyCut, searchedBytes = options['max-body'] } = attempt
   if (pagesize === undefined || bodyBytes === undefined) return undefined
@@ -240,7 +244,7 @@ function describeAnswer(subject: Phrase, attempt: HttpAttempt, seconds: number |
 
 /** Formats the status, such as `503 Service Unavailable`. */
 function describeStatus({ statusLine = '', failedParts }: HttpAttempt): string {
-  const status = shorten(admitStatus(statusLine.replace(/^HTTP\/\S+ /, '')), 60)
+  const status = shorten(redactHttpStatus(statusLine.replace(/^HTTP\/\S+ /, '')), 60)
   return failedParts === undefined ? status : `${status}: ${failedParts}`
 }
 

@@ -2,11 +2,11 @@ import type { Deadline } from '@lvs/plugin'
 import { quote } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import { type Endpoint, formatEndpoint } from '#core/endpoint.ts'
-import type { Model, Question, VirtualServer } from '#parsers/keepalived/model.ts'
+import type { HealthCheckRequest, Model, VirtualServer } from '#parsers/keepalived/model.ts'
 import { readModel } from '#probe/host/config-model.ts'
 import { failure, type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
-import type { AskedService } from '../facts.ts'
+import type { ServiceTarget } from '../facts.ts'
 import type { ServiceOptions } from '../options.ts'
 
 type ConfigChoice = Pick<ServiceOptions, 'config' | 'config-id'>
@@ -26,7 +26,7 @@ export async function readOptionalModel(
  */
 export async function listRealServers(
   options: ConfigChoice & Pick<ServiceOptions, 'realserver'>,
-  vip: AskedService,
+  vip: ServiceTarget,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<readonly Endpoint[]>> {
@@ -51,7 +51,7 @@ export async function listRealServers(
  */
 async function findVirtualServers(
   { config = '' }: ConfigChoice,
-  { host, port, protocol = 'TCP', model }: AskedService,
+  { host, port, protocol = 'TCP', model }: ServiceTarget,
 ): Promise<Outcome<readonly VirtualServer[]>> {
   const { serves } = await import('#parsers/keepalived/services.ts')
   const found = (model?.virtualServers ?? []).filter(each => serves(each, { host, port, protocol }))
@@ -69,8 +69,8 @@ async function findVirtualServers(
 export async function findQuestion<Kind extends 'dns' | 'udp'>(
   kind: Kind,
   options: ConfigChoice,
-  vip: AskedService,
-): Promise<Outcome<Extract<Question, { kind: Kind }>>> {
+  vip: ServiceTarget,
+): Promise<Outcome<Extract<HealthCheckRequest, { kind: Kind }>>> {
   const own = await findVirtualServers(options, vip)
   if (!own.ok) return own
   const other = await findVirtualServers(options, {
@@ -82,7 +82,7 @@ export async function findQuestion<Kind extends 'dns' | 'udp'>(
     // A health check on another port may speak another protocol.
     .flatMap(({ checkers, port }) => checkers.filter(each => !each.port || each.port === (port || vip.port)))
     .map(each => each.question)
-    .find((each): each is Extract<Question, { kind: Kind }> => each?.kind === kind)
+    .find((each): each is Extract<HealthCheckRequest, { kind: Kind }> => each?.kind === kind)
   if (question !== undefined) return success(question)
   const text = `${quote(options.config ?? '')} contains no ${kind.toUpperCase()}_CHECK for this port`
   return failure('missing', text, [

@@ -3,7 +3,7 @@ import { count, joinWords, type Phrase, plural, quoteWord, say } from '@lvs/plug
 import { type Action, elsewhere, fix, inspect } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
 import { parseEndpoint } from '#core/endpoint.ts'
-import { type About, withoutMetrics } from '#core/finding.ts'
+import { type ProblemSubjects, withoutMetrics } from '#core/finding.ts'
 import { hostAt, listPhrases } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import {
@@ -16,8 +16,8 @@ import {
 import type { ServiceOptions } from '../options.ts'
 import { report } from '../rules.ts'
 import { judgeCertificates } from '../tls/judge/old-certificates.ts'
-import { describeFailures, sumUp, type VirtualService } from '../vip/judge/connections.ts'
-import { adviseWalk, type PathToVip } from '../vip/judge/path.ts'
+import { describeFailures, summarizeAttempts, type VirtualService } from '../vip/judge/connections.ts'
+import { adviseTracingPath, type PathToVip } from '../vip/judge/path.ts'
 
 /** The result of all connections through the VIP together, and of each one. */
 interface VipVerdict extends PathToVip, VirtualService {
@@ -70,7 +70,7 @@ export function judgeRealServers(
   return others.length === 0 ? verdict : group(verdict.text, [verdict, ...others])
 }
 
-function reportUnasked(unasked: readonly RealServerVerdict[], about: About): Finding[] {
+function reportUnasked(unasked: readonly RealServerVerdict[], about: ProblemSubjects): Finding[] {
   const [first] = unasked
   if (first === undefined) return []
   const text = say`${listPhrases(unasked.map(({ address, name }) => hostAt(address, name)))} could not be asked: ${first.reason}`
@@ -79,7 +79,7 @@ function reportUnasked(unasked: readonly RealServerVerdict[], about: About): Fin
   ]
 }
 
-function reportSkipped(skipped: number, about: About): Finding[] {
+function reportSkipped(skipped: number, about: ProblemSubjects): Finding[] {
   if (skipped === 0) return []
   const text = `the check had no time to ask ${count(skipped, 'more real server')}`
   const actions = [fix('Use a larger -t, or name fewer real servers with --realserver')]
@@ -89,10 +89,10 @@ function reportSkipped(skipped: number, about: About): Finding[] {
 function reportFailing(
   subject: string,
   failing: readonly RealServerVerdict[],
-  about: About,
+  about: ProblemSubjects,
   ...more: Action[]
 ): Finding {
-  const { reason, isConnected } = sumUp(failing).values ?? {}
+  const { reason, isConnected } = summarizeAttempts(failing).values ?? {}
   return report('realserver-failed', say`${subject} ${describeFailing(failing)}`, {
     about: addRealServers(about, failing),
     values: { reason, isConnected },
@@ -135,13 +135,13 @@ function compare(
   const facts = {
     case: verdict === 'WARNING' ? 'if the connections only cause a warning' : undefined,
     about: addRealServers(vip.about, failing),
-    ...sumUp(verdicts),
+    ...summarizeAttempts(verdicts),
   } as const
   if (asked === 0) return report('vip-failed', cause.text, facts)
   const problem = verdicts.length === 1 ? cause.text : describeFailures(name, verdicts)
   const isPartly = verdicts.some(each => each.finding.state === 'OK')
   if (failing.length === 0) {
-    const actions = isPartly ? adviseEachServer(vip) : adviseWalk(vip.endpoint, vip)
+    const actions = isPartly ? adviseEachServer(vip) : adviseTracingPath(vip.endpoint, vip)
     return report('vip-failed', say`${problem}, but ${answers}`, { ...facts, actions })
   }
   const actions =
@@ -149,12 +149,12 @@ function compare(
       ? [checkService(failing, ' first')]
       : isPartly
         ? [checkService(failing, ' and its health check: the director still sends clients there')]
-        : adviseWalk(vip.endpoint, vip)
+        : adviseTracingPath(vip.endpoint, vip)
   const text = say`${problem}, and ${some} ${describeFailing(failing)}`
   return report('vip-failed', text, { ...facts, variant: 'real-servers', actions })
 }
 
-function addRealServers(about: About, servers: readonly RealServerVerdict[]): About {
+function addRealServers(about: ProblemSubjects, servers: readonly RealServerVerdict[]): ProblemSubjects {
   return servers.length === 0 ? about : { ...about, realServers: [...new Set(addressesOf(servers))] }
 }
 

@@ -5,7 +5,7 @@ import type { TcpRequest } from '#probe/net/tcp.ts'
 import type { Probes } from '#probe/probes.ts'
 import { noteHiddenParts } from '../database/gather.ts'
 import type { ServiceFacts, TcpAttempt } from '../facts.ts'
-import { askService, notAsked } from '../gather.ts'
+import { factsWithoutRequests, probeService } from '../gather.ts'
 import { usesTls } from '../http/request.ts'
 import { proxyVersionOf } from '../options.ts'
 import { buildTlsRequest, readTlsFiles } from '../tls/gather.ts'
@@ -18,7 +18,7 @@ export async function gatherTcp(
   deadline: Deadline,
 ): Promise<ServiceFacts<TcpAttempt>> {
   const files = await readTlsFiles(options, probes)
-  if (!files.ok) return notAsked(files)
+  if (!files.ok) return factsWithoutRequests(files)
   const vip = vipOf(options)
   const { sni = vip.host, expect, all, delay } = options
   const tls = usesTls(options) ? buildTlsRequest(options, sni, files.value) : undefined
@@ -30,16 +30,16 @@ export async function gatherTcp(
     options['extra-opts'].length > 0 && (await import('../http/gather/redact.ts')).hideWords([send, quit])
   const asking = (words: Partial<TcpRequest>) => async (target: Target, until: Deadline) => {
     const request = { target: { ...target, tls, proxyProtocol: proxyVersionOf(options) }, ...words }
-    const attempt = await askTcp(request, probes, until)
+    const attempt = await attemptTcp(request, probes, until)
     return hide && attempt.received ? { ...attempt, received: hide(attempt.received) } : attempt
   }
   if (options.protocol === undefined)
-    return askService(options, vip, probes, deadline, asking(conversation), asking({}))
-  const { hidePassword, readExchange } = await import('../exchange/gather.ts')
-  const exchange = await readExchange(options.protocol, options, probes)
-  if (!exchange.ok) return notAsked(exchange)
+    return probeService(options, vip, probes, deadline, asking(conversation), asking({}))
+  const { hidePassword, readHandshakeRequest } = await import('../exchange/gather.ts')
+  const exchange = await readHandshakeRequest(options.protocol, options, probes)
+  if (!exchange.ok) return factsWithoutRequests(exchange)
   const ask = asking({ exchange: { ...exchange.value, asksCondition: true } })
-  const facts = await askService(options, vip, probes, deadline, async (target, until) =>
+  const facts = await probeService(options, vip, probes, deadline, async (target, until) =>
     hidePassword(await ask(target, until), exchange.value),
   )
   noteHiddenParts(options.protocol, facts, probes)
@@ -47,7 +47,11 @@ export async function gatherTcp(
 }
 
 /** Sends one TCP test request. A request that has only a target just connects. */
-export async function askTcp(request: TcpRequest, probes: Probes, deadline: Deadline): Promise<TcpAttempt> {
+export async function attemptTcp(
+  request: TcpRequest,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<TcpAttempt> {
   const endpoint = formatEndpoint(request.target.host, request.target.port)
   const outcome = await probes.tcp(request, deadline)
   if (!outcome.ok) return { endpoint, trouble: outcome, connection: outcome.connection }

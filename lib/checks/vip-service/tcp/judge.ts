@@ -1,35 +1,35 @@
 import { quote, say } from '@lvs/plugin/text'
 import { fix, inspect } from '#core/action.ts'
-import type { About } from '#core/finding.ts'
+import type { ProblemSubjects } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
-import { admit } from '#parsers/foreign/admit.ts'
+import { redactText } from '#parsers/foreign/admit.ts'
 import {
-  type Addressee,
   type AttemptVerdict,
   describeServer,
   formatSeconds,
   judgeAnswer,
   judgeTime,
+  type ProbedServer,
   toSeconds,
 } from '../connection/judge.ts'
 import { adviseTls, judgeFailure } from '../connection/judge-failure.ts'
-import { describeStanding, judgeStanding } from '../exchange/judge.ts'
+import { describeHandshakeResult, judgeHandshakeResult } from '../exchange/judge.ts'
 import type { TcpAttempt } from '../facts.ts'
 import { judgeCertificate } from '../tls/judge/certificate.ts'
 import { chosenStates, type TcpGiven, tcpOptions } from './options.ts'
 
 /** Evaluates one TCP test request. `about` has `host` if the server is not a VIP. */
-export function judgeTcp(attempt: TcpAttempt, expected: TcpGiven, about: About): AttemptVerdict {
+export function judgeTcp(attempt: TcpAttempt, expected: TcpGiven, about: ProblemSubjects): AttemptVerdict {
   const server = describeServer(attempt.endpoint, about)
   if (attempt.trouble !== undefined) return judgeFailure(server, attempt, attempt.trouble, expected)
   const { finding: certificate, reason: expiry } = judgeCertificate(server, attempt, expected) ?? {}
   const seconds = toSeconds(attempt.totalMs)
   const received = (attempt.received ?? '').trim()
-  const answer = received === '' || expected.jail ? 'answers' : `answers ${quote(admit(received))}`
+  const answer = received === '' || expected.jail ? 'answers' : `answers ${quote(redactText(received))}`
   const [{ protocol }, { standing }] = [expected, attempt]
   const plain = attempt.bytes === 0 ? 'accepts a connection' : answer
-  const text = say`${server.name} ${protocol && standing ? describeStanding(protocol, standing) : plain} in ${formatSeconds(seconds)}`
-  const exchange = protocol && standing && judgeStanding(server, protocol, standing, expected, about)
+  const text = say`${server.name} ${protocol && standing ? describeHandshakeResult(protocol, standing) : plain} in ${formatSeconds(seconds)}`
+  const exchange = protocol && standing && judgeHandshakeResult(server, protocol, standing, expected, about)
   const slow = judgeTime(server, text, attempt, expected)
   const judged = [exchange?.finding ?? judgeWords(server, attempt, expected), certificate, slow].filter(
     each => each !== undefined,
@@ -44,13 +44,13 @@ export function judgeTcp(attempt: TcpAttempt, expected: TcpGiven, about: About):
   }
   // Advice has the state OK.
   const well = exchange?.finding.state === 'OK' ? exchange.finding : slow
-  const isCut: boolean = !protocol && !expected.jail && admit(received) !== received
+  const isCut: boolean = !protocol && !expected.jail && redactText(received) !== received
   const details: readonly string[] = isCut ? [`the whole answer: ${quote(received, 200)}`] : well.details
   return { ...judgeAnswer({ ...well, metrics, details }, judged, reasons), seconds }
 }
 
 function judgeWords(
-  { name, report }: Addressee,
+  { name, report }: ProbedServer,
   attempt: TcpAttempt,
   expected: TcpGiven,
 ): Finding | undefined {
@@ -67,9 +67,9 @@ function judgeWords(
         actions: [fix('Read more of the answer: -m BYTES')],
       },
     )
-  const answer = jail ? `${bytes} bytes` : quote(admit(received))
+  const answer = jail ? `${bytes} bytes` : quote(redactText(received))
   const text = say`${name} answers ${answer}, expected ${missing.join(all ? ' and ' : ' or ')}`
-  const isCut: boolean = !jail && admit(received) !== received.trim()
+  const isCut: boolean = !jail && redactText(received) !== received.trim()
   return report('mismatch', text, {
     state: chosenStates[mismatch],
     actions:

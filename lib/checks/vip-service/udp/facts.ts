@@ -1,9 +1,9 @@
 import type { Range } from '@lvs/plugin'
 import type { Timed } from '#probe/net/connection-facts.ts'
-import type { Conversation, ServiceFacts } from '../facts.ts'
+import type { ServiceAttempt, ServiceFacts } from '../facts.ts'
 
 /** One UDP request from one source port, with all its retransmissions. */
-export interface DatagramAttempt extends Conversation, Partial<Timed> {
+export interface DatagramAttempt extends ServiceAttempt, Partial<Timed> {
   /** The sender, such as `192.0.2.11:53`, if it differs from the address or port that the request was sent to. */
   readonly answeredFrom?: string
   /** The number of datagrams that were lost before the one that got the response. */

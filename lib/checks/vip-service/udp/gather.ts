@@ -1,9 +1,9 @@
 import { type Deadline, parseRange } from '@lvs/plugin'
 import { formatEndpoint } from '#core/endpoint.ts'
-import type { Question } from '#parsers/keepalived/model.ts'
+import type { HealthCheckRequest } from '#parsers/keepalived/model.ts'
 import { matchesReply, usualUdpPayload } from '#parsers/keepalived/udp-check.ts'
 import type { Probes } from '#probe/probes.ts'
-import { type Ask, askService, notAsked } from '../gather.ts'
+import { factsWithoutRequests, probeService, type SendTestRequest } from '../gather.ts'
 import { withoutTls } from '../options.ts'
 import { findQuestion, readOptionalModel } from '../real-servers/gather.ts'
 import { unescapeText } from '../tcp/gather.ts'
@@ -11,18 +11,18 @@ import { vipOf } from '../tcp/options.ts'
 import type { UdpAttempt, UdpFacts } from './facts.ts'
 import { expectsAnswer, type UdpGiven } from './options.ts'
 
-type UdpCheck = Extract<Question, { kind: 'udp' }>
+type UdpCheck = Extract<HealthCheckRequest, { kind: 'udp' }>
 
 const keptBytes: number = 200
 
 /** Sends the datagram through the VIP, from one or many source ports, and to each real server. */
 export async function gatherUdp(options: UdpGiven, probes: Probes, deadline: Deadline): Promise<UdpFacts> {
   const model = await readOptionalModel(options, probes, deadline)
-  if (!model.ok) return notAsked(model)
+  if (!model.ok) return factsWithoutRequests(model)
   const service = { ...vipOf(options), protocol: 'UDP', model: model.value } as const
   const own: Buffer | undefined = composeDatagram(options)
   const found = own === undefined ? await findQuestion('udp', options, service) : undefined
-  if (found?.ok === false) return notAsked(found)
+  if (found?.ok === false) return factsWithoutRequests(found)
   const configured: UdpCheck | undefined = found?.value
   const datagram: Buffer = own ?? payloadOf(configured)
   const healthCheck = expectsAnswer(options) || options['no-reply-needed'] ? undefined : configured
@@ -30,7 +30,7 @@ export async function gatherUdp(options: UdpGiven, probes: Probes, deadline: Dea
   // A payload may contain a password, and a server may repeat it.
   const isHidden: boolean =
     options.jail || configured?.payload !== undefined || options['extra-opts'].length > 0
-  const ask: Ask<UdpAttempt> = async (target, until) => {
+  const ask: SendTestRequest<UdpAttempt> = async (target, until) => {
     const endpoint: string = formatEndpoint(target.host, target.port)
     const outcome = await probes.udpExchange({ target, compose: () => datagram, isOneWay }, until)
     if (!outcome.ok) return { endpoint, trouble: outcome, connection: outcome.connection }
@@ -44,7 +44,7 @@ export async function gatherUdp(options: UdpGiven, probes: Probes, deadline: Dea
       hasPattern: findPattern(answer, options['expect-hex'], healthCheck?.reply?.bytes),
     }
   }
-  const facts = await askService(withoutTls(options), service, probes, deadline, ask)
+  const facts = await probeService(withoutTls(options), service, probes, deadline, ask)
   return { ...facts, healthCheck: healthCheck && describeHealthCheck(healthCheck) }
 }
 

@@ -7,14 +7,14 @@ import { formatEndpoint, parseEndpoint } from '#core/endpoint.ts'
 import { hostAt, listPhrases } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import {
-  type Addressee,
   type AttemptVerdict,
-  type Complaint,
   formatSeconds,
   hasFailed,
   hostOf,
   judgeAnswer,
   judgeTime,
+  type ProbedServer,
+  type ResponseProblem,
   toSeconds,
 } from '../connection/judge.ts'
 import type { ServiceOptions } from '../options.ts'
@@ -24,11 +24,11 @@ import type { DatagramAttempt } from './facts.ts'
 
 /** Evaluates a response: its source, its content and its time. `answers` describes it, such as `answers 'pong'`. */
 export function judgeReply(
-  server: Addressee,
+  server: ProbedServer,
   { endpoint, connection, answeredFrom, lost, totalMs, lostMs }: DatagramAttempt,
   options: ServiceOptions,
   answers: string,
-  content: Complaint | undefined,
+  content: ResponseProblem | undefined,
 ): AttemptVerdict {
   const seconds: number | undefined = toSeconds(totalMs)
   const repeated: string = lost ? `, after ${lost} lost ${plural(lost, 'datagram', 'datagrams')}` : ''
@@ -46,7 +46,7 @@ export function judgeReply(
   return { ...judgeAnswer(well, judged, reasons), seconds, lost, answeredFrom }
 }
 
-function reportSource({ name, report }: Addressee, asked: string, answeredFrom: string): Finding {
+function reportSource({ name, report }: ProbedServer, asked: string, answeredFrom: string): Finding {
   const text: Phrase = say`${name}: the answer comes from ${nameSources([answeredFrom])}, so clients ignore it`
   const finding: Finding = report('wrong-source', text, { values: { answeredFrom } })
   if (finding.about?.host !== undefined)

@@ -2,10 +2,10 @@ import { judgeMetric, type Range } from '@lvs/plugin'
 import { count, describeRange, quote, say, shorten } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import { decodeBytes } from '#core/bytes.ts'
-import type { About } from '#core/finding.ts'
+import type { ProblemSubjects } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
-import { admit, withheld } from '#parsers/foreign/admit.ts'
-import { type Addressee, type AttemptVerdict, describeServer, measureTime } from '../connection/judge.ts'
+import { redactText, withheld } from '#parsers/foreign/admit.ts'
+import { type AttemptVerdict, describeServer, measureTime, type ProbedServer } from '../connection/judge.ts'
 import { reportFailure } from '../connection/judge-failure.ts'
 import type { ServiceOptions } from '../options.ts'
 import { chosenStates } from '../tcp/options.ts'
@@ -20,8 +20,12 @@ interface UdpExpectation extends UdpGiven, ServiceOptions, Pick<UdpFacts, 'healt
 }
 
 /** Evaluates one UDP request. `about` has `host` if the server is not a VIP. */
-export function judgeUdp(attempt: UdpAttempt, expected: UdpExpectation, about: About): AttemptVerdict {
-  const server: Addressee = describeServer(attempt.endpoint, about)
+export function judgeUdp(
+  attempt: UdpAttempt,
+  expected: UdpExpectation,
+  about: ProblemSubjects,
+): AttemptVerdict {
+  const server: ProbedServer = describeServer(attempt.endpoint, about)
   const { trouble } = attempt
   if (trouble === undefined) {
     const answers: string = `answers ${describeAnswer(attempt, expected)}`
@@ -41,7 +45,7 @@ export function judgeUdp(attempt: UdpAttempt, expected: UdpExpectation, about: A
   return { finding: reportFailure(server, attempt, trouble, expected), reason: trouble.text }
 }
 
-function judgeSilence({ name, report }: Addressee, expected: UdpExpectation): AttemptVerdict {
+function judgeSilence({ name, report }: ProbedServer, expected: UdpExpectation): AttemptVerdict {
   const text = say`${name} does not refuse the datagram, but no answer confirms that the service works`
   const how: string = expected.healthCheck
     ? 'add payload and require_reply to the UDP_CHECK'
@@ -57,7 +61,7 @@ function judgeSilence({ name, report }: Addressee, expected: UdpExpectation): At
 function describeAnswer(
   { received, bytes = 0 }: UdpAttempt,
   expected: UdpGiven,
-  show: (text: string) => string = admit,
+  show: (text: string) => string = redactText,
 ): string {
   const size: string = bytes === 0 ? 'with an empty datagram' : `with ${count(bytes, 'byte')}`
   if (!received) return size

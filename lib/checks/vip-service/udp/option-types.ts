@@ -1,4 +1,4 @@
-import type { Kind } from '@lvs/plugin'
+import type { OptionValueType } from '@lvs/plugin'
 import { postData } from '../option-types.ts'
 
 /** The most that one datagram can carry over IPv4. */
@@ -16,7 +16,7 @@ function readHex(text: string, bytes: RegExp, max: number): string | undefined {
 }
 
 /** A datagram in hexadecimal. The parsed value has only the digits, in lower case. */
-export const hexBytes: Kind<string> = {
+export const hexBytes: OptionValueType<string> = {
   placeholder: 'HEX',
   expected: 'a datagram with two hexadecimal digits for each byte, such as 70696e67',
   example: '70696e67',
@@ -24,7 +24,7 @@ export const hexBytes: Kind<string> = {
   advise: text => (/^0x/i.test(text) ? 'remove the 0x' : undefined),
 }
 
-export const hexPattern: Kind<string> = {
+export const hexPattern: OptionValueType<string> = {
   placeholder: 'HEX',
   expected: 'up to 1000 bytes with two hexadecimal digits each, or x for any digit, such as 70xx6e67',
   example: '70xx6e67',
@@ -33,4 +33,4 @@ export const hexPattern: Kind<string> = {
 }
 
 /** The text of a datagram, which can be empty. */
-export const datagramText: Kind<string> = { ...postData, placeholder: 'TEXT', example: 'ping' }
+export const datagramText: OptionValueType<string> = { ...postData, placeholder: 'TEXT', example: 'ping' }

@@ -1,4 +1,4 @@
-import { cannotTell, type Rules } from '#core/rule.ts'
+import { type Rules, unknownRuleDefaults } from '#core/rule.ts'
 import { declareValues } from '#core/values.ts'
 import { pingRules } from '#vip-ping/rules.ts'
 import { noService } from '../connection/rules.ts'
@@ -28,7 +28,7 @@ export const vipRules = {
     when: 'some of the --connections fail',
   },
   'asked-itself': {
-    ...cannotTell,
+    ...unknownRuleDefaults,
     when: 'this host has the VIP itself, so its own connections do not show what clients get',
     reads: ['connections', 'ip address', 'ip_vs table'],
   },

@@ -1,5 +1,5 @@
 import { fix, type Protocol } from '@lvs/checks/core'
-import type { Target } from '@lvs/checks/facts'
+import type { ForwardedService } from '@lvs/checks/facts'
 import { lacksKeepalived, listExpected, listOtherServers } from '@lvs/checks/facts'
 import { directorOptions, realServerOptions } from '@lvs/checks/options'
 import { filesOf, type Interface, type Model } from '@lvs/checks/parsers'
@@ -9,9 +9,9 @@ import {
   locateByOptions,
   type Outcome,
   type Probes,
+  parseCompleteConfig,
   readInterfaces,
   readLocated,
-  readWhole,
   success,
 } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
@@ -25,7 +25,7 @@ export interface Roles {
   readonly interfaces: readonly Interface[]
   readonly director?: OwnKeepalived | undefined
   /** The services that directors forward to this host. */
-  readonly targets: readonly Target[]
+  readonly targets: readonly ForwardedService[]
   /** Behind NAT: the addresses to which its default route may lead. */
   readonly gateways: readonly string[]
   /** The services that a director serves itself. */
@@ -107,7 +107,7 @@ async function readKeepalived(
   if (!files.ok) return files
   const denied = files.value.diagnostics.find(({ rule }) => rule === 'include-unreadable')
   if (denied !== undefined) return failure('denied', denied.text, denied.hint)
-  const read = await readWhole(files.value)
+  const read = await parseCompleteConfig(files.value)
   if (!read.ok) return read
   const lines: Line[] = filesOf(files.value.sources).flatMap(({ text, path }) =>
     listLines(text.replace(/[!#].*/g, ''), path),

@@ -4,16 +4,16 @@
  */
 
 import { resolve } from 'node:path'
-import { addressesOf, fix, inspect, isOfLoopback, networkOf, vipsOf } from '@lvs/checks/core'
+import { addressesOf, fix, inspect, isLoopbackAddress, networkOf, vipsOf } from '@lvs/checks/core'
 import {
   compare,
   type DirectorSetup,
   findOtherServers,
-  followEntries,
-  type KnownEntry,
   kernelTable,
   lacksKeepalived,
   noKeepalived,
+  type SavedIpvsEntry,
+  trackIpvsEntries,
 } from '@lvs/checks/facts'
 import { type DirectorOptions, directorOptions } from '@lvs/checks/options'
 import {
@@ -35,13 +35,13 @@ import {
   type Outcome,
   openStored,
   type Probes,
+  parseCompleteConfig,
   readDevices,
   readHostName,
   readLocalAddresses,
   readLocated,
   readSockets,
-  readWhole,
-  type Storing,
+  type StateFileProbes,
   startsAtBoot,
   success,
   valueIfOk,
@@ -172,7 +172,7 @@ async function describeHost(model: Addressed, probes: Probes, deadline: Deadline
   const vips = new Set(vipsOf(model.instances))
   const entrances = await listEntrances(probes, deadline)
   const [proxied, withoutDefault] = [listProxiedPorts(entrances), listWithoutDefault(entrances)]
-  const isPublic = (address: string) => !isOfLoopback(address) && !address.startsWith('fe80:')
+  const isPublic = (address: string) => !isLoopbackAddress(address) && !address.startsWith('fe80:')
   return {
     hostName,
     addresses: selectAddresses(
@@ -193,7 +193,7 @@ async function describeHost(model: Addressed, probes: Probes, deadline: Deadline
  * Otherwise the monitoring host would forget a part of the cluster because this user cannot read it.
  */
 export async function readComplete(file: string, files: ConfigFiles): Promise<Outcome<ReadConfig>> {
-  const read = await readWhole(files)
+  const read = await parseCompleteConfig(files)
   if (!read.ok) return read
   const { model } = read.value
   const lint = [inspect('Check the file there', `check_keepalived_config ${quoteWord(file)}`)]
@@ -239,7 +239,7 @@ export function selectAddresses(
 export async function reuseDescription(
   { files, ...host }: Self,
   write: () => Promise<string>,
-  probes: Storing,
+  probes: StateFileProbes,
   now: number,
 ): Promise<string> {
   const { read: _, sources, ...aboutFiles } = files ?? {}
@@ -292,7 +292,7 @@ async function describeOthers(
   const { global, virtualServers } = director.model
   const configured = { global, virtualServers: [...virtualServers, ...declared] }
   const now: number = deadline.today()
-  const selectUndeclared = (services: readonly KnownEntry[]): KnownEntry[] => {
+  const selectUndeclared = (services: readonly SavedIpvsEntry[]): SavedIpvsEntry[] => {
     const strays = new Set(
       services.length === 0 ? [] : compare(configured, { source: 'save', services }).strays,
     )
@@ -301,7 +301,7 @@ async function describeOthers(
   // Until its next reload, keepalived keeps an entry that has left its file.
   const mayBeOwn: boolean =
     !isLoaded && director.running?.children.some(({ role }) => role === 'checkers') === true
-  const known = await followEntries(entries, { now, select: selectUndeclared, learns: !mayBeOwn }, probes)
+  const known = await trackIpvsEntries(entries, { now, select: selectUndeclared, learns: !mayBeOwn }, probes)
   const all: OtherServer[] = [
     ...declared.map(block => ({ ...block, origin: 'rules file' as const })),
     ...known.map(each => describeEntry(each, now)),
@@ -310,7 +310,7 @@ async function describeOthers(
 }
 
 /** Describes an entry of the IPVS table. It omits the weights, because a description must not change with each health check. */
-function describeEntry(entry: KnownEntry, now: number): OtherServer {
+function describeEntry(entry: SavedIpvsEntry, now: number): OtherServer {
   const findGone = (seen: number = now): OtherServer['gone'] =>
     seen === now ? undefined : now - seen < recentMs ? 'recently' : 'long ago'
   const { sorryServer: _, realServers, ...block } = toVirtualServer(entry, 'table', kernelTable)

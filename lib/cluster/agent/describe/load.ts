@@ -3,8 +3,8 @@ import { findLoaded, findNewest, findStartTime, listLoads } from '@lvs/checks/fa
 import type { DirectorOptions } from '@lvs/checks/options'
 import { type ConfigFiles, filesOf, findReloads, type LogLine, reloadOf } from '@lvs/checks/parsers'
 import {
-  type KeepalivedReading,
-  type Manager,
+  type KeepalivedManager,
+  type KeepalivedSearchResult,
   type Outcome,
   type Probes,
   readLastReload,
@@ -22,8 +22,8 @@ import type { Description } from '#wire/description/description.ts'
  */
 export async function findLoad(
   { sources }: ConfigFiles,
-  keepalived: Outcome<KeepalivedReading>,
-  manager: Manager | undefined,
+  keepalived: Outcome<KeepalivedSearchResult>,
+  manager: KeepalivedManager | undefined,
   options: Pick<DirectorOptions, 'log' | 'no-log'>,
   probes: Probes,
   deadline: Deadline,

@@ -1,6 +1,6 @@
-import type { Complaint } from '@lvs/checks/balancers'
-import type { About } from '@lvs/checks/core'
-import type { Rise } from '@lvs/checks/probe'
+import type { ResourceError } from '@lvs/checks/balancers'
+import type { ProblemSubjects } from '@lvs/checks/core'
+import type { CounterRise } from '@lvs/checks/probe'
 import type { ListenQueue } from '#parsers/host/resources.ts'
 import type { PortUse, TightDisk, Use } from '#probe/resources.ts'
 
@@ -9,22 +9,22 @@ export const nearShare: number = 0.9
 
 /** The resources that the programs behind the ports of one host have exhausted, or nearly. */
 export interface Shortages {
-  readonly about: About
+  readonly about: ProblemSubjects
   /** True on a director without the VIP, which has no clients. */
   readonly isStandby: boolean
   readonly programs: readonly ProgramShortages[]
   readonly ports?: PortUse | undefined
   /** The connections that the full queue of a port has dropped. */
-  readonly overflow?: (Rise & Pick<ListenQueue, 'port' | 'backlog'>) | undefined
+  readonly overflow?: (CounterRise & Pick<ListenQueue, 'port' | 'backlog'>) | undefined
 }
 
 export interface ProgramShortages {
   readonly name: string
   readonly unit?: string | undefined
   readonly reload?: string | undefined
-  readonly about: About
+  readonly about: ProblemSubjects
   /** The resources about which the program has just logged errors. */
-  readonly logged: readonly Complaint['lacks'][]
+  readonly logged: readonly ResourceError['lacks'][]
   readonly disks: readonly UsedDisk[]
   /** The connections of the program. `used` is 0 if it is far from the limit. */
   readonly connections?: Use | undefined
@@ -34,7 +34,7 @@ export interface ProgramShortages {
    */
   readonly files?: { readonly limit: number; readonly pids: readonly number[] } | undefined
   readonly tasks?: Use | undefined
-  readonly kills?: (Rise & { readonly limit: number | undefined }) | undefined
+  readonly kills?: (CounterRise & { readonly limit: number | undefined }) | undefined
 }
 
 export interface UsedDisk extends Omit<TightDisk, 'folders'> {

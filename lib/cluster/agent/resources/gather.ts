@@ -6,31 +6,31 @@
 import { basename } from 'node:path'
 import {
   balancers,
-  type Complaint,
   type FoundProxy,
   findProxies,
   formatReload,
-  type ProxyNeeds,
+  type ProxyResources,
   presentSeconds,
+  type ResourceError,
   recentMs,
 } from '@lvs/checks/balancers'
 import { sumOf } from '@lvs/checks/core'
 import {
   aboutTargets,
+  type ForwardedService,
   type LocalRealServerFacts as LocalFacts,
   readOpenFiles,
-  type Target,
 } from '@lvs/checks/facts'
 import { formats } from '@lvs/checks/parsers'
 import {
-  askProgram,
+  type CounterRise,
   findRises,
-  limitSight,
   type Probes,
-  type Rise,
   readKernelCounters,
+  readProgramOutput,
   readTextOrEmpty,
   readUnitLog,
+  restrictProbes,
   valueIfOk,
 } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
@@ -109,7 +109,7 @@ async function gatherProgram(
   context: Context,
 ): Promise<ProgramShortages> {
   const { name, unit, pid, targets, proxy } = serving
-  const needs: ProxyNeeds | undefined = proxy?.config.ok ? proxy.config.value.resources : undefined
+  const needs: ProxyResources | undefined = proxy?.config.ok ? proxy.config.value.resources : undefined
   // The files of a proxy show what it needs. But a real server usually runs the application too.
   const isKnown: boolean = proxy !== undefined && checks.some(({ ownVips }) => ownVips !== undefined)
   const disks: UsedDisk[] = isKnown && needs === undefined ? [] : await findDisks(pid, needs, context)
@@ -129,7 +129,7 @@ async function gatherProgram(
 
 async function findDisks(
   pid: number,
-  needs: ProxyNeeds | undefined,
+  needs: ProxyResources | undefined,
   { probes }: Context,
 ): Promise<UsedDisk[]> {
   const purposes = ['temporary', 'logs', 'caches'] as const
@@ -144,15 +144,15 @@ async function findDisks(
 async function askProxyLog(
   { reader: { parseComplaints }, config, distrust, loaded }: FoundProxy,
   { probes, deadline }: Context,
-): Promise<Complaint['lacks'][]> {
+): Promise<ResourceError['lacks'][]> {
   if (parseComplaints === undefined || !config.ok) return []
   const paths: readonly string[] = config.value.errorLogs?.slice(0, logEnd.files) ?? []
   const ends = await Promise.all(
-    paths.map(path => limitSight(probes, distrust).readFileEnd(path, logEnd.bytes)),
+    paths.map(path => restrictProbes(probes, distrust).readFileEnd(path, logEnd.bytes)),
   )
   const now: number = deadline.today()
   // On a director, readErrors() reports an unreadable log.
-  const all: Complaint[] = ends.flatMap(end =>
+  const all: ResourceError[] = ends.flatMap(end =>
     end.ok && !end.value.isOpenToAll && end.value.modified > now - recentMs
       ? parseComplaints(end.value.bytes.toString('latin1'))
       : [],
@@ -169,7 +169,7 @@ async function askJournal(
   unit: string | undefined,
   disks: readonly UsedDisk[],
   { probes, deadline }: Context,
-): Promise<Complaint['lacks'][]> {
+): Promise<ResourceError['lacks'][]> {
   if (unit === undefined || !disks.some(({ isFull }) => isFull)) return []
   const lines = await readUnitLog(unit, false, probes, deadline)
   const since: number = deadline.today() - recentMs
@@ -283,7 +283,7 @@ async function readQueueCounters(
  * The kernel's counter covers the whole host; only ss shows which port has dropped connections.
  */
 async function findOverflow(
-  rises: ReadonlyMap<string, Rise>,
+  rises: ReadonlyMap<string, CounterRise>,
   ports: readonly (number | undefined)[],
   probes: Probes,
   deadline: Deadline,
@@ -293,7 +293,7 @@ async function findOverflow(
     return undefined
   const usual: number = accepted === undefined ? 0 : (accepted.by / accepted.seconds) * rise.seconds
   if (rise.by < Math.max(least.drops, usual * least.share)) return undefined
-  const output = await askProgram(['ss', '-Hlntm'], formats.listenQueues, probes, deadline)
+  const output = await readProgramOutput(['ss', '-Hlntm'], formats.listenQueues, probes, deadline)
   const { own = [], others = [] } = Object.groupBy(parseListenQueues(valueIfOk(output) ?? ''), each =>
     ports.includes(each.port) ? 'own' : 'others',
   )
@@ -309,18 +309,18 @@ interface Serving {
   readonly name: string
   readonly unit: string | undefined
   readonly pid: number
-  readonly targets: readonly Target[]
+  readonly targets: readonly ForwardedService[]
   readonly proxy?: FoundProxy | undefined
 }
 
 const maxPrograms: number = 5
 
-function listTargets(checks: readonly LocalFacts[]): Target[] {
+function listTargets(checks: readonly LocalFacts[]): ForwardedService[] {
   return checks.flatMap(({ expected }) => (expected.ok ? expected.value.targets : []))
 }
 
 /** The port on which the program of a target listens. */
-function findPort({ service, redirect }: Target): number | undefined {
+function findPort({ service, redirect }: ForwardedService): number | undefined {
   return service?.protocol === 'TCP' ? (redirect?.port ?? service.port) : undefined
 }
 
@@ -339,14 +339,14 @@ async function findServing(
     programs.length > 0 ||
     listeners.some(({ name }) => balancers.some(({ proxy }) => proxy?.process === name))
   const proxies: FoundProxy[] = await (known ?? (hasProxy ? findProxies(probes, deadline) : []))
-  const select = (ports: readonly number[]): Target[] =>
+  const select = (ports: readonly number[]): ForwardedService[] =>
     listTargets(checks).filter(each => ports.includes(findPort(each) ?? 0))
   const ofProxies = proxies.flatMap((proxy): Serving | [] => {
     const { name, unit, worker, family } = proxy
     const keys: string[] = programs.flatMap(each =>
       each.name === name && each.unit === unit ? each.services : [],
     )
-    const targets: Target[] = select([
+    const targets: ForwardedService[] = select([
       ...keys.map(key => Number(key.split(':').at(-1))),
       ...listeners.flatMap(({ pid, port }) => (family.members.includes(pid) ? port : [])),
     ])

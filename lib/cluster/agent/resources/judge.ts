@@ -1,11 +1,11 @@
 import { raiseFileLimit, setSysctls } from '@lvs/checks/advice'
 import { presentSeconds } from '@lvs/checks/balancers'
 import {
-  type About,
   type Action,
   fix,
   inspect,
   orElse,
+  type ProblemSubjects,
   repeatFor,
   runCommand,
   thisHost,
@@ -21,8 +21,8 @@ import { nearShare, type ProgramShortages, type Shortages, type UsedDisk } from 
 /** Returns the fields that the findings of all these rules share. `isReached`: the limit is reached, not only near. */
 type Describe = (
   isReached: boolean,
-  about: About,
-) => { about: About; case?: 'until clients meet it'; clients?: 'nothing yet' }
+  about: ProblemSubjects,
+) => { about: ProblemSubjects; case?: 'until clients meet it'; clients?: 'nothing yet' }
 
 export function judgeShortages(shortages: Shortages): Finding[] {
   const describe: Describe = (isReached, about) =>

@@ -4,11 +4,11 @@ import { networkOf, type Setting, unique } from '@lvs/checks/core'
 import { explainUnread } from '@lvs/checks/facts'
 import { type Fields, formats, objectsIn, parseObjects, textIn, textsIn } from '@lvs/checks/parsers'
 import {
-  askIp,
-  askProgram,
   type Failure,
   failure,
+  queryIp,
   readKernelFileStart,
+  readProgramOutput,
   readSockets,
   valueIfOk,
 } from '@lvs/checks/probe'
@@ -32,17 +32,17 @@ import { makeSection } from './section.ts'
 export async function gatherNetwork({ firewall }: Readings, context: Context): Promise<Section[]> {
   const { probes, deadline } = context
   const ask = async (name: string, command: string, parse: (text: string) => Setting[]): Promise<Section> => {
-    const read = await askIp(command.split(' '), parse, probes, deadline)
+    const read = await queryIp(command.split(' '), parse, probes, deadline)
     return makeSection(name, 'route', read.ok ? read.value : read)
   }
-  const all = await askIp(['-j', '-d', 'address', 'show'], parseObjects, probes, deadline)
+  const all = await queryIp(['-j', '-d', 'address', 'show'], parseObjects, probes, deadline)
   if (!all.ok) return [makeSection('network', 'link', all)]
   const links: Fields[] = all.value.filter(({ ifname }) => !fleetingLink.test(textIn(ifname) ?? ''))
   const networks: string[] = listNetworks(links)
   const usesIpv6: boolean = networks.some(each => each.includes(':'))
   const [sockets, queues, ...routes] = await Promise.all([
     readSockets(probes, deadline),
-    askProgram(['tc', 'qdisc', 'show'], formats.queues, probes, deadline),
+    readProgramOutput(['tc', 'qdisc', 'show'], formats.queues, probes, deadline),
     (await hasManyRoutes(context))
       ? makeSection(
           'routes',

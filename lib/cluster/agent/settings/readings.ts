@@ -1,6 +1,6 @@
 /** Records what the checks of a host read, so that the agent can collect the settings without reading anything twice. */
 
-import type { CommandOutcome, FirewallReading, Outcome, Probes } from '@lvs/checks/probe'
+import type { CommandOutcome, FirewallSnapshot, Outcome, Probes } from '@lvs/checks/probe'
 import { storeGap } from '@lvs/plugin/runner'
 
 /** The commands whose output is reused. */
@@ -8,7 +8,7 @@ const reused: RegExp = /(?:^|\/)(ip -j -d address show|ss -Hlntu|tc qdisc show|i
 
 export class Readings {
   /** The firewall rules. undefined if no check may read them. */
-  firewall: Outcome<FirewallReading> | undefined
+  firewall: Outcome<FirewallSnapshot> | undefined
   readonly outputs = new Map<string, Promise<CommandOutcome>>()
   readonly #shared = new Map<string, Promise<unknown>>()
 
@@ -29,7 +29,7 @@ export class Readings {
       },
       noteFirewall: reading => {
         // A check may skip the rules of IPv6.
-        const count = (each?: Outcome<FirewallReading>): number => (each?.ok ? each.value.asked.length : -1)
+        const count = (each?: Outcome<FirewallSnapshot>): number => (each?.ok ? each.value.asked.length : -1)
         if (count(reading) >= count(this.firewall)) this.firewall = reading
       },
     }

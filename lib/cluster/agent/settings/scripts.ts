@@ -1,7 +1,7 @@
 /** Computes one checksum over the scripts of keepalived, and over the files that they may load at a failover. */
 
 import { dirname, join } from 'node:path'
-import { checksum, makeChecksum, unique } from '@lvs/checks/core'
+import { checksum, checksumOfSecret, unique } from '@lvs/checks/core'
 import type { Script } from '@lvs/checks/parsers'
 import { listNames, type Probes, searchProgram } from '@lvs/checks/probe'
 
@@ -67,7 +67,7 @@ export async function sumScripts(
     // Only files that root controls may lead the privileged helper to other files.
     if (!content.ok || (probes.door && changeable.length > 0)) return undefined
     const text: string = content.value.toString('latin1')
-    lines.push(makeChecksum(text))
+    lines.push(checksumOfSecret(text))
     for (const each of await listUsed(path, text, probes)) paths.add(each)
   }
   return checksum(lines.join('\n'))

@@ -1,4 +1,4 @@
-import { openStored, type StoredFile, type Storing, waitAtMost } from '@lvs/checks/probe'
+import { openStored, type StateFileProbes, type StoredFile, waitAtMost } from '@lvs/checks/probe'
 import { clusterFiles } from '#probe/stored-files.ts'
 import type { HostPast, Section } from '#wire/settings/schema.ts'
 import { type Checked, type Context, secondsLeft } from '../run-check.ts'
@@ -42,7 +42,7 @@ function isOfHost({ report: { check }, options }: Checked): boolean {
  * Opens the files with the settings that the agent has last sent, and with those before their last change: a response may
  * get lost.
  */
-export function openSent(probes: Storing): [last: StoredFile<string>, before: StoredFile<string>] {
+export function openSent(probes: StateFileProbes): [last: StoredFile<string>, before: StoredFile<string>] {
   return [
     openStored(clusterFiles.ownSettings, 'sent', probes),
     openStored(clusterFiles.ownSettings, 'sent-before', probes),

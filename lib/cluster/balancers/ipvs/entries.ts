@@ -2,9 +2,9 @@
 import { formatEndpoint, formatService } from '@lvs/checks/core'
 import {
   type Connection,
+  estimateStateTimeouts,
   findScheduler,
-  findTimes,
-  formatPlace,
+  formatHexEndpoint,
   keyOf,
   type TableServer,
   type TableService,
@@ -47,7 +47,7 @@ export function hasEnded({ state }: Entry): boolean {
 export function sortEntries(
   services: readonly TableService[],
   connections: readonly Connection[],
-  times: ReadonlyMap<string, number> = findTimes(connections),
+  times: ReadonlyMap<string, number> = estimateStateTimeouts(connections),
 ): PoolEntries[] {
   const findServer = indexServers(services)
   const places = new Map<string, TableServer | undefined>()
@@ -84,8 +84,8 @@ function indexServers(services: readonly TableService[]): (each: Connection) => 
   const byKey = new Map(services.map(({ service, servers }) => [formatService(service), servers]))
   const marked = services.flatMap(({ service, servers }) => (service.kind === 'fwmark' ? servers : []))
   return ({ virtual, server, serverPort }) => {
-    const key: string = `TCP ${formatPlace(virtual)}`
-    const address: string = formatPlace(server)
+    const key: string = `TCP ${formatHexEndpoint(virtual)}`
+    const address: string = formatHexEndpoint(server)
     const all = byKey.get(key) ?? byKey.get(key.replace(/\d+$/, '0')) ?? marked
     const own: TableServer[] = all.filter(each => each.address === address)
     const exact: TableServer[] = own.filter(({ port }) => port === Number.parseInt(serverPort, 16))

@@ -4,8 +4,8 @@
  * So only a difference between siblings counts.
  */
 import {
-  diverge,
   keyOfServer,
+  klDivergence,
   minFailures,
   roundSeconds,
   slowMs,
@@ -173,7 +173,7 @@ function findOdd(all: readonly ServerFates[], kind: 'long' | 'reset', needed: nu
     // A restart of its application ends many old connections at once.
     if (fates.filter(each => each.isNew && each.kind === kind).length < min.newAndLong) return false
     const { share } = measure([...fates, ...ofSiblings])
-    return own.size * diverge(own.share, share) + rest.size * diverge(rest.share, share) >= needed
+    return own.size * klDivergence(own.share, share) + rest.size * klDivergence(rest.share, share) >= needed
   }
   return new Set(suspects.filter(isOdd))
 }

@@ -11,7 +11,7 @@ import {
   type TimeBucket,
   type Traffic,
 } from '@lvs/checks/balancers'
-import { type Connection, findTimes, type TableService } from '@lvs/checks/parsers'
+import { type Connection, estimateStateTimeouts, type TableService } from '@lvs/checks/parsers'
 import { type Probes, pause } from '@lvs/checks/probe'
 import { type Deadline, remaining } from '@lvs/plugin'
 import { listByServer, type ServerTraffic, scaleTraffic } from '../traffic/select.ts'
@@ -69,7 +69,7 @@ async function followHandshakes(
   deadline: Deadline,
 ): Promise<Map<string, Traffic>> {
   const memory = await loadTraffic<KeptHandshakes>('ipvs-handshakes', probes, deadline)
-  const times = new Map(findTimes(connections))
+  const times = new Map(estimateStateTimeouts(connections))
   // Only new connections show the timeouts. Without them, the old ones would look young.
   const mayLackNew: boolean = connections.filter(isUnanswered).length >= 2 * minFailures
   for (const [state, seconds] of mayLackNew ? times : [])

@@ -6,7 +6,7 @@
 import type { Pool, Server, Traffic } from '@lvs/checks/balancers'
 import { formatEndpoint } from '@lvs/checks/core'
 import type { DirectResult } from '@lvs/checks/facts'
-import { type Forwarded, findAskedRole } from '@lvs/checks/parsers'
+import { findAskedRole, type IpvsTrafficCounters } from '@lvs/checks/parsers'
 import type { TableRow } from '@lvs/checks/simulation'
 
 /** A real_server or a sorry_server of keepalived.conf. */
@@ -31,7 +31,7 @@ export interface VirtualServerFacts {
   /** The established connections of each server, in the order of `row`. An empty list means that no server has any. */
   readonly open?: readonly number[] | undefined
   readonly totals?: readonly (number | null)[] | undefined
-  readonly forwarded?: Forwarded | undefined
+  readonly forwarded?: IpvsTrafficCounters | undefined
   /** True if the health check shows that this endpoint works, but has another role. */
   hasOtherRole(endpoint: string): boolean
   findDirect(server: Pick<Configured, 'address' | 'port'>): DirectResult | undefined

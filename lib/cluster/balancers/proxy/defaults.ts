@@ -3,7 +3,7 @@
  * A proxy that chooses its pool by host name or path may answer each other request with an error.
  */
 
-import type { Entrance } from '@lvs/checks/balancers'
+import type { ProxyListener } from '@lvs/checks/balancers'
 import { groupAlike } from '@lvs/checks/core'
 
 /** A port at which a request for `/` without a name reaches no website. */
@@ -16,7 +16,7 @@ export interface WithoutDefault {
   readonly path?: string | undefined
 }
 
-export function listWithoutDefault(entrances: readonly Entrance[]): WithoutDefault[] {
+export function listWithoutDefault(entrances: readonly ProxyListener[]): WithoutDefault[] {
   const byPort = groupAlike(entrances, ({ address, ports }) => `${address} ${ports}`)
   return byPort.flatMap((same): WithoutDefault | [] => {
     const [first] = same

@@ -1,15 +1,15 @@
 /** On a real server: reads what its own proxy has recorded about the clients that the directors send there. */
 
 import {
-  type Entrance,
-  findEntrances,
   findProxies,
+  findProxyListeners,
   type NoteSource,
   type PortsTraffic,
+  type ProxyListener,
   reportSource,
   type Traffic,
 } from '@lvs/checks/balancers'
-import { limitSight, type Probes } from '@lvs/checks/probe'
+import { type Probes, restrictProbes } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 
 /** Where the clients of a virtual server arrive. */
@@ -42,12 +42,12 @@ export async function readServedTraffic(
       noteSource(reportSource(`the configuration of ${proxy.name}`, config.ok ? undefined : config))
     if (!config.ok) return []
     const own = ports.flatMap(each => {
-      const entrances: Entrance[] = taken.has(each.key) ? [] : findEntrances(each, config.value)
+      const entrances: ProxyListener[] = taken.has(each.key) ? [] : findProxyListeners(each, config.value)
       return entrances.length === 0 ? [] : { ...each, entrances }
     })
     for (const { key } of own) taken.add(key)
     const request = { proxy, config: config.value, ports: own, noteSource }
-    return own.length === 0 ? [] : reader.readTraffic(request, limitSight(probes, distrust), deadline)
+    return own.length === 0 ? [] : reader.readTraffic(request, restrictProbes(probes, distrust), deadline)
   })
   return (await Promise.all(found))
     .flat()

@@ -4,16 +4,17 @@
  */
 
 import {
-  courseSeconds,
+  bucketRangeSeconds,
+  defaultFailureThreshold,
   findHarm,
   findPeak,
   type Harm,
+  type HistoryBucket,
   hasHarm,
   hasReached,
   joinTraffic,
   listChosen,
   medianShare,
-  type PastBucket,
   type Pool,
   type Server,
   selectPast,
@@ -24,9 +25,8 @@ import {
   type TimeBucket,
   type Traffic,
   type TrafficSource,
+  type TrafficWindow,
   trafficSources,
-  usualLimit,
-  type Window,
 } from '@lvs/checks/balancers'
 import { scaleTraffic } from './select.ts'
 import { factors, min, type Verdict, type Witness } from './verdict.ts'
@@ -40,7 +40,7 @@ export interface TrafficLimits {
   readonly slowMs?: number | undefined
 }
 
-export const defaultLimits: TrafficLimits = { warning: usualLimit, critical: 0.2 }
+export const defaultLimits: TrafficLimits = { warning: defaultFailureThreshold, critical: 0.2 }
 
 export interface TrafficQuestion {
   readonly kind: Verdict['kind']
@@ -163,7 +163,8 @@ function judgeTime(traffic: Traffic, { limits, since }: TrafficQuestion): Verdic
   const minMs: number | undefined = limits.slowMs ?? (slowShare === undefined ? ofPast : 2 * slowMs)
   if (minMs === undefined || !showsStatus(traffic)) return undefined
   // The threshold of the site file applies to the median response time.
-  const limit: number = limits.slowMs !== undefined && slowShare === undefined ? medianShare : usualLimit
+  const limit: number =
+    limits.slowMs !== undefined && slowShare === undefined ? medianShare : defaultFailureThreshold
   const harm = findHarm(traffic, { limit, since, slow: { minMs, minRequests: min.ofPool } })
   return (
     harm && {
@@ -238,7 +239,7 @@ function compareTimes(members: readonly Member[], whole: Traffic): Verdict | und
   const enough: number = source === 'own requests' ? min.ofOwn : min.ofServer
   const least: number = source === 'counters' || source === 'lifetimes' ? 2 * slowMs : slowMs
   const find = ({ traffic, since }: Member, minMs: number = least, share?: number): Harm | undefined =>
-    findHarm(traffic, { limit: usualLimit, share, since, slow: { minMs, minRequests: enough } })
+    findHarm(traffic, { limit: defaultFailureThreshold, share, since, slow: { minMs, minRequests: enough } })
   const { suspects, siblings } = splitMembers(members, find)
   const { ms, requests, late = 0 } = sumBuckets(siblings.map(({ seen }) => seen))
   if (ms === undefined || requests < enough) return undefined
@@ -290,10 +291,10 @@ function splitMembers(members: readonly Member[], find: (member: Member) => Harm
  * Sums the traffic of a sibling in the last `seconds`. One bucket of a healthy server may cover hours, so its successes are
  * scaled down: earlier ones do not show that the fault spares the server.
  */
-function sumSibling(traffic: Traffic, seconds: number): Window {
+function sumSibling(traffic: Traffic, seconds: number): TrafficWindow {
   const past = traffic.past?.map(each => {
     const harmed: number = Math.max(each.failed, each.late ?? 0)
-    const part: number = Math.min(1, Math.max(courseSeconds, seconds - each.age) / each.seconds)
+    const part: number = Math.min(1, Math.max(bucketRangeSeconds, seconds - each.age) / each.seconds)
     return { ...each, requests: harmed + Math.ceil(part * (each.requests - harmed)) }
   })
   return sumRecent({ ...traffic, past }, seconds)
@@ -307,9 +308,9 @@ function describeOutliers(
 ): Verdict | undefined {
   if (outliers.length === 0) return undefined
   const own: TimeBucket = sumBuckets(outliers.map(({ seen }) => seen))
-  const sumWhole = (parts: readonly TimeBucket[]): Window => {
+  const sumWhole = (parts: readonly TimeBucket[]): TrafficWindow => {
     const sum: TimeBucket = sumBuckets(parts)
-    const all: Window = sumRecent(whole, sum.age + sum.seconds - 0.5)
+    const all: TrafficWindow = sumRecent(whole, sum.age + sum.seconds - 0.5)
     return shareOf(all) > 0 || kind === 'slow' ? all : sum
   }
   const harm: Harm = {
@@ -324,10 +325,10 @@ function describeOutliers(
 }
 
 /** Sums the requests and failures of the last `seconds`. */
-function sumRecent(traffic: Traffic, seconds: number): Window {
-  const past: readonly PastBucket[] = selectPast(traffic)
+function sumRecent(traffic: Traffic, seconds: number): TrafficWindow {
+  const past: readonly HistoryBucket[] = selectPast(traffic)
   if (past === traffic.stretches) return sumPresent(traffic, seconds)
   // The bucket of a single line has no length.
-  const own: PastBucket[] = past.filter(each => each.age < seconds + (each.visitors ? 1 : 0))
+  const own: HistoryBucket[] = past.filter(each => each.age < seconds + (each.visitors ? 1 : 0))
   return { ...sumBuckets(own), visitors: own.at(-1)?.visitors }
 }

@@ -1,10 +1,10 @@
 /** Thresholds for traffic that only the cluster applies. */
 
-import { ownRequests, type Window } from '@lvs/checks/balancers'
+import { type TrafficWindow, testRequestsPerRun } from '@lvs/checks/balancers'
 
 /** True if the test requests of the monitoring host could explain all these failures. */
-export function mayBeOwn({ failed, seconds, visitors }: Window): boolean {
-  return visitors?.equal === undefined && failed <= 2 * ownRequests * Math.max(1, seconds / 60)
+export function mayBeOwn({ failed, seconds, visitors }: TrafficWindow): boolean {
+  return visitors?.equal === undefined && failed <= 2 * testRequestsPerRun * Math.max(1, seconds / 60)
 }
 
 /** Failures must last so many seconds before they trigger a notification. Two snapshots in a row prove that. */

@@ -6,9 +6,9 @@
 import { formatEndpoint, orderBy } from '@lvs/checks/core'
 import {
   type ConnectionFacts,
-  endOf,
   type Failure,
   failure,
+  findEarliestExpiry,
   type HttpReply,
   type Outcome,
   success,
@@ -16,7 +16,7 @@ import {
   type TlsFacts,
 } from '@lvs/checks/probe'
 import { withinSeconds } from '@lvs/plugin'
-import { limitWaiting, Switch } from '@lvs/plugin/runner'
+import { AbortableSignal, limitWaiting } from '@lvs/plugin/runner'
 import { clean, shorten } from '@lvs/plugin/text'
 import { type Context, type Gathered, secondsLeft } from '#agent/run-check.ts'
 import { clusterLimits } from '#core/limits.ts'
@@ -243,7 +243,7 @@ async function sendOnce(
   const { visit, address, url, usesTls, usesProxyHeader } = planned
   const seconds: number = Math.min(patience, secondsLeft(deadline) - reserve)
   if (seconds < 1) return noTime
-  const signal: Switch = Switch.within(seconds * 1000 + 100, deadline.signal)
+  const signal: AbortableSignal = AbortableSignal.within(seconds * 1000 + 100, deadline.signal)
   const timer = limitWaiting(connectMs, () => signal.abort())
   const target: Target = {
     host: address,
@@ -293,7 +293,7 @@ function isLoop({ visit, url, usesTls }: PlannedVisit, { status = 0, headers = [
 }
 
 function describeCertificate(tls: TlsFacts, name: string): WebsiteAnswer['certificate'] {
-  const { subject, validTo } = endOf(tls)
+  const { subject, validTo } = findEarliestExpiry(tls)
   const [start, end] = [Date.parse(tls.validFrom), Date.parse(validTo)]
   if (!Number.isFinite(start + end)) return undefined
   const names: string[] = (tls.names.length > 0 ? tls.names : [tls.subject]).map(each => each.toLowerCase())

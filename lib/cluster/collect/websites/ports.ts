@@ -1,4 +1,4 @@
-import { type Access, hasServer, matchesName, type Website } from '@lvs/checks/balancers'
+import { hasServer, matchesName, type Website, type WebsiteAccess } from '@lvs/checks/balancers'
 import { parseEndpoint, unique } from '@lvs/checks/core'
 import type { Gathered } from '#agent/run-check.ts'
 import { namesOf } from '#core/lists.ts'
@@ -39,10 +39,10 @@ export interface WebPort {
 }
 
 export interface OfferedWebsite
-  extends Omit<Access, 'service'>,
+  extends Omit<WebsiteAccess, 'service'>,
     Pick<Website, 'names' | 'routes' | 'isDefault'> {}
 
-export interface UsualRequest extends Pick<Access, 'protocol' | 'usesProxyHeader'> {
+export interface UsualRequest extends Pick<WebsiteAccess, 'protocol' | 'usesProxyHeader'> {
   readonly name: string | undefined
   readonly path: string
 }
@@ -116,7 +116,7 @@ function nameGeneration(view: View, service: string): string {
 
 function listOffered(proxy: SentProgram | undefined, service: string): OfferedWebsite[] {
   return (proxy?.websites ?? []).flatMap(({ names, routes, isDefault, access = [] }) => {
-    const own: Access | undefined = access.find(each => each.service === service)
+    const own: WebsiteAccess | undefined = access.find(each => each.service === service)
     return own === undefined ? [] : { ...own, names, routes, isDefault }
   })
 }

@@ -1,7 +1,14 @@
 import { fix, groupAlike, type NonEmpty, unique } from '@lvs/checks/core'
 import { version } from '@lvs/checks/runtime'
 import { exitCodes } from '@lvs/plugin'
-import { asksFor, commonOptions, defaultsOf, type Result, renderFacts, renderLine } from '@lvs/plugin/runner'
+import {
+  commonOptions,
+  containsFlag,
+  defaultsOf,
+  type Result,
+  renderFacts,
+  renderLine,
+} from '@lvs/plugin/runner'
 import { advise, clean, count, joinWords, quote } from '@lvs/plugin/text'
 import { parseCommand } from '#core/command.ts'
 import { namesOf } from '#core/lists.ts'
@@ -34,7 +41,7 @@ export async function runDiff(
   signal: AbortSignal,
   program: StatusContext,
 ): Promise<Result> {
-  if (asksFor(diffOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: diffHelp() }
+  if (containsFlag(diffOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: diffHelp() }
   try {
     const parsed = parseCommand(diffOptions, joinMoment(joinMoment(words), '--since'), 'config')
     if (!parsed.ok) throw new Refusal(parsed.problem)

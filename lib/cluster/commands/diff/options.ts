@@ -1,12 +1,22 @@
 import { version } from '@lvs/checks/runtime'
-import { choice, duration, file, flag, type Kind, many, single, type Values, withDefault } from '@lvs/plugin'
+import {
+  choice,
+  duration,
+  file,
+  flag,
+  many,
+  type OptionValueType,
+  single,
+  type Values,
+  withDefault,
+} from '@lvs/plugin'
 import { renderSections } from '@lvs/plugin/runner'
 import { directorsOptions } from '#site/options/directors-options.ts'
 import { moment } from '#site/options/moment.ts'
 import { statusOptions } from '#site/options/options.ts'
 
 /** The value of --since: a time or an age. It parses to a function of the snapshot's time, to which the value is relative. */
-const start: Kind<(now: number) => number> = {
+const start: OptionValueType<(now: number) => number> = {
   placeholder: 'TIME',
   expected: "a time such as 03:12, 'yesterday 23:50' or '2026-12-28 23:50', or an age such as 3h, at most 7d",
   example: '3h',

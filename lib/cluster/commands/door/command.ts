@@ -6,11 +6,18 @@
 import { spawn } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { doorFolder, doorService, doorSettings, locateDoor, readerStore, readerUser } from '@lvs/checks/core'
+import {
+  doorFolder,
+  doorService,
+  doorSettings,
+  helperWorkerStateDirectory,
+  helperWorkerUser,
+  locateDoor,
+} from '@lvs/checks/core'
 import { explainSystemError, type Probes, pause, readOutput } from '@lvs/checks/probe'
 import { hasSystemd, nameDoor, readAllowed } from '@lvs/checks/runtime'
 import { type Deadline, exitCodes, remaining, type Signal, type Values, withinSeconds } from '@lvs/plugin'
-import { asksFor, type Result, renderLine, startDeadline } from '@lvs/plugin/runner'
+import { containsFlag, type Result, renderLine, startDeadline } from '@lvs/plugin/runner'
 import { clean, quote, quoteWords } from '@lvs/plugin/text'
 import { parseCommand } from '#core/command.ts'
 import { type Account, findAccount } from '../permissions/account.ts'
@@ -64,7 +71,7 @@ class Changes {
 
 /** Enables (--open) or disables (--close) the privileged helper for one user. A second run changes nothing. */
 export async function runDoor(words: readonly string[], signal: Signal, probes: Probes): Promise<Result> {
-  if (asksFor(doorOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: doorHelp() }
+  if (containsFlag(doorOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: doorHelp() }
   using deadline = startDeadline(seconds, signal)
   const changes = new Changes(probes, deadline)
   const end = (state: 'OK' | 'UNKNOWN', text: string): Result => ({
@@ -104,11 +111,11 @@ async function openDoor(
   const name: string = nameDoor(account)
   const refusal: string | undefined = findRefusal(program)
   if (refusal !== undefined) throw new RangeError(refusal)
-  if (account.uid === 0 || account.name === readerUser)
+  if (account.uid === 0 || account.name === helperWorkerUser)
     throw new RangeError(`${account.name} needs no privileged helper`)
   if (allow.some(each => /^#|[\0-\x1f]/.test(each)))
     throw new RangeError('--allow: a value contains a control character, or begins with #')
-  if (!(await changes.succeeds('id', readerUser)))
+  if (!(await changes.succeeds('id', helperWorkerUser)))
     await changes.run(
       'useradd',
       '--system',
@@ -118,9 +125,10 @@ async function openDoor(
       '/',
       '--shell',
       '/usr/sbin/nologin',
-      readerUser,
+      helperWorkerUser,
     )
-  if (!existsSync(readerStore)) await changes.run('install', '-d', '-m', '700', '-o', readerUser, readerStore)
+  if (!existsSync(helperWorkerStateDirectory))
+    await changes.run('install', '-d', '-m', '700', '-o', helperWorkerUser, helperWorkerStateDirectory)
   const known: string[] = readAllowed(name) ?? []
   const allowed: string[] = [...new Set([...known, ...allow])].filter(each => !revoke.includes(each))
   const settings: string = `${doorSettings}/${name}`
@@ -202,7 +210,8 @@ async function closeDoor(name: string, changes: Changes): Promise<void> {
     if (!others.some(each => each?.uid === Number.parseInt(socket, 10)))
       changes.remove(`${doorFolder}/${socket}`)
   if (others.length > 0) return
-  for (const path of [doorSettings, doorFolder, readerStore, unitFile]) changes.remove(path)
+  for (const path of [doorSettings, doorFolder, helperWorkerStateDirectory, unitFile]) changes.remove(path)
   if (hasUnit) await changes.run('systemctl', 'daemon-reload')
-  if (await changes.succeeds('id', readerUser)) await changes.run('userdel', '--force', readerUser)
+  if (await changes.succeeds('id', helperWorkerUser))
+    await changes.run('userdel', '--force', helperWorkerUser)
 }

@@ -6,7 +6,7 @@
 import { execFile, spawn, spawnSync } from 'node:child_process'
 import { chownSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs'
 import { createServer, type Socket } from 'node:net'
-import { doorFolder, doorRefusal, locateDoor, progress, readerStore } from '@lvs/checks/core'
+import { doorFolder, doorRefusal, helperWorkerStateDirectory, locateDoor, progress } from '@lvs/checks/core'
 import { environment, giveOnly, obeyOrders } from './orders.ts'
 import { findChangeable } from './ownership.ts'
 
@@ -121,7 +121,7 @@ async function startReader(program: string, user: string, caller: Socket): Promi
   const rights: string[] = giveOnly('dac_read_search', findProcessGroup())
   const reader = spawn('setpriv', [...rights, program, 'door', '--read', user], {
     cwd: '/',
-    env: { ...environment, LVS_CHECKS_CACHE: readerStore },
+    env: { ...environment, LVS_CHECKS_CACHE: helperWorkerStateDirectory },
     stdio: [caller, caller, 'inherit', 'pipe'],
     timeout: readerMs,
     killSignal: 'SIGKILL',

@@ -6,7 +6,7 @@
 import { execFile } from 'node:child_process'
 import { closeSync, constants, existsSync, fstatSync, openSync, readlinkSync, statSync } from 'node:fs'
 import { connect, type Socket } from 'node:net'
-import { readerUser } from '@lvs/checks/core'
+import { helperWorkerUser } from '@lvs/checks/core'
 import { findRights, glance } from './fixed-commands.ts'
 import { findChangeable } from './ownership.ts'
 
@@ -57,8 +57,8 @@ export const environment = { PATH: folders.filter(belongsToRoot).join(':'), LC_A
  */
 export function giveOnly(capability: 'dac_read_search' | 'net_raw', group?: string): string[] {
   return [
-    `--reuid=${readerUser}`,
-    `--regid=${readerUser}`,
+    `--reuid=${helperWorkerUser}`,
+    `--regid=${helperWorkerUser}`,
     group === undefined ? '--clear-groups' : `--groups=${group}`,
     `--inh-caps=+${capability}`,
     `--ambient-caps=+${capability}`,

@@ -13,7 +13,9 @@ import {
 import type { ConfigFiles } from '@lvs/checks/parsers'
 import {
   type CommandOutcome,
+  type ConfigFileOrigin,
   describeFile,
+  enableLinkGuard,
   explainChangeable,
   explainForeignLink,
   explainSystemError,
@@ -21,20 +23,18 @@ import {
   type Failure,
   failure,
   followLinksOfRoot,
-  guardClosedFiles,
   limitTime,
   locateProgram,
   type Outcome,
-  type Owner,
   type Probes,
   success,
 } from '@lvs/checks/probe'
 import {
+  type CheckEnvironment,
   type DoorRequest,
   identifyNetwork,
   makePing,
   readAllowed,
-  type Surroundings,
   spareSeconds,
 } from '@lvs/checks/runtime'
 import { type Deadline, exitCodes, type Signal } from '@lvs/plugin'
@@ -51,10 +51,10 @@ const maxRequestLength: number = 1_000_000
 export async function runReader(
   user: string,
   signal: Signal,
-  surroundings: Surroundings,
+  surroundings: CheckEnvironment,
   checks: Loaders,
 ): Promise<Result> {
-  guardClosedFiles()
+  enableLinkGuard()
   const decline = ({ text, hint }: Failure): never =>
     (surroundings.exit ?? (() => process.exit(3)))(refuse(text, hint?.[0]))
   const probes: Probes = makeReaderProbes(surroundings.probes, decline)
@@ -196,7 +196,10 @@ function isWord(word: string): boolean {
  * Returns the configuration files that must belong to root, because they name other files to read.
  * A copy from another host only does that by its includes.
  */
-function listDeciding({ sources: { main, includes } }: ConfigFiles, owner: Owner | undefined): string[] {
+function listDeciding(
+  { sources: { main, includes } }: ConfigFiles,
+  owner: ConfigFileOrigin | undefined,
+): string[] {
   if (owner === 'another host' && includes.size === 0) return []
   return [
     ...new Set(

@@ -1,7 +1,7 @@
 /** Inspects the state of the privileged helper on this host. */
 import { existsSync, readFileSync } from 'node:fs'
 import type { Outcome } from '@lvs/checks/probe'
-import { askOnce, hasSystemd } from '@lvs/checks/runtime'
+import { hasSystemd, requestHelperOnce } from '@lvs/checks/runtime'
 import type { Deadline } from '@lvs/plugin'
 import type { Result } from '@lvs/plugin/runner'
 import { quote } from '@lvs/plugin/text'
@@ -28,7 +28,7 @@ export function isUnitCurrent(program: string): boolean {
 
 /** Tests the privileged helper with a complete call that checks nothing. */
 export function tryDoor(account: Account, deadline: Deadline): Promise<Outcome<Result>> {
-  return askOnce(
+  return requestHelperOnce(
     account,
     { words: ['check_lvs_cluster', '--version'], colour: false, isNrpe: false },
     deadline,

@@ -1,5 +1,5 @@
 import { basename } from 'node:path'
-import { doorFolder, readerStore } from '@lvs/checks/core'
+import { doorFolder, helperWorkerStateDirectory } from '@lvs/checks/core'
 
 export const unitFile: string = '/etc/systemd/system/lvs-checks-door@.service'
 
@@ -31,7 +31,7 @@ LimitCORE=0
 ProtectSystem=strict
 ProtectHome=read-only
 ProtectControlGroups=yes
-ReadWritePaths=-${readerStore}
+ReadWritePaths=-${helperWorkerStateDirectory}
 InaccessiblePaths=-/root/.ssh
 DevicePolicy=closed
 NoNewPrivileges=yes

@@ -1,7 +1,14 @@
 /** Drafts the content of a new site file for `lvs-checks init`, from the descriptions of the directors and from test requests. */
 
 import { hasServer, type Pool, splitAddress, type Tree } from '@lvs/checks/balancers'
-import { addressesOf, familyOf, formatEndpoint, isOfLoopback, networkOf, shortenKey } from '@lvs/checks/core'
+import {
+  addressesOf,
+  familyOf,
+  formatEndpoint,
+  isLoopbackAddress,
+  networkOf,
+  shortenKey,
+} from '@lvs/checks/core'
 import type { Probes } from '@lvs/checks/probe'
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 import type { Context } from '#agent/run-check.ts'
@@ -239,7 +246,8 @@ export function listBackEndPorts(
       ...(description?.addresses ?? []),
     ]),
   )
-  const isDirector = (host: string): boolean => own.has(host) || host === 'localhost' || isOfLoopback(host)
+  const isDirector = (host: string): boolean =>
+    own.has(host) || host === 'localhost' || isLoopbackAddress(host)
   const ports: number[] = pools
     .flatMap(({ servers }) => servers.map(({ address }) => splitAddress(address)))
     .flatMap(({ host = '', port }) => (port !== undefined && isDirector(host) ? port : []))

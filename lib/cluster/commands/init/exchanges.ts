@@ -1,6 +1,6 @@
 /** Recognizes databases and mail servers by a protocol handshake, and chooses their entries for the site file. */
 
-import { type Protocol, productNames, type Standing } from '@lvs/checks/parsers'
+import { type HandshakeResult, type Protocol, productNames } from '@lvs/checks/parsers'
 import { type Outcome, success, type Target } from '@lvs/checks/probe'
 import { withinSeconds } from '@lvs/plugin'
 import { quote } from '@lvs/plugin/text'
@@ -23,7 +23,7 @@ const aboutLogin: string =
 
 export interface Exchanged {
   readonly protocol: Protocol
-  readonly outcome: Outcome<Standing>
+  readonly outcome: Outcome<HandshakeResult>
 }
 
 export function guessByPort(port: number): Protocol | undefined {

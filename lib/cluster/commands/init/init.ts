@@ -13,8 +13,8 @@ import { fix, type Hint, orElse } from '@lvs/checks/core'
 import { listParents, type Probes } from '@lvs/checks/probe'
 import { type Deadline, exitCodes, type Signal } from '@lvs/plugin'
 import {
-  asksFor,
   commonOptions,
+  containsFlag,
   defaultsOf,
   type Result,
   renderLine,
@@ -53,7 +53,7 @@ export async function runInit(
   signal: Signal,
   program: InitSurroundings,
 ): Promise<Result> {
-  if (words.length === 0 || asksFor(initOptions, words, 'help'))
+  if (words.length === 0 || containsFlag(initOptions, words, 'help'))
     return { exitCode: exitCodes.UNKNOWN, stdout: initHelp() }
   const parsed = parseCommand(initOptions, words, 'director')
   if (!parsed.ok) return refuse(new Refusal(parsed.problem))

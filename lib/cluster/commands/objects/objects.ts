@@ -1,10 +1,24 @@
 import { mkdirSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { explainCommand, type Family, fix, inspect, systems, writeFor } from '@lvs/checks/core'
+import {
+  type DistributionFamily,
+  explainCommand,
+  fix,
+  formatForDistribution,
+  inspect,
+  systems,
+} from '@lvs/checks/core'
 import { openStored, type Probes } from '@lvs/checks/probe'
-import type { Check, Surroundings } from '@lvs/checks/runtime'
+import type { Check, CheckEnvironment } from '@lvs/checks/runtime'
 import { type Deadline, exitCodes, type Signal, state } from '@lvs/plugin'
-import { asksFor, columns, type Result, renderSections, renderText, startDeadline } from '@lvs/plugin/runner'
+import {
+  columns,
+  containsFlag,
+  type Result,
+  renderSections,
+  renderText,
+  startDeadline,
+} from '@lvs/plugin/runner'
 import { advise, count, quote, quoteWords } from '@lvs/plugin/text'
 import { nameInCache } from '#collect/last-known.ts'
 import { parseCommand } from '#core/command.ts'
@@ -40,7 +54,7 @@ import { describePrometheusSetup, joinPrometheusFiles, renderPrometheusFiles } f
 import { renderFiles } from './write/render.ts'
 
 /** What the command needs from the program around it. */
-interface ObjectsSurroundings extends Pick<Surroundings, 'probes' | 'colour'> {
+interface ObjectsSurroundings extends Pick<CheckEnvironment, 'probes' | 'colour'> {
   readonly checks: readonly Check[]
   /** Runs a check by name. */
   runCheck(argv: readonly string[], signal: Signal): Promise<Result>
@@ -54,7 +68,7 @@ export async function runObjects(
 ): Promise<Result> {
   const [word, ...rest] = words
   const format = word === 'naemon' ? 'nagios' : word
-  if (format === undefined || asksFor(objectsOptions, words, 'help'))
+  if (format === undefined || containsFlag(objectsOptions, words, 'help'))
     return { exitCode: exitCodes.UNKNOWN, stdout: objectsHelp((await program.probes.thisHost()).family) }
   try {
     if (format.startsWith('-') || siteEnding.test(format))
@@ -151,7 +165,7 @@ async function makeObjects(
     monitoring: monitoring.length > 0 ? [...monitoring] : asked.monitoring,
     system: options.system ?? asked.system,
   }
-  const family: Family = (await program.probes.thisHost()).family ?? 'debian'
+  const family: DistributionFamily = (await program.probes.thisHost()).family ?? 'debian'
   const cluster = { site: given, sources: found }
   const { site, sources } = classic ? toClassicCluster(cluster, options.host, family) : cluster
   const copies = sources.flatMap(({ given, copy, description }) =>
@@ -278,7 +292,7 @@ async function refuseFaulty(
 }
 
 /** Returns the examples for --help. The paths of the objects are for this host, but those of NRPE are for other hosts. */
-function listExamples(family: Family | undefined): Record<string, string> {
+function listExamples(family: DistributionFamily | undefined): Record<string, string> {
   const { folder } = systems[family ?? 'debian'].nagios
   return {
     'lvs-checks objects nagios --classic lvs1.conf lvs2.conf --monitoring 192.0.2.100 -o lvs':
@@ -289,14 +303,14 @@ function listExamples(family: Family | undefined): Record<string, string> {
       'Verify them together with your configuration, then write them.',
     [`lvs-checks objects nagios --site shop.yaml -o ${folder} --check`]:
       'Check that the files are up to date.',
-    'lvs-checks objects nrpe --site shop.yaml -o agents': `Write a file for each host. Copy it there, to\n      ${writeFor(undefined, ({ nrpe }) => nrpe.folder)}.`,
+    'lvs-checks objects nrpe --site shop.yaml -o agents': `Write a file for each host. Copy it there, to\n      ${formatForDistribution(undefined, ({ nrpe }) => nrpe.folder)}.`,
     'lvs-checks objects prometheus --site shop.yaml -o /etc/lvs-checks/prometheus':
       'Write alert rules, and a timer that collects the metrics.',
     'lvs-checks objects grafana >lvs.json': 'Print a dashboard to import.',
   }
 }
 
-export function objectsHelp(family: Family | undefined): string {
+export function objectsHelp(family: DistributionFamily | undefined): string {
   return renderUsage(
     'objects',
     'Monitor a whole cluster: make hosts and services from keepalived.conf',

@@ -1,5 +1,5 @@
 import { families, parseAddress } from '@lvs/checks/core'
-import { choice, file, flag, type Kind, many, single, type Values } from '@lvs/plugin'
+import { choice, file, flag, many, type OptionValueType, single, type Values } from '@lvs/plugin'
 import { doubtText, name as hostName, network } from '#site/file/site-values.ts'
 import { commandTimeout, directorsOptions, helpOption } from '#site/options/directors-options.ts'
 import { type Format, usualTextfileFolder } from './files.ts'
@@ -8,21 +8,21 @@ import { type Format, usualTextfileFolder } from './files.ts'
  * A directory path without special characters.
  * A systemd unit contains it in several places, each with its own rules for quotes.
  */
-const plainFolder: Kind<string> = {
+const plainFolder: OptionValueType<string> = {
   placeholder: 'DIR',
   expected: 'a full path of letters, digits and _ . + -',
   example: '/var/lib/node_exporter/textfile_collector',
   parse: value => (/^\/[\w./+-]+$/.test(value) ? value : undefined),
 }
 
-const allowedHost: Kind<string> = {
+const allowedHost: OptionValueType<string> = {
   placeholder: 'ADDRESS',
   expected: 'an address, a network or a host name',
   example: '192.0.2.100',
   parse: value => (network.safeParse(value).success && !doubtText('network', value) ? value : undefined),
 }
 
-const namedHost: Kind<{ readonly name: string; readonly address: string }> = {
+const namedHost: OptionValueType<{ readonly name: string; readonly address: string }> = {
   placeholder: 'NAME=ADDRESS',
   expected: 'a host name and an IP address',
   example: 'web1=192.0.2.21',

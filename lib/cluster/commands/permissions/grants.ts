@@ -1,6 +1,6 @@
 /** Builds the shell commands that grant the missing permissions, for the output of `lvs-checks permissions`. */
 
-import { type Family, systems, type Tool } from '@lvs/checks/core'
+import { type DistributionFamily, systems, type Tool } from '@lvs/checks/core'
 import { quoteWord } from '@lvs/plugin/text'
 import type { Account } from './account.ts'
 import type { Barrier } from './barrier.ts'
@@ -12,7 +12,7 @@ export interface Host {
   /** Whether the checks ran as root first, which can see everything. */
   readonly isRoot: boolean
   /** The family of the Linux distribution; undefined if it is not a known one. */
-  readonly family: Family | undefined
+  readonly family: DistributionFamily | undefined
   /** Programs that grant access and are not installed. */
   readonly missingTools: readonly Tool[]
   readonly enforcesSelinux: boolean
@@ -61,7 +61,7 @@ function listPaths(barriers: readonly Barrier[]): string {
   return barriers.map(({ path }) => quoteWord(path)).join(' ')
 }
 
-function installPrograms(missing: readonly Tool[], family: Family | undefined): string[] {
+function installPrograms(missing: readonly Tool[], family: DistributionFamily | undefined): string[] {
   if (missing.length === 0) return []
   if (family === undefined) return [`# Install these programs: ${missing.join(' ')}`]
   const { installer, packages } = systems[family]

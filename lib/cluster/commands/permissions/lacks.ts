@@ -6,7 +6,7 @@
 import { findProxies } from '@lvs/checks/balancers'
 import type { Tool } from '@lvs/checks/core'
 import { locateConfig, type Probes, readLog, readTextFile } from '@lvs/checks/probe'
-import { askDoor, nameDoor, readAllowed } from '@lvs/checks/runtime'
+import { nameDoor, readAllowed, requestHelperWithRetries } from '@lvs/checks/runtime'
 import type { Deadline } from '@lvs/plugin'
 import { findChangeable } from '../door/ownership.ts'
 import { findRefusal, isUnitCurrent, tryDoor } from '../door/state.ts'
@@ -80,7 +80,11 @@ export async function testDoor(
     return { door: { program, allow }, refusals: [] }
   const answers = await Promise.all(
     calls.map(({ check, argv }) =>
-      askDoor(account, { words: [check.name, ...argv], colour: false, isNrpe: false }, deadline),
+      requestHelperWithRetries(
+        account,
+        { words: [check.name, ...argv], colour: false, isNrpe: false },
+        deadline,
+      ),
     ),
   )
   const reasons: string[] = [

@@ -1,8 +1,8 @@
-import { type Source, sources } from '@lvs/checks/core'
+import { type FactSource, factSources } from '@lvs/checks/core'
 import { findProgram, locateConfig, type Probes, readTextFile } from '@lvs/checks/probe'
 import { exitCodes, type Signal, type Values } from '@lvs/plugin'
 import {
-  asksFor,
+  containsFlag,
   type Result,
   type RunningDeadline,
   renderLine,
@@ -40,7 +40,7 @@ export async function runPermissions(
   checks: Loaders,
   probes: Probes,
 ): Promise<Result> {
-  if (asksFor(permissionsOptions, words, 'help'))
+  if (containsFlag(permissionsOptions, words, 'help'))
     return { exitCode: exitCodes.UNKNOWN, stdout: permissionsHelp() }
   const starts: number[] = words.flatMap((word, at) => (Object.hasOwn(checks, word) ? at : []))
   const parsed = parseCommand(permissionsOptions, words.slice(0, starts[0]))
@@ -192,18 +192,20 @@ function listProblems(lacks: Lacks, name: string): Shortage[] {
       `${name} cannot read ${joinWords(lacks.closed.map(({ path }) => path))}`,
       'The options of a check name it.',
     )
-  if (lacks.ping !== undefined) add(`${name} cannot run ping`, withoutSource(sources.ping))
+  if (lacks.ping !== undefined) add(`${name} cannot run ping`, withoutSource(factSources.ping))
   if (lacks.noLog)
     add('this host has no log of keepalived', 'Install rsyslog, or use the check with --no-log.')
   if (lacks.processes)
-    add(`${name} cannot see the processes of other users`, withoutSource(sources.processes))
+    add(`${name} cannot see the processes of other users`, withoutSource(factSources.processes))
   for (const program of lacks.programs) {
-    const source = Object.entries<Source>(sources).find(([id]) => id === program || id === `${program} -Sn`)
+    const source = Object.entries<FactSource>(factSources).find(
+      ([id]) => id === program || id === `${program} -Sn`,
+    )
     add(`${program} is not installed`, withoutSource(source?.[1]))
   }
   return problems
 }
 
-function withoutSource(source: Source | undefined): string {
+function withoutSource(source: FactSource | undefined): string {
   return `Without this, the checks do not see ${source?.why ?? 'most of this host'}.`
 }

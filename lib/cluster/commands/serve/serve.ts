@@ -7,7 +7,7 @@ import { explainCommand, fix, inspect } from '@lvs/checks/core'
 import { delegateCommands, explainSystemError, statOf } from '@lvs/checks/probe'
 import { version } from '@lvs/checks/runtime'
 import { exitCodes, state } from '@lvs/plugin'
-import { asksFor, defaultsOf, mayColour, type Result, renderText } from '@lvs/plugin/runner'
+import { containsFlag, defaultsOf, mayColour, type Result, renderText } from '@lvs/plugin/runner'
 import { codeOf, formatPhrase, quote } from '@lvs/plugin/text'
 import type { Loaders } from '#agent/run-check.ts'
 import { parseCommand } from '#core/command.ts'
@@ -49,7 +49,7 @@ export async function runServe(
   }
   if (words[0] === '--launcher') return launchPrograms().then(() => ended)
   if (words[0] === '--resume') return resume(words[1], words[2]).then(() => ended)
-  if (asksFor(serveOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: serveHelp() }
+  if (containsFlag(serveOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: serveHelp() }
   const parsed = parseCommand(serveOptions, words)
   if (!parsed.ok) return present(state('UNKNOWN', parsed.problem))
   const options = parsed.values

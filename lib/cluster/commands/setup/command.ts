@@ -1,7 +1,7 @@
 import { fix } from '@lvs/checks/core'
 import { locateProgram } from '@lvs/checks/probe'
 import { exitCodes } from '@lvs/plugin'
-import { asksFor, type Result } from '@lvs/plugin/runner'
+import { containsFlag, type Result } from '@lvs/plugin/runner'
 import { count, formatAction } from '@lvs/plugin/text'
 import { parseCommand } from '#core/command.ts'
 import { Refusal } from '#site/options/refusal.ts'
@@ -29,7 +29,7 @@ export async function runSetup(
   signal: AbortSignal,
   program: Program,
 ): Promise<Result> {
-  if (words.length === 0 || asksFor(setupOptions, words, 'help'))
+  if (words.length === 0 || containsFlag(setupOptions, words, 'help'))
     return { exitCode: exitCodes.UNKNOWN, stdout: setupHelp() }
   if (words[0] === '--prove' && words[1]?.startsWith('{'))
     return {

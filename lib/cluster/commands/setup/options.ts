@@ -1,20 +1,20 @@
 import { version } from '@lvs/checks/runtime'
-import { choice, file, flag, type Kind, many, single, text, type Values } from '@lvs/plugin'
+import { choice, file, flag, many, type OptionValueType, single, text, type Values } from '@lvs/plugin'
 import { renderSections } from '@lvs/plugin/runner'
 import { clusterName, mailAddress } from '#site/file/site.ts'
 import { monitoringSystems } from '#site/options/monitored.ts'
 import { sshSetupOptions } from '../ssh/options.ts'
 
-function matching(pattern: RegExp, about: Omit<Kind<string>, 'parse'>): Kind<string> {
+function matching(pattern: RegExp, about: Omit<OptionValueType<string>, 'parse'>): OptionValueType<string> {
   return { ...about, parse: value => (pattern.test(value) ? value : undefined) }
 }
 
-const name: Kind<string> = matching(clusterName, {
+const name: OptionValueType<string> = matching(clusterName, {
   placeholder: 'NAME',
   expected: 'a name of at most 40 letters, digits, _ and -',
   example: 'shop',
 })
-const address: Kind<string> = matching(mailAddress, {
+const address: OptionValueType<string> = matching(mailAddress, {
   placeholder: 'ADDRESS',
   expected: 'an e-mail address',
   example: 'you@example.com',

@@ -3,7 +3,7 @@
 import { globSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { resolve as resolvePath } from 'node:path'
-import { isOfLoopback } from '@lvs/checks/core'
+import { isLoopbackAddress } from '@lvs/checks/core'
 import { parseTable } from '@lvs/checks/parsers'
 import { resolve } from '@lvs/checks/probe'
 import { withinSeconds } from '@lvs/plugin'
@@ -73,7 +73,9 @@ export function readAddresses(facts: readonly HostFacts[], directors: readonly N
     ...(parseTable(table, 'proc').table?.services.values() ?? []),
   ])
   const addresses = new Set(services.flatMap(({ servers }) => servers.map(({ address }) => address)))
-  return [...addresses].filter(each => !isOfLoopback(each) && findDirector(directors, each) === undefined)
+  return [...addresses].filter(
+    each => !isLoopbackAddress(each) && findDirector(directors, each) === undefined,
+  )
 }
 
 /** Returns the user and the port of the directors, each only if all of them have the same. */

@@ -1,6 +1,12 @@
 /** Texts that list each change of the setup, for its plan and for the header of the script. */
 
-import { doorFolder, doorSettings, missingProgramsFile, readerStore, readerUser } from '@lvs/checks/core'
+import {
+  doorFolder,
+  doorSettings,
+  helperWorkerStateDirectory,
+  helperWorkerUser,
+  missingProgramsFile,
+} from '@lvs/checks/core'
 import { setupFolder, setupUser } from '#site/file/ssh-login.ts'
 import { unitFile } from '../door/unit.ts'
 import { hostRecord } from './host-start.ts'
@@ -12,7 +18,7 @@ export const ownChanges: string = `This host keeps the keys, the host keys and a
 const doorChanges: readonly string[] = [
   `- The privileged helper, through which this user sees what root sees, but can change nothing: lvs-checks-door@${setupUser}.service,`,
   `  ${unitFile}, ${doorSettings} and ${doorFolder}.`,
-  `- The user and group ${readerUser}, which runs the checks in the privileged helper, with ${readerStore}.`,
+  `- The user and group ${helperWorkerUser}, which runs the checks in the privileged helper, with ${helperWorkerStateDirectory}.`,
   '- If /proc has hidepid: the group procview for the privileged helper, gid=procview in /etc/fstab, and a remount of /proc.',
 ]
 

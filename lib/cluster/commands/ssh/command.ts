@@ -1,7 +1,7 @@
 import { sshVariable } from '@lvs/checks/core'
-import { runWithBestSight, type Surroundings, type Unanswered } from '@lvs/checks/runtime'
+import { type CheckEnvironment, type FailedHelperCall, runViaHelperIfAvailable } from '@lvs/checks/runtime'
 import { exitCodes, type Signal } from '@lvs/plugin'
-import { asksFor, type Result, renderLine } from '@lvs/plugin/runner'
+import { containsFlag, type Result, renderLine } from '@lvs/plugin/runner'
 import { parseCommand } from '#core/command.ts'
 import { sshService } from '#core/ssh-call.ts'
 import { admitCall, type Loaders } from './allowed.ts'
@@ -15,11 +15,11 @@ import { sshCommandHelp, sshCommandOptions } from './options.ts'
 export async function runSshCommand(
   argv: readonly string[],
   signal: Signal,
-  surroundings: Surroundings,
+  surroundings: CheckEnvironment,
   checks: Loaders,
-  unanswered?: Unanswered,
+  unanswered?: FailedHelperCall,
 ): Promise<Result> {
-  if (asksFor(sshCommandOptions, argv, 'help'))
+  if (containsFlag(sshCommandOptions, argv, 'help'))
     return { exitCode: exitCodes.UNKNOWN, stdout: sshCommandHelp() }
   const parsed = parseCommand(sshCommandOptions, argv)
   if (!parsed.ok) return refuse(parsed.problem)
@@ -27,7 +27,7 @@ export async function runSshCommand(
     const words: string[] = splitCommand(process.env.SSH_ORIGINAL_COMMAND ?? '')
     const admitted = await admitCall(words, parsed.values.allow, 'this key', checks, surroundings.probes)
     process.env[sshVariable] = 'user'
-    return await runWithBestSight(admitted.check, admitted.argv, signal, surroundings, unanswered)
+    return await runViaHelperIfAvailable(admitted.check, admitted.argv, signal, surroundings, unanswered)
   } catch (error) {
     if (error instanceof RangeError) return refuse(error.message)
     throw error

@@ -5,7 +5,7 @@
  */
 
 import { newerOptionsVariable } from '@lvs/checks/core'
-import { type DoorRequest, forwardCall, type Unanswered } from '@lvs/checks/runtime'
+import { type DoorRequest, type FailedHelperCall, forwardCall } from '@lvs/checks/runtime'
 import type { Signal } from '@lvs/plugin'
 import type { Result } from '@lvs/plugin/runner'
 import { splitWords } from '@lvs/plugin/text'
@@ -23,7 +23,7 @@ interface UsualCall extends Pick<DoorRequest, 'words' | 'keyAllows'> {
 export async function forwardToDoor(
   argv: readonly string[],
   signal: Signal,
-): Promise<Result | Unanswered | undefined> {
+): Promise<Result | FailedHelperCall | undefined> {
   const call: UsualCall | undefined = readUsualCall(argv)
   if (call === undefined) return undefined
   const { seconds, ...request } = call

@@ -1,9 +1,9 @@
 import { version } from '@lvs/checks/runtime'
-import { file, flag, type Kind, many, single, text } from '@lvs/plugin'
+import { file, flag, many, type OptionValueType, single, text } from '@lvs/plugin'
 import { renderSections } from '@lvs/plugin/runner'
 
 /** The option type for a user name. Directory servers have names such as `EXAMPLE\admin` and `admin@example.com`. */
-function user(example: string): Kind<string> {
+function user(example: string): OptionValueType<string> {
   const parse = (name: string) => (/^\w[\w.@\\-]{0,255}$/.test(name) ? name : undefined)
   return { placeholder: 'USER', expected: 'the name of a user', example, parse }
 }

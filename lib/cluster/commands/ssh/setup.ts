@@ -3,7 +3,7 @@ import { explainCommand, fix } from '@lvs/checks/core'
 import { failure, makeReadOnly, type Probes } from '@lvs/checks/probe'
 import { type Check, listRiskyOptions } from '@lvs/checks/runtime'
 import { type Deadline, exitCodes, type Signal, state, type Values } from '@lvs/plugin'
-import { asksFor, defaultsOf, type Result, renderText, startDeadline } from '@lvs/plugin/runner'
+import { containsFlag, defaultsOf, type Result, renderText, startDeadline } from '@lvs/plugin/runner'
 import { joinWords } from '@lvs/plugin/text'
 import { findCluster } from '#collect/find-cluster.ts'
 import { parseCommand } from '#core/command.ts'
@@ -38,7 +38,8 @@ export async function runSshSetup(
   signal: Signal,
   program: SetupSurroundings,
 ): Promise<Result> {
-  if (asksFor(sshSetupOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: sshSetupHelp() }
+  if (containsFlag(sshSetupOptions, words, 'help'))
+    return { exitCode: exitCodes.UNKNOWN, stdout: sshSetupHelp() }
   using deadline = startDeadline(seconds, signal)
   try {
     const parsed = parseCommand(sshSetupOptions, words, 'site')

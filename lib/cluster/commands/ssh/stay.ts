@@ -5,7 +5,7 @@
 
 import { readSync } from 'node:fs'
 import { programService } from '@lvs/checks/core'
-import type { Unanswered } from '@lvs/checks/runtime'
+import type { FailedHelperCall } from '@lvs/checks/runtime'
 import type { Signal } from '@lvs/plugin'
 import { printResult, type Result } from '@lvs/plugin/runner'
 import { stayWord } from '#core/ssh-call.ts'
@@ -22,7 +22,7 @@ const maxCommandLength: number = 130_000
 export async function forwardCalls(
   argv: readonly string[],
   signal: Signal,
-): Promise<Result | Unanswered | undefined> {
+): Promise<Result | FailedHelperCall | undefined> {
   let answer = await forwardToDoor(argv, signal)
   while (answer && 'exitCode' in answer && process.env.SSH_ORIGINAL_COMMAND?.startsWith(`env ${stayWord} `)) {
     printResult(

@@ -1,4 +1,10 @@
-import { doorFolder, doorSettings, missingProgramsFile, readerStore, readerUser } from '@lvs/checks/core'
+import {
+  doorFolder,
+  doorSettings,
+  helperWorkerStateDirectory,
+  helperWorkerUser,
+  missingProgramsFile,
+} from '@lvs/checks/core'
 import { unitFile } from '../door/unit.ts'
 import { hostStart } from './host-start.ts'
 
@@ -55,9 +61,9 @@ const leftovers: string = `  close_door() {
     [ -z "$uid" ] || rm -f "${doorFolder}/$uid"
     run rm -f "${doorSettings}/$user"
     [ -z "$(ls ${doorSettings})" ] || return 0
-    run rm -rf ${doorSettings} ${doorFolder} ${readerStore} ${unitFile}
+    run rm -rf ${doorSettings} ${doorFolder} ${helperWorkerStateDirectory} ${unitFile}
     [ ! -d /run/systemd/system ] || run systemctl daemon-reload
-    ! id ${readerUser} >/dev/null 2>&1 || run userdel --force ${readerUser}
+    ! id ${helperWorkerUser} >/dev/null 2>&1 || run userdel --force ${helperWorkerUser}
   }
   # Somebody has deleted the user. Version 0.12.0 has not noted its home.
   find_deleted_user() {

@@ -5,8 +5,8 @@ import { explainSystemError } from '@lvs/checks/probe'
 import { exitCodes } from '@lvs/plugin'
 import {
   afterFailedWrite,
-  asksFor,
   commonOptions,
+  containsFlag,
   defaultsOf,
   describeUnwritten,
   type Result,
@@ -49,7 +49,7 @@ export async function runStatus(
   signal: AbortSignal,
   program: CommandContext,
 ): Promise<Result> {
-  if (asksFor(statusOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: statusHelp() }
+  if (containsFlag(statusOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: statusHelp() }
   const parsed = parseCommand(statusOptions, joinMoment(words), 'config')
   if (!parsed.ok) return refuse(parsed.problem)
   const values = await expandWords(parsed.values, program.probes)

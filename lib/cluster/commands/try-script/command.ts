@@ -11,15 +11,15 @@ import {
   locateConfig,
   type Outcome,
   type Probes,
+  parseCompleteConfig,
   processOf,
   readLocated,
-  readWhole,
   success,
   textLimit,
 } from '@lvs/checks/probe'
 import { findPitfalls, type HostDiagnostic } from '@lvs/checks/rules'
 import { type Deadline, exitCodes, type Values } from '@lvs/plugin'
-import { asksFor, type Result, startDeadline } from '@lvs/plugin/runner'
+import { containsFlag, type Result, startDeadline } from '@lvs/plugin/runner'
 import {
   clean,
   count,
@@ -48,7 +48,7 @@ export async function runTryScript(
   signal: AbortSignal,
   probes: Probes,
 ): Promise<Result> {
-  if (asksFor(tryScriptOptions, words, 'help'))
+  if (containsFlag(tryScriptOptions, words, 'help'))
     return { exitCode: exitCodes.UNKNOWN, stdout: tryScriptHelp() }
   const parsed = parseCommand(tryScriptOptions, words, 'script')
   if (!parsed.ok) return renderRefusal({ text: parsed.problem })
@@ -68,7 +68,7 @@ async function tryScript(
   const located = await locateConfig({ config: options.config, configId: options['config-id'] }, probes)
   if (!located.ok) return located
   const files = await readLocated(located.value, probes, deadline)
-  const read = files.ok ? await readWhole(files.value) : files
+  const read = files.ok ? await parseCompleteConfig(files.value) : files
   if (!read.ok) return read
   const { model } = read.value
   const { version } = model.global

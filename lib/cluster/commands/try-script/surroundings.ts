@@ -13,7 +13,7 @@ import {
   processOf,
   readService,
   readTextFile,
-  searched,
+  scriptSearchPath,
   success,
 } from '@lvs/checks/probe'
 
@@ -48,7 +48,7 @@ async function readFromUnit(probes: Probes): Promise<Outcome<Inherited>> {
   const service = await readService(probes)
   const source: string = service === undefined ? 'the defaults of systemd' : 'the variables of its unit'
   return success({
-    environment: { PATH: searched.join(':'), ...Object.fromEntries(service?.environment ?? []) },
+    environment: { PATH: scriptSearchPath.join(':'), ...Object.fromEntries(service?.environment ?? []) },
     folder: service?.folder ?? '/',
     umask: defaultUmask,
     limits: [

@@ -2,8 +2,8 @@ import { fix } from '@lvs/checks/core'
 import { version } from '@lvs/checks/runtime'
 import { exitCodes } from '@lvs/plugin'
 import {
-  asksFor,
   commonOptions,
+  containsFlag,
   defaultsOf,
   type Result,
   renderSections,
@@ -34,7 +34,7 @@ export async function runWhatIf(
   signal: AbortSignal,
   program: CommandContext,
 ): Promise<Result> {
-  if (asksFor(whatIfOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: whatIfHelp() }
+  if (containsFlag(whatIfOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: whatIfHelp() }
   const parsed = parseCommand(whatIfOptions, joinMoment(words), 'config')
   if (!parsed.ok)
     return { exitCode: exitCodes.UNKNOWN, stdout: renderRefusal(new Refusal(parsed.problem), program) }

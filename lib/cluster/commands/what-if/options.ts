@@ -1,11 +1,11 @@
 import { configOptions } from '@lvs/checks/options'
-import { choice, flag, type Kind, many, single, text, type Values, withDefault } from '@lvs/plugin'
+import { choice, flag, many, type OptionValueType, single, text, type Values, withDefault } from '@lvs/plugin'
 import { directorsOptions } from '#site/options/directors-options.ts'
 import { clusterOptions, statusOptions } from '#site/options/options.ts'
 
 const isPath = (word: string): boolean => /\/|\.(?:conf|cfg)$/.test(word)
 
-const reloaded: Kind<{ readonly host: string; readonly file?: string }> = {
+const reloaded: OptionValueType<{ readonly host: string; readonly file?: string }> = {
   placeholder: 'HOST[=FILE]',
   expected: 'a director, with or without a file, such as lvs2=new.conf',
   example: 'lvs2=new.conf',

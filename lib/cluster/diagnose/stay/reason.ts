@@ -4,7 +4,12 @@
  */
 
 import { groupAlike } from '@lvs/checks/core'
-import { findDefeat, findPriority, type Obstacle, toObstacle } from '@lvs/checks/simulation'
+import {
+  type FailoverObstacle,
+  findPreemptionBlocker,
+  findPriority,
+  toObstacle,
+} from '@lvs/checks/simulation'
 import type { Cluster } from '#model/cluster.ts'
 import type { Director } from '#model/parts.ts'
 import type { Problem } from '#model/problem.ts'
@@ -17,7 +22,9 @@ import { findInstance } from '#wire/floating.ts'
  * Why a VIP stays on its director.
  * With `isForeseen`, the trackers are not known to fail, and the priorities are those that a failure would cause.
  */
-export type StayReason = Unnoticed | (Obstacle & { readonly trackers: Trackers; readonly isForeseen?: true })
+export type StayReason =
+  | Unnoticed
+  | (FailoverObstacle & { readonly trackers: Trackers; readonly isForeseen?: true })
 
 type Known = Instance & { readonly standing: Standing }
 
@@ -176,7 +183,7 @@ function elect(
   })
   if (contests.length < members.length) return undefined
   const director = standby.name
-  const defeat = findDefeat(contests)
+  const defeat = findPreemptionBlocker(contests)
   if (defeat === undefined) {
     const seconds = Math.max(...contests.map(({ rival }) => rival.preemptDelay ?? 0))
     return seconds > 0 ? { kind: 'preempt delay', director, seconds, trackers } : undefined

@@ -2,7 +2,7 @@
 
 import { adviseOnCause, type Counted, countCauses, describeCause, joinClauses } from '@lvs/checks/advice'
 import { elsewhere, inspect, joinAbout, orderBy, placeholder } from '@lvs/checks/core'
-import { foreignKinds } from '@lvs/checks/parsers'
+import { externalCauseKinds } from '@lvs/checks/parsers'
 import { worst } from '@lvs/plugin'
 import { formatPhrase, joinWords, type Phrase, say } from '@lvs/plugin/text'
 import type { Instance, Upset } from '#wire/answer.ts'
@@ -109,7 +109,7 @@ function listRoots(partners: ReadonlyMap<string, Instance>): HostUpset[] {
   const all = [...partners].flatMap(([host, { past }]) =>
     (past?.upsets ?? []).map(each => ({ ...each, host })),
   )
-  const isOwn = ({ kind }: Upset): boolean => !foreignKinds.includes(kind)
+  const isOwn = ({ kind }: Upset): boolean => !externalCauseKinds.includes(kind)
   // keepalived logs a stall or a crash when it is over.
   const doesExplain = (cause: HostUpset, effect: HostUpset): boolean =>
     cause.host !== effect.host &&

@@ -1,6 +1,14 @@
 /** The problems of VIPs that follow the leader of a database. */
 
-import { type About, type Action, elsewhere, fix, inspect, placeholder, unique } from '@lvs/checks/core'
+import {
+  type Action,
+  elsewhere,
+  fix,
+  inspect,
+  type ProblemSubjects,
+  placeholder,
+  unique,
+} from '@lvs/checks/core'
 import { joinWords, type Phrase, say } from '@lvs/plugin/text'
 import { report } from '#rules/cluster.ts'
 import { toProblem } from '../normalize/findings.ts'
@@ -38,7 +46,7 @@ function judgeLeadership({ script, members }: Leadership, parts: Parts): Problem
   const instances = unique(members.flatMap(each => each.instances))
   const held = joinWords(vips, 3) || 'the role MASTER'
   const askDatabase = elsewhere(inspect('Ask the database which host is its leader'))
-  const about: About = { vips, instances, trackers: [script] }
+  const about: ProblemSubjects = { vips, instances, trackers: [script] }
   const reportOn = (rule: LeaderRule, host: string, text: Phrase, action: Action): Problem =>
     toProblem(host, report(rule, text, { about, actions: [action] }), parts)
   const name = (hosts: readonly string[], own: string): Phrase => {

@@ -11,7 +11,7 @@ import {
   elsewhere,
   fix,
   groupAlike,
-  isBroken,
+  isReplicationBroken,
   type NonEmpty,
   thisHost,
   unique,
@@ -27,7 +27,7 @@ import { listVipsOf, type Problem } from '../problem.ts'
 const rule = 'replica-outdated'
 
 export function judgeReplicas(parts: Parts): Problem[] {
-  const broken: Replica[] = listKnown(parts).filter(isBroken)
+  const broken: Replica[] = listKnown(parts).filter(isReplicationBroken)
   return groupAlike(broken, ({ name }) => name).map(same => reportReplica(same, parts))
 }
 
@@ -73,7 +73,7 @@ function reportReplica(same: NonEmpty<Replica>, { index }: Parts): Problem {
 
 /** Returns a gap for the replicas that are not proven to follow, but not broken either. */
 export function listReplicaGaps(replicas: readonly Replica[]): Gap[] {
-  const open: Replica[] = replicas.filter(each => each.state !== 'follows' && !isBroken(each))
+  const open: Replica[] = replicas.filter(each => each.state !== 'follows' && !isReplicationBroken(each))
   return groupAlike(open, ({ state, reason }) => `${state} ${reason}`).map(same => ({
     subject: `the replication of ${joinWords(unique(namesOf(same)), 3)}`,
     ...explainGap(same[0]),

@@ -8,7 +8,7 @@ import {
   type Route,
   type Website,
 } from '@lvs/checks/balancers'
-import { type Circumstances, judgeLeaders, judgePools, judgeUnpacking } from '@lvs/checks/rules'
+import { judgeLeaders, judgePools, judgeUnpacking, type PoolContext } from '@lvs/checks/rules'
 import { group, statementsOf, worstFirst } from '@lvs/plugin'
 import { override } from '@lvs/plugin/runner'
 import { showsUse } from '#balancers/pool-use.ts'
@@ -78,7 +78,7 @@ function findCircumstances(
   tree: OwnTree,
   { usedPools = [], unusedPools, planned }: Snapshot,
   parts: Parts,
-): Circumstances {
+): PoolContext {
   const { trees, findVip, index } = parts
   const lost = new Set(
     trees.flatMap(({ director, pools }) => {

@@ -5,12 +5,12 @@
 
 import {
   countIdle,
+  defaultFailureThreshold,
   freshSeconds,
   listPoolNames,
   listServing,
   maxRunIntervalSeconds,
   minFailures,
-  ownRequests,
   type Pool,
   presentSeconds,
   type Server,
@@ -19,7 +19,7 @@ import {
   sumPresent,
   type TimeBucket,
   type Traffic,
-  usualLimit,
+  testRequestsPerRun,
   type Website,
 } from '@lvs/checks/balancers'
 import { unique } from '@lvs/checks/core'
@@ -41,7 +41,7 @@ export interface TrafficContext {
 /** The minimum seconds without requests that count as silence. A log may wait in a buffer for some. */
 const minSilence: number = 6
 /** Silence only counts if the usual rate would have brought this many requests. */
-const minMissing: number = 2 * ownRequests
+const minMissing: number = 2 * testRequestsPerRun
 /**
  * The longest time bucket, in seconds, that proves that a website works.
  * Counters do not show when within a longer time its clients have come.
@@ -72,7 +72,7 @@ function rateTraffic(
   const { source, rejected, stretches } = traffic
   const present: TimeBucket = sumPresent(traffic)
   if (present.age >= presentSeconds) return { result: 'unknown', reason: 'expired' }
-  if (present.requests > ownRequests && isFailing(present)) return { result: 'fails' }
+  if (present.requests > testRequestsPerRun && isFailing(present)) return { result: 'fails' }
   if (
     isFailing(present) ||
     isFailing(sumPresent(traffic, freshSeconds)) ||
@@ -82,7 +82,8 @@ function rateTraffic(
   if (measureSilence([traffic]) > 0) return { result: 'unknown', reason: 'clients stopped' }
   const succeeded: number = present.requests * (1 - (rejected?.share ?? 0)) - present.failed
   // Several services and people may send test requests within a minute.
-  const ownPerMinute: number = source === 'counters' ? 3 * ownRequests + context.visits : ownRequests
+  const ownPerMinute: number =
+    source === 'counters' ? 3 * testRequestsPerRun + context.visits : testRequestsPerRun
   const { age } = sumBusy(traffic)
   const isRecent: boolean = age <= freshSeconds && Number(stretches[countIdle(traffic)]?.seconds) <= maxWindow
   if (succeeded <= ownPerMinute * Math.max(1, present.seconds / 60) || !isRecent)
@@ -91,7 +92,7 @@ function rateTraffic(
 }
 
 export function isFailing(bucket: TimeBucket): boolean {
-  return bucket.failed >= minFailures && shareOf(bucket) >= usualLimit
+  return bucket.failed >= minFailures && shareOf(bucket) >= defaultFailureThreshold
 }
 
 /** Sums the last minute, up to its last requests. */
@@ -102,7 +103,7 @@ function sumBusy(traffic: Traffic): TimeBucket {
 /** Returns the seconds since clients have stopped coming. 0 if they still come, or if they were too few. */
 export function measureSilence(all: readonly Traffic[]): number {
   const busy = unique(all).filter(
-    each => each.source !== 'connections' && sumPresent(each).requests > ownRequests,
+    each => each.source !== 'connections' && sumPresent(each).requests > testRequestsPerRun,
   )
   const { age, requests, seconds } = sumBuckets(busy.map(sumBusy))
   return age >= minSilence && age < presentSeconds && (requests * age) / seconds >= minMissing ? age : 0

@@ -14,7 +14,7 @@ import {
   fix,
   type Hint,
   inspect,
-  isOfLoopback,
+  isLoopbackAddress,
   orElse,
   parseEndpoint,
   unique,
@@ -251,7 +251,7 @@ function comparePoolAcrossDirectors(problem: Problem, { directors, trees, findDi
   const there: Server | undefined = select(witnesses[0]).find(({ name }) => name === here?.name)
   const { host: target = '127.0.0.1', port } = parseEndpoint(here?.address ?? '') ?? {}
   // Each director has its own loopback.
-  if (here === undefined || there === undefined || target === 'localhost' || isOfLoopback(target))
+  if (here === undefined || there === undefined || target === 'localhost' || isLoopbackAddress(target))
     return {
       ...problem,
       text: say`${problem.text}. ${withVerb(names, 'does', 'do', 3)} not have this fault${loss}`,

@@ -1,7 +1,7 @@
 /** The dependency graph of a cluster, along which a symptom is traced to its causes. */
 
 import { addressesOf, unique } from '@lvs/checks/core'
-import { type Dependency, dependencies, type Part } from '@lvs/checks/rules'
+import { type ClusterComponent, type Dependency, dependencies } from '@lvs/checks/rules'
 import { namesOf } from '#core/lists.ts'
 import type { Subjects } from '#site/plan/address-index.ts'
 import type { ConfiguredInstance } from '#wire/layout.ts'
@@ -11,7 +11,7 @@ import { hasUnseenHolder } from '../vips.ts'
 
 /** A node of the graph: one part of a cluster on some hosts, as far as some subjects need it. */
 export interface Node {
-  readonly part: Part
+  readonly part: ClusterComponent
   /** The hosts of the part; undefined for any host. */
   readonly hosts: readonly string[] | undefined
   readonly subjects: Subjects<Service>
@@ -20,7 +20,7 @@ export interface Node {
 }
 
 /** These parts belong to a VIP or a service, whichever host reports their problems. */
-const shared: readonly Part[] = [
+const shared: readonly ClusterComponent[] = [
   'service',
   'content',
   'VIP',
@@ -31,7 +31,7 @@ const shared: readonly Part[] = [
   'adverts',
 ]
 
-export function isShared(part: Part | undefined): boolean {
+export function isShared(part: ClusterComponent | undefined): boolean {
   return part !== undefined && shared.includes(part)
 }
 

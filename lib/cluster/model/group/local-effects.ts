@@ -3,7 +3,7 @@
  * The dependency graph has no edges between the two.
  */
 
-import { isOfLoopback } from '@lvs/checks/core'
+import { isLoopbackAddress } from '@lvs/checks/core'
 import type { RuleId } from '#rules/findings.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { Parts } from '../parts.ts'
@@ -85,7 +85,7 @@ export function findStepDown(
   const { model, addresses = [] } = findDirector(host) ?? {}
   const stepsDown = model?.virtualServers.some(
     ({ realServers: [only, other] }) =>
-      !other && only?.notifiesDown && (addresses.includes(only.address) || isOfLoopback(only.address)),
+      !other && only?.notifiesDown && (addresses.includes(only.address) || isLoopbackAddress(only.address)),
   )
   return stepsDown
     ? all.find(each => each.rule === 'keepalived-not-running' && each.host === host)

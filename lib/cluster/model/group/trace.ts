@@ -1,7 +1,7 @@
 /** Root cause analysis: follows each problem through the dependency graph to the problems that explain it. */
 
 import { unique } from '@lvs/checks/core'
-import { isNamed, type Part } from '@lvs/checks/rules'
+import { type ClusterComponent, isListedInExplains } from '@lvs/checks/rules'
 import { severity } from '@lvs/plugin'
 import { findRule, hasTrait, isMisreading, isMistakeInFile } from '#rules/rule-index.ts'
 import type { Subjects } from '#site/plan/address-index.ts'
@@ -110,12 +110,12 @@ interface Need {
 }
 
 /** A problem of these parts only affects the real servers that it names. */
-const ofSomeServers: readonly Part[] = [
+const ofSomeServers: readonly ClusterComponent[] = [
   ...(['host', 'program', 'delivery', 'tunnel', 'gateway'] as const),
   ...(['way', 'health check', 'member', 'answers', 'other'] as const),
 ]
 /** A problem of these parts affects all VIPs, even if it names one. */
-const forAllVips: readonly Part[] = ['host', 'reach', 'way', 'health check', 'gateway']
+const forAllVips: readonly ClusterComponent[] = ['host', 'reach', 'way', 'health check', 'gateway']
 /**
  * The maximum number of services and VIPs that are traced for one host.
  * A broken agent must not keep the judge busy, so its further symptoms get no cause.
@@ -126,7 +126,8 @@ const maxFollowed = 5_000
 function linkCauses(problems: readonly Problem[], parts: Parts): Map<Problem, Need[]> {
   const graph = new Graph(parts)
   const located = new Map<string, Problem[]>()
-  const keyOf = (part: Part, host: string | undefined) => (host === undefined ? part : `${part}/${host}`)
+  const keyOf = (part: ClusterComponent, host: string | undefined) =>
+    host === undefined ? part : `${part}/${host}`
   for (const each of problems)
     for (const part of listBroken(each))
       for (const host of isShared(part) ? [undefined] : [each.host, each.peer ?? []].flat())
@@ -143,7 +144,7 @@ function linkCauses(problems: readonly Problem[], parts: Parts): Map<Problem, Ne
   const followed = new Map<string, number>()
 
   const findNeeds = (symptom: Problem): Need[] => {
-    const named = naming.filter(cause => cause !== symptom && isNamed(cause, symptom))
+    const named = naming.filter(cause => cause !== symptom && isListedInExplains(cause, symptom))
     if (symptom.shows === undefined && named.length === 0 && symptom.peer === undefined) return []
     const before = followed.get(symptom.host) ?? 0
     if (before >= maxFollowed) return []
@@ -177,7 +178,7 @@ function skipsDirector({ cause: { breaks = [] } }: CauseLink): boolean {
 }
 
 /** Returns the parts on which a problem lies. */
-function listBroken(problem: Problem): Set<Part> {
+function listBroken(problem: Problem): Set<ClusterComponent> {
   const { breaks, state, check, rule, peer, place } = problem
   const parts = new Set(breaks)
   if (peer === undefined && isMistakeInFile(check, rule)) parts.add('file')
@@ -227,7 +228,7 @@ function listNodes(
 /** True if a problem of this part is about the same things as the symptom. */
 function liesOn({ part, subjects }: Node, cause: Problem, symptom: Problem, { findVip }: Parts): boolean {
   // Two symptoms of one part do not explain each other.
-  if (cause.shows === symptom.shows || isNamed(symptom, cause)) return false
+  if (cause.shows === symptom.shows || isListedInExplains(symptom, cause)) return false
   if (part === 'file') return canCause(cause, symptom)
   // Neither a standby nor a difference between two files matters while a director has the VIP.
   const isSafe = (vip: string) =>
@@ -302,7 +303,7 @@ function linkByName(cause: Problem, effect: Problem, subjects: Subjects<Service>
 }
 
 function linkMisreading(cause: Problem, difference: Problem): CauseLink | undefined {
-  if (isNamed(difference, cause)) return undefined
+  if (isListedInExplains(difference, cause)) return undefined
   return { cause, certainty: cause.state === 'CRITICAL' ? 'certain' : 'possible' }
 }
 

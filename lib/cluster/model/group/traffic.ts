@@ -3,7 +3,7 @@
  * Real clients and test requests often show the same failure, and the problem that shows more remains.
  */
 
-import { ownRequests, type Server, shareOf } from '@lvs/checks/balancers'
+import { type Server, shareOf, testRequestsPerRun } from '@lvs/checks/balancers'
 import { orderBy } from '@lvs/checks/core'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { TrafficFinding } from '../evaluate/traffic/subject.ts'
@@ -110,7 +110,7 @@ function showsMore(symptom: Problem, { harm, kind }: TrafficFinding): boolean {
   const reason = values.reason ?? rule
   if (hasTrait(reason, 'wrong content')) return true
   // For a website, many failures of real clients show how its servers fail.
-  if (isOfWebsite(symptom) && kind === 'failed' && harm.failed > 3 * ownRequests) return false
+  if (isOfWebsite(symptom) && kind === 'failed' && harm.failed > 3 * testRequestsPerRun) return false
   const isAll: boolean = isOutage(symptom) || clients === 'all fail'
   return isAll && (kind === 'slow' || shareOf(harm) >= nearlyAll || hasTrait(reason, 'no connection'))
 }

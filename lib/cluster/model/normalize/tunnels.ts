@@ -1,7 +1,7 @@
 /** Pairs the tunnels that the directors use with the tunnel devices of each real server. */
 
 import { familyOf, uniqueBy } from '@lvs/checks/core'
-import type { Device, Tunnelled } from '@lvs/checks/facts'
+import type { TunnelDevice, TunnelTraffic } from '@lvs/checks/facts'
 import type { Finding } from '#rules/findings.ts'
 import type { View } from '#wire/answer.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
@@ -11,14 +11,14 @@ import type { Problem } from '../problem.ts'
 /** For each real server: the tunnels through which the directors send to it, and what it decapsulates. */
 export type Tunnels = ReadonlyMap<
   string,
-  NonNullable<View['tunnelEnds']> & { readonly sent: readonly Tunnelled[] }
+  NonNullable<View['tunnelEnds']> & { readonly sent: readonly TunnelTraffic[] }
 >
 
 export function indexTunnels({ views }: Snapshot, { index }: Parts): Tunnels {
   const byHost = Map.groupBy(listSent(views), ({ rip = '' }) => index.nameOf(rip))
   return new Map(
     views.flatMap(({ host, tunnelEnds }) => {
-      const sent: Tunnelled[] | undefined = byHost.get(host)
+      const sent: TunnelTraffic[] | undefined = byHost.get(host)
       return sent === undefined || tunnelEnds === undefined ? [] : [[host, { ...tunnelEnds, sent }]]
     }),
   )
@@ -39,7 +39,7 @@ export function isOfKnownTunnel(finding: Problem, tunnels: Tunnels): boolean {
 
 export function dependsOnTunnelType(
   { rule, values }: Pick<Finding, 'rule' | 'values'>,
-  devices: readonly Device[],
+  devices: readonly TunnelDevice[],
 ): boolean {
   return (
     rule === 'tunnel-down' || (rule === 'rp-filter' && devices.some(({ name }) => name === values?.interface))
@@ -47,7 +47,7 @@ export function dependsOnTunnelType(
 }
 
 /** Lists the tunnels to each real server without duplicates. Usually all directors send the same ones. */
-function listSent(views: readonly View[]): Tunnelled[] {
+function listSent(views: readonly View[]): TunnelTraffic[] {
   const tunnels = uniqueBy(
     views.flatMap(({ tunnels = [] }) => tunnels),
     each => JSON.stringify(each),

@@ -3,7 +3,7 @@
 import { nextStart } from '@lvs/checks/advice'
 import { shareOf } from '@lvs/checks/balancers'
 import { addressesOf } from '@lvs/checks/core'
-import type { Basis } from '@lvs/checks/rules'
+import type { EvidenceBasis } from '@lvs/checks/rules'
 import { hasTrait, isMisreading } from '#rules/rule-index.ts'
 import { isCurrent } from '#wire/occurrence-times.ts'
 import type { Occurrence } from '#wire/occurrences.ts'
@@ -32,7 +32,7 @@ export interface Comparison {
   readonly against?: Entry | undefined
 }
 
-export function compareWithEvidence(problem: Problem, basis: Basis, facts: Facts): Comparison {
+export function compareWithEvidence(problem: Problem, basis: EvidenceBasis, facts: Facts): Comparison {
   const unused: Service[] = listUnused(problem, facts)
   if (unused.length > 0) return { support: 'noClients', targets: unused }
   if (problem.place === 'service') {
@@ -49,12 +49,12 @@ export function compareWithEvidence(problem: Problem, basis: Basis, facts: Facts
  * True if a problem claims something about the present.
  * Most risks and configuration mistakes do not, and a large cluster could not compare each with all its services.
  */
-function hasClaim({ host, place, values }: Problem, basis: Basis, { findDirector }: Parts): boolean {
+function hasClaim({ host, place, values }: Problem, basis: EvidenceBasis, { findDirector }: Parts): boolean {
   if (basis === 'observed' || basis === 'inferred' || place === 'VIP') return true
   return values.role === 'standby' || !hasLoadedFile(findDirector(host))
 }
 
-function compareClaim(problem: Problem, basis: Basis, facts: Facts): Comparison {
+function compareClaim(problem: Problem, basis: EvidenceBasis, facts: Facts): Comparison {
   const all: readonly Target[] = listClaimed(problem, facts)
   const entries = new Map(all.map(target => [target, findDecisive(target, problem, facts)]))
   const { works = [], fails = [] } = Object.groupBy(all, each => entries.get(each)?.result ?? 'unknown')
@@ -93,7 +93,7 @@ function hasFailure(target: Target, { evidence }: Facts): boolean {
 }
 
 /** Decides what working services mean for a problem of a host or a VIP. */
-function rateAnswers(problem: Problem, basis: Basis, facts: Facts): Support {
+function rateAnswers(problem: Problem, basis: EvidenceBasis, facts: Facts): Support {
   const { rule, check, state, clients, values, isAssumed } = problem
   if (state === 'UNKNOWN' || basis === 'observed') return 'none'
   if (check === 'check_keepalived_config') return rateMistake(problem, basis, facts)
@@ -104,7 +104,7 @@ function rateAnswers(problem: Problem, basis: Basis, facts: Facts): Support {
   return clients === 'all fail' && isOnPath(problem, facts) ? 'contradicts' : 'none'
 }
 
-function rateMistake(problem: Problem, basis: Basis, facts: Facts): Support {
+function rateMistake(problem: Problem, basis: EvidenceBasis, facts: Facts): Support {
   const { host, check, rule, state, variant, peer } = problem
   if (variant === nextStart || peer !== undefined) return 'none'
   const isLoaded: boolean = hasLoadedFile(facts.findDirector(host))

@@ -5,7 +5,7 @@
 
 import { describeRisk, nextStart, withoutForecast } from '@lvs/checks/advice'
 import { type Action, elsewhere, fix, inspect, shortenKey } from '@lvs/checks/core'
-import type { Basis } from '@lvs/checks/rules'
+import type { EvidenceBasis } from '@lvs/checks/rules'
 import type { State } from '@lvs/plugin'
 import { formatCount, joinWords, type Phrase, plural, say } from '@lvs/plugin/text'
 import { hasTrait } from '#rules/rule-index.ts'
@@ -18,7 +18,7 @@ import { type Comparison, compareWithEvidence, hasLoadedFile, type Support } fro
 
 // biome-ignore format: it is a table
 /** What to do with a problem, by its basis (row) and by what the evidence says (column). */
-const table: Readonly<Record<Basis | 'assumed', Readonly<Record<Support, Treatment>>>> = {
+const table: Readonly<Record<EvidenceBasis | 'assumed', Readonly<Record<Support, Treatment>>>> = {
   observed: { agrees: 'keep', none: 'keep',    contradicts: 'doubt',   disproves: 'doubt',   notLoaded: 'keep',     noClients: 'retire' },
   inferred: { agrees: 'keep', none: 'keep',    contradicts: 'doubt',   disproves: 'dismiss', notLoaded: 'postpone', noClients: 'retire' },
   assumed:  { agrees: 'keep', none: 'keep',    contradicts: 'dismiss', disproves: 'dismiss', notLoaded: 'dismiss',  noClients: 'retire' },
@@ -38,7 +38,7 @@ export function weigh(
   return problems.flatMap(problem => {
     const chosen: State | undefined = findChosenState(problem, states)
     if (chosen === 'OK') return []
-    const basis: Basis = findBasis(problem)
+    const basis: EvidenceBasis = findBasis(problem)
     const comparison: Comparison = compareWithEvidence(problem, basis, facts)
     const treatment: Treatment = table[problem.isAssumed ? 'assumed' : basis][comparison.support]
     const treated: Problem = treatments[treatment](problem, comparison, facts)
@@ -51,7 +51,7 @@ export function weigh(
 /** Returns the state of the service Clients if this problem affects them. */
 function rateHarm(
   { rule, state, clients, place }: Problem,
-  basis: Basis,
+  basis: EvidenceBasis,
   chosen: State | undefined,
 ): Harm['state'] {
   if (chosen === 'WARNING') return chosen

@@ -2,8 +2,8 @@
 
 import {
   type FirewallAction as Action,
-  type Base,
   type Chain,
+  type ChainBase,
   type Condition,
   type Hook,
   nameProtocol,
@@ -83,7 +83,7 @@ const priorities: Readonly<Record<string, number>> = {
  * Returns undefined if it has a command that the agent does not know.
  */
 export function parseSavedNft(text: string): Ruleset | undefined {
-  const chains = new Map<string, Omit<Chain, 'base' | 'rules'> & { base?: Base; rules: Rule[] }>()
+  const chains = new Map<string, Omit<Chain, 'base' | 'rules'> & { base?: ChainBase; rules: Rule[] }>()
   const open = (table: string, name: string) =>
     chains.getOrInsert(`${table} ${name}`, {
       table: `nft ${table}`,
@@ -131,7 +131,7 @@ function listStatements(text: string): string[] {
     .filter(Boolean)
 }
 
-function readInChain(line: string, chain: { base?: Base; rules: Rule[] }): void {
+function readInChain(line: string, chain: { base?: ChainBase; rules: Rule[] }): void {
   const [, type, hook, priority = '', offset = '0'] =
     /^type (\w+) hook (\w+) (?:device \S+ )?priority (-?\w+)(?: ([+-] \d+))?$/.exec(line) ?? []
   const number: number = (priorities[priority] ?? Number(priority)) + Number(offset.replace(' ', ''))

@@ -5,7 +5,7 @@
 
 import {
   type Connection,
-  formatPlace,
+  formatHexEndpoint,
   parseConnections,
   parseFlows,
   parseTemplates,
@@ -60,8 +60,8 @@ export function summarizeConnections(
   // The copy of an entry that ends soon may be gone when the other agent reads its list.
   const hasEnded = (each: Connection) => closing.has(each.state) && each.left > lateness
   const print = (each: Connection, kind: Print['kind']): Print => ({
-    virtual: formatPlace(each.virtual),
-    server: formatPlace(each.server),
+    virtual: formatHexEndpoint(each.virtual),
+    server: formatHexEndpoint(each.server),
     kind,
     fingerprint: makeFingerprint(each),
   })
@@ -77,11 +77,11 @@ export function summarizeConnections(
     ended: own.filter(each => hasEnded(each) && isIdle(each)).length,
     endedCopies: copies.filter(({ state }) => closing.has(state)).length,
     flows: [...Map.groupBy(parseFlows(text), each => each)].map(([server, own]) => [
-      formatPlace(server),
+      formatHexEndpoint(server),
       own.length,
     ]),
     remembered: [...Map.groupBy(parseTemplates(text), ({ server }) => server)].map(([server, clients]) => [
-      formatPlace(server),
+      formatHexEndpoint(server),
       clients.length,
       clients.reduce((max, { left }) => Math.max(max, left), 0),
     ]),

@@ -1,7 +1,7 @@
 /** Lists the lines that keepalived reads, each with the part that cannot be a secret and so may leave the host. */
 
-import { type Mark, parseAddress } from '@lvs/checks/core'
-import { findSecret, type Parsed, type Statement, textOf } from '@lvs/checks/parsers'
+import { type LineMark, parseAddress } from '@lvs/checks/core'
+import { findSecret, type ParsedSyntax, type Statement, textOf } from '@lvs/checks/parsers'
 
 /** A line of keepalived.conf, with its whole value and the public part of it. */
 export interface PublicLine {
@@ -11,7 +11,7 @@ export interface PublicLine {
   readonly whole: string
   /** The beginning of `whole` that may leave this host. */
   readonly shown: string
-  readonly mark: Mark
+  readonly mark: LineMark
   readonly block?: readonly PublicLine[] | undefined
 }
 
@@ -40,7 +40,7 @@ const withNames: ReadonlySet<string> = new Set(
 /** The blocks that both the VRRP process and the checker process read. */
 const shared = /^(?:(?:vrrp_)?track_file|bfd_instance)$/
 
-export function listPublicLines({ parent, vrrp, checker }: Parsed['trees']): PublicLine[] {
+export function listPublicLines({ parent, vrrp, checker }: ParsedSyntax['trees']): PublicLine[] {
   const own = checker.statements.filter(({ keyword }) => !shared.test(keyword))
   return [...parent.statements, ...vrrp.statements, ...own].flatMap(each => readStatement(each, false))
 }

@@ -1,4 +1,4 @@
-import { type PublicQuestion, type Question, usualUdpPayload } from '@lvs/checks/parsers'
+import { type HealthCheckRequest, type PublicQuestion, usualUdpPayload } from '@lvs/checks/parsers'
 
 /**
  * Payloads that have no field for a password: a DNS query without additional records, NTP without a key, and STUN without
@@ -21,7 +21,7 @@ const maxUnknown = { characters: 4, bytes: 12 } as const
  * Returns the part of a DNS_CHECK or UDP_CHECK that may appear in a description, a generated file and a command line.
  * A payload may contain a password, as with SNMP and RADIUS, so only payloads of a known kind are public.
  */
-export function findPublicQuestion(question: Question | undefined): PublicQuestion | undefined {
+export function findPublicQuestion(question: HealthCheckRequest | undefined): PublicQuestion | undefined {
   if (question?.kind === 'dns') return question
   if (question?.kind !== 'udp') return undefined
   const { payload, reply } = question

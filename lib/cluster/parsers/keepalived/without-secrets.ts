@@ -1,4 +1,4 @@
-import { makeChecksum } from '@lvs/checks/core'
+import { checksumOfSecret } from '@lvs/checks/core'
 import {
   type Checker,
   configurationSchema,
@@ -44,11 +44,11 @@ function hideInInstance({
     ...instance,
     authentication: authentication && {
       ...authentication,
-      password: makeChecksum(authentication.password.slice(0, passwordLength)),
+      password: checksumOfSecret(authentication.password.slice(0, passwordLength)),
     },
     hmac: hmac && {
       ...hmac,
-      keys: hmac.keys.map(({ id, mark, bytes }) => ({ id, mark, bytes: bytes && makeChecksum(bytes) })),
+      keys: hmac.keys.map(({ id, mark, bytes }) => ({ id, mark, bytes: bytes && checksumOfSecret(bytes) })),
     },
     hmacSecrets: hmacSecrets && [],
   }
@@ -91,7 +91,7 @@ function describeErrors(page: Page | undefined): Pick<DescribedChecker, 'accepte
 export function makeEdition(checker: KnownChecker): string {
   const { question, source } = checker
   if (question?.kind !== 'http')
-    return makeChecksum(
+    return checksumOfSecret(
       JSON.stringify([source, question?.kind === 'udp' ? {} : { ...question, account: undefined }]),
     )
   const { subject, virtualHost } = hideInChecker(checker)
@@ -102,5 +102,5 @@ export function makeEdition(checker: KnownChecker): string {
     digest,
     hasRegex,
   ])
-  return makeChecksum(JSON.stringify([source, pages]))
+  return checksumOfSecret(JSON.stringify([source, pages]))
 }

@@ -4,14 +4,14 @@
  */
 import { omission, type Setting, withChecksum } from '@lvs/checks/core'
 import {
+  type AddressRange,
   type Chain,
   describeRule,
   listValues,
+  parseAddressRange,
   programIn,
   type FirewallRule as Rule,
   type Ruleset,
-  type Span,
-  spanOf,
 } from '@lvs/checks/parsers'
 import { overlaps } from '../span.ts'
 
@@ -27,7 +27,7 @@ const fewBans: number = 10
  * `networks` are those of this host: a ban of a neighbour counts, because that may be a director.
  */
 export function listFilterSettings(ruleset: Ruleset, networks: readonly string[]): Setting[] {
-  const near: Span[] = networks.map(spanOf)
+  const near: AddressRange[] = networks.map(parseAddressRange)
   return ruleset.flatMap((chain): Setting[] => {
     if (managed.test(`${chain.table} ${chain.name}`)) return []
     const name: string = nameChain(chain)
@@ -89,10 +89,10 @@ function dropsSenders({ conditions, actions }: Rule): boolean {
  * Removes the bans of remote addresses from a rule, and returns undefined if nothing remains.
  * Outside a long ban list, a whole network counts as a setting.
  */
-function withoutBans(rule: Rule, near: readonly Span[], isList: boolean): Rule | undefined {
+function withoutBans(rule: Rule, near: readonly AddressRange[], isList: boolean): Rule | undefined {
   if (!dropsSenders(rule)) return rule
   const values: string[] = listValues(rule.conditions, 'source').filter(value => {
-    const span: Span = spanOf(value)
+    const span: AddressRange = parseAddressRange(value)
     return (!isList && span.first !== span.last) || near.some(each => overlaps(each, span))
   })
   if (values.length === 0) return undefined

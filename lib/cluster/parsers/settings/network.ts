@@ -2,12 +2,12 @@
 
 import { formatEndpoint, type Setting } from '@lvs/checks/core'
 import {
+  type AddressRange,
   type Fields,
   isObject,
   objectsIn,
+  parseAddressRange,
   type Socket,
-  type Span,
-  spanOf,
   textIn,
   textsIn,
 } from '@lvs/checks/parsers'
@@ -90,11 +90,12 @@ const ofDaemon: RegExp = / proto (?:keepalived|18|112|bgp|bird|zebra|ospf|isis|r
  * `networks` are those of this host: a route that drops the packets for one address outside them is a ban, and is skipped.
  */
 export function parseRouteSettings(text: string, networks: readonly string[]): Setting[] {
-  const near: Span[] = networks.map(spanOf)
+  const near: AddressRange[] = networks.map(parseAddressRange)
   return splitLines(text.replaceAll('\n\t', ' ')).flatMap((line): Setting | [] => {
     const followsAddress: boolean = / table local .*proto kernel|^fe80::/.test(line)
     const [, dropped] = /^(?:blackhole|unreachable|prohibit) ([\da-f.:]+)(?: |$)/.exec(line) ?? []
-    const isBan: boolean = dropped !== undefined && !near.some(each => overlaps(each, spanOf(dropped)))
+    const isBan: boolean =
+      dropped !== undefined && !near.some(each => overlaps(each, parseAddressRange(dropped)))
     if (followsAddress || isBan || ofDaemon.test(line) || isOfFleetingLink(line)) return []
     const steady: string = line.replace(
       / (?:expires \S+|linkdown|dead|pref medium|rt_\w+|proto \w+|nhid \d+)/g,

@@ -2,7 +2,7 @@
 
 import { isPaused } from '@lvs/checks/balancers'
 import { groupAlike, joinAbout, type NonEmpty, orderBy, unique } from '@lvs/checks/core'
-import { settle } from '@lvs/checks/simulation'
+import { simulateHealthyStart } from '@lvs/checks/simulation'
 import { type Gap, severity } from '@lvs/plugin'
 import { gapLimit } from '@lvs/plugin/runner'
 import type { Cluster } from '#model/cluster.ts'
@@ -150,7 +150,7 @@ export function playFailures(cluster: Cluster): Outlook {
   // The state that the loaded configurations lead to.
   const healthy: Cluster = {
     ...cluster,
-    situation: settle(cluster.situation.directors).after,
+    situation: simulateHealthyStart(cluster.situation.directors).after,
     problems: [],
     trees: [],
     services: cluster.services.map(each => ({ ...each, branches: [] })),

@@ -5,7 +5,7 @@
 
 import { setSysctls } from '@lvs/checks/advice'
 import { type Action, fix, groupAlike, type Setting } from '@lvs/checks/core'
-import { contains, spanOf } from '@lvs/checks/parsers'
+import { contains, parseAddressRange } from '@lvs/checks/parsers'
 import { count, joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
@@ -87,7 +87,9 @@ function findLack(
 ): { difference: SectionDifference; action: Action } | undefined {
   const { settings } = cluster
   const namesVip = (rule: Setting): boolean =>
-    readTranslated(rule)?.some(network => vips.some(vip => contains(spanOf(network), spanOf(vip)))) === true
+    readTranslated(rule)?.some(network =>
+      vips.some(vip => contains(parseAddressRange(network), parseAddressRange(vip))),
+    ) === true
   const findRule = (name: string): Setting | undefined =>
     settings.list(name, 'filter').find(each => namesVip(each) || readTranslated(each)?.length === 0)
   const rule: Setting | undefined = findRule(holder)

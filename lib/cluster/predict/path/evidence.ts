@@ -3,7 +3,7 @@
 import { hasServer, type Pool } from '@lvs/checks/balancers'
 import { type Action, daemon, elsewhere, firewallKind, fix, runCommand } from '@lvs/checks/core'
 import { findScript } from '@lvs/checks/parsers'
-import type { Situation } from '@lvs/checks/simulation'
+import type { SimulatedCluster } from '@lvs/checks/simulation'
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import { describeProblem } from '#model/names.ts'
@@ -33,7 +33,7 @@ function cannotTest(host: string, id: ReasonId, because: string, ...actions: rea
 }
 
 /** Checks that the loaded configuration of each running keepalived is known, because each takes part in the election. */
-export function checkFiles(cluster: Cluster, after: Situation): Hop {
+export function checkFiles(cluster: Cluster, after: SimulatedCluster): Hop {
   const ofVip = { describe: describeUnknownHolder, isOfVip: true } as const
   for (const { name, model, silence, copy, description, keepalived } of cluster.directors) {
     if (!keepalived.or(true)) continue

@@ -2,7 +2,7 @@
 
 import { fix } from '@lvs/checks/core'
 import { adviseOnDrops, type DescribedInstance, type DescribedModel } from '@lvs/checks/parsers'
-import type { Event, Situation } from '@lvs/checks/simulation'
+import type { Event, SimulatedCluster } from '@lvs/checks/simulation'
 import { joinWords } from '@lvs/plugin/text'
 import { type Cluster, hasConfiguration } from '#model/cluster.ts'
 import type { Service } from '#model/parts.ts'
@@ -24,7 +24,7 @@ import { judgeFixedGateways, judgeNotifyScripts, judgeStandbyFaults } from './st
 /** The cluster after some simulated events. */
 export interface StateAfterEvent {
   readonly events: readonly Event[]
-  readonly after: Situation
+  readonly after: SimulatedCluster
   readonly vips: readonly Move[]
   readonly services: readonly ServiceCourse[]
   readonly isPlanned: boolean
@@ -239,7 +239,7 @@ type Drop = NonNullable<DescribedInstance['drops']>
 const known = new WeakMap<DescribedModel, ReadonlyMap<string, Drop>>()
 
 /** Returns the settings with which a director drops packets, by VIP. */
-function findDrops(situation: Situation, host: string): ReadonlyMap<string, Drop> {
+function findDrops(situation: SimulatedCluster, host: string): ReadonlyMap<string, Drop> {
   const { model } = findSimulated(situation, host) ?? {}
   return model === undefined ? new Map() : dropsOf(model)
 }
@@ -284,7 +284,7 @@ function checkDrop({ cluster, service, vip = '', director, after, from, isProven
  * Warns that the drop rule may outlast a reload.
  * keepalived only removes it from 2.2.5 on, and only if the new file still uses the firewall.
  */
-function judgeStaleDrops(moves: readonly Move[], after: Situation, { situation }: Cluster): Concern[] {
+function judgeStaleDrops(moves: readonly Move[], after: SimulatedCluster, { situation }: Cluster): Concern[] {
   return after.directors.flatMap(({ name: host }): Concern | [] => {
     const [dropped, stillDropped] = [findDrops(situation, host), findDrops(after, host)]
     if (dropped.size === 0) return []

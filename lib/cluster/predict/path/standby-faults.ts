@@ -1,8 +1,8 @@
 /** Reports the faults of a standby that would affect its clients after a failover. */
 
 import { fix, groupAlike } from '@lvs/checks/core'
-import type { Part } from '@lvs/checks/rules'
-import type { Situation, TableRow } from '@lvs/checks/simulation'
+import type { ClusterComponent } from '@lvs/checks/rules'
+import type { SimulatedCluster, TableRow } from '@lvs/checks/simulation'
 import type { Gap } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
@@ -16,7 +16,7 @@ import { addHost, joinServices, makeGap, serviceFails, unpredictable } from '../
 import type { Proven } from './past-failovers.ts'
 
 /** The parts of a director that the packets of clients need. */
-const onThePath: ReadonlySet<Part> = new Set(['arrival', 'forwarding', 'NAT', 'way', 'holder'])
+const onThePath: ReadonlySet<ClusterComponent> = new Set(['arrival', 'forwarding', 'NAT', 'way', 'holder'])
 
 /** Returns the VIPs that move to each director. */
 export function groupArrivals(moves: readonly Move[]): Map<string, ReadonlySet<string>> {
@@ -149,7 +149,11 @@ export function judgeFixedGateways(moves: readonly Move[], cluster: Cluster): Co
  * Returns a doubt if a notify script of the new MASTER is broken.
  * The evidence for the hops does not show what the script must do, and an earlier test was made with a working one.
  */
-export function judgeNotifyScripts(moves: readonly Move[], after: Situation, cluster: Cluster): Concern[] {
+export function judgeNotifyScripts(
+  moves: readonly Move[],
+  after: SimulatedCluster,
+  cluster: Cluster,
+): Concern[] {
   const found = moves
     .filter(each => hasMoved(each) && !each.doubt)
     .flatMap(move => {

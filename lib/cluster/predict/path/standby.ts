@@ -4,7 +4,7 @@
  */
 
 import { familyOf, fix, inspect, type SettingKind } from '@lvs/checks/core'
-import { findScript, spanOf } from '@lvs/checks/parsers'
+import { findScript, parseAddressRange } from '@lvs/checks/parsers'
 import { findDevice } from '@lvs/checks/simulation'
 import type { Cluster } from '#model/cluster.ts'
 import type { Service } from '#model/parts.ts'
@@ -263,5 +263,8 @@ function mayMatch({ name, before, after }: SectionDifference, { vip, ports, kind
 }
 
 function includesAny(network: string | undefined, addresses: readonly string[]): boolean {
-  return network !== undefined && addresses.some(each => overlaps(spanOf(network), spanOf(each)))
+  return (
+    network !== undefined &&
+    addresses.some(each => overlaps(parseAddressRange(network), parseAddressRange(each)))
+  )
 }

@@ -1,8 +1,8 @@
 /** Judges whether the network of a director provides what its new file needs. */
 
-import { elsewhere, familyOf, fix, groupAlike, isOfLoopback, unique } from '@lvs/checks/core'
-import { contains, findScript, spanOf } from '@lvs/checks/parsers'
-import type { VipCourse } from '@lvs/checks/simulation'
+import { elsewhere, familyOf, fix, groupAlike, isLoopbackAddress, unique } from '@lvs/checks/core'
+import { contains, findScript, parseAddressRange } from '@lvs/checks/parsers'
+import type { VipFailoverResult } from '@lvs/checks/simulation'
 import type { Gap } from '@lvs/plugin'
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
@@ -85,12 +85,13 @@ function findObstacle(
       because: `NAT needs ${forwarding}, but that is 0 on ${host}`,
       actions: setOnDirectors([[forwarding, 1]]),
     }
-  if (method !== 'DR' || isOfLoopback(address) || settings.findOwnSubnet(host, address)) return undefined
+  if (method !== 'DR' || isLoopbackAddress(address) || settings.findOwnSubnet(host, address)) return undefined
   const routes = settings
     .list(host, 'route')
     .filter(
       ({ name }) =>
-        name === 'route default' || contains(spanOf(name.slice('route '.length)), spanOf(address)),
+        name === 'route default' ||
+        contains(parseAddressRange(name.slice('route '.length)), parseAddressRange(address)),
     )
   if (routes.length === 0 || !routes.every(({ value }) => value.includes('via '))) return undefined
   return {
@@ -105,7 +106,11 @@ const igmpReports: string = 'net.ipv4.igmp_link_local_mcast_reports'
  * Warns if a reload makes a standby send IGMP with the virtual MAC.
  * A switch sends the frames for that MAC to the port that has used it last, until the next advert of the VIP owner.
  */
-export function judgeVirtualMacs(host: string, courses: readonly VipCourse[], cluster: Cluster): Concern[] {
+export function judgeVirtualMacs(
+  host: string,
+  courses: readonly VipFailoverResult[],
+  cluster: Cluster,
+): Concern[] {
   const { igmpSenders = [] } = cluster.findDirector(host) ?? {}
   const vips: string[] = listDivertedVips(igmpSenders, host, courses, cluster)
   if (vips.length === 0) return []
@@ -121,7 +126,11 @@ export function judgeVirtualMacs(host: string, courses: readonly VipCourse[], cl
   ]
 }
 
-export function listUntriedVirtualMacs(host: string, courses: readonly VipCourse[], cluster: Cluster): Gap[] {
+export function listUntriedVirtualMacs(
+  host: string,
+  courses: readonly VipFailoverResult[],
+  cluster: Cluster,
+): Gap[] {
   const director = cluster.findDirector(host)
   if (director === undefined || director.igmpSenders !== undefined || cluster.isFilesOnly) return []
   const instances: string[] = director.model.instances.flatMap(({ name, useVmac }) => (useVmac ? name : []))
@@ -137,7 +146,7 @@ export function listUntriedVirtualMacs(host: string, courses: readonly VipCourse
 function listDivertedVips(
   instances: readonly string[],
   host: string,
-  courses: readonly VipCourse[],
+  courses: readonly VipFailoverResult[],
   { settings }: Cluster,
 ): string[] {
   if (instances.length === 0) return []

@@ -1,6 +1,6 @@
 /** Judges what a reload does to the clients of the virtual servers. */
 
-import { fix, groupAlike, type Mark, sumOf } from '@lvs/checks/core'
+import { fix, groupAlike, type LineMark, sumOf } from '@lvs/checks/core'
 import { count, joinWords, plural } from '@lvs/plugin/text'
 import { ownConnections } from '#balancers/ipvs/counts.ts'
 import type { Concern } from '#model/problem.ts'
@@ -37,7 +37,7 @@ interface SharedConcern extends Pick<Concern, 'rule' | 'state'> {
   /** Distinguishes findings with the same rule. */
   readonly kind?: unknown
   readonly members?: readonly Member[]
-  readonly mark?: Mark
+  readonly mark?: LineMark
   describe(group: Group): Pick<Concern, 'text' | 'because' | 'actions'>
 }
 

@@ -8,7 +8,7 @@ import {
   type Endpoint,
   familyOf,
   isInSubnet,
-  isOfLoopback,
+  isLoopbackAddress,
   parseEndpoint,
   type Service,
   type Tunnel,
@@ -73,7 +73,7 @@ export function listNewServers(
     const markPorts: ServicePort[] = vip === undefined && port !== undefined ? [{ protocol, port }] : []
     return members.flatMap((member): NewServer | [] => {
       const entry: Entry | undefined = findEntry(member, after)
-      if (entry === undefined || (entry.method === 'NAT' && isOfLoopback(entry.address))) return []
+      if (entry === undefined || (entry.method === 'NAT' && isLoopbackAddress(entry.address))) return []
       const { address, method } = entry
       const isRetunnelled: boolean = changesTunnel(entry, after, pending)
       const isSame = (each: UsedServer): boolean =>
@@ -89,7 +89,7 @@ export function listNewServers(
         gateways: method === 'NAT' ? listGateways(key, address, next.model, cluster) : [],
         tunnel: method === 'TUN' ? findTunnel(member, after, pending) : undefined,
         servesAlready: !isRetunnelled && (used.get(`${method} ${address}`) ?? []).some(isSame),
-        isLocal: own.includes(address) || isOfLoopback(address),
+        isLocal: own.includes(address) || isLoopbackAddress(address),
       }
     })
   })

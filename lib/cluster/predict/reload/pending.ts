@@ -1,6 +1,6 @@
 /** Finds out which configuration a director has loaded, and which one it would load at a reload. */
 
-import { type Action, fix, type Mark } from '@lvs/checks/core'
+import { type Action, fix, type LineMark } from '@lvs/checks/core'
 import type { Model } from '@lvs/checks/parsers'
 import type { Cluster } from '#model/cluster.ts'
 import type { Director } from '#model/parts.ts'
@@ -165,7 +165,7 @@ export function hasKeyword(entries: Outline, pattern: RegExp): boolean {
 }
 
 /** Formats the place of a line in the new file. A file on this host needs no host name. */
-export function placeOf({ file, line }: Mark, { host, next }: Pending): string {
+export function placeOf({ file, line }: LineMark, { host, next }: Pending): string {
   return `${next.whole === undefined ? `${host}:` : ''}${file}:${line}`
 }
 

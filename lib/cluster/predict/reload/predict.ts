@@ -1,7 +1,7 @@
 /** Predicts what happens when directors load new files, and in which order they should do that. */
 
 import { type Action, daemon, elsewhere, fix, groupAlike, inspect } from '@lvs/checks/core'
-import type { Event, Situation } from '@lvs/checks/simulation'
+import type { Event, SimulatedCluster } from '@lvs/checks/simulation'
 import { severity } from '@lvs/plugin'
 import { count, joinWords, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
@@ -121,7 +121,7 @@ function describeOrder([best, ...rest]: readonly Sequence[], hasDetour: boolean)
  * `isPartial` is true if other directors keep their files for the moment.
  * Every change begins that way, so a slight difference is then only advice.
  */
-function judgeLaterFailures(cluster: Cluster, after: Situation, isPartial: boolean): Concern[] {
+function judgeLaterFailures(cluster: Cluster, after: SimulatedCluster, isPartial: boolean): Concern[] {
   const now = new Map(predictFailures(cluster).map(each => [JSON.stringify(each.question), each]))
   const worse = predictFailures({ ...cluster, situation: after }).flatMap(prediction => {
     const before = now.get(JSON.stringify(prediction.question))

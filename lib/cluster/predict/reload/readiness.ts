@@ -5,7 +5,7 @@
 
 import type { ServicePort } from '@lvs/checks/core'
 import { familyOf, isInSubnet, keyOfService, listPorts, namePorts } from '@lvs/checks/core'
-import type { CheckedVip, Observed } from '@lvs/checks/facts'
+import type { CheckedVip, ObservedFacts } from '@lvs/checks/facts'
 import { judgeUnpacking, judgeUnprepared } from '@lvs/checks/rules'
 import { joinWords } from '@lvs/plugin/text'
 import { summarize } from '#agent/summarize.ts'
@@ -18,7 +18,7 @@ import type { NewServer } from './new-servers.ts'
 
 /** The result of one call of check_lvs_realserver. */
 export interface CheckResult {
-  readonly observed?: Observed | undefined
+  readonly observed?: ObservedFacts | undefined
   readonly problems: readonly SentProblem[]
 }
 

@@ -2,7 +2,7 @@
 
 import { fix } from '@lvs/checks/core'
 import type { DescribedModel } from '@lvs/checks/parsers'
-import type { VipCourse } from '@lvs/checks/simulation'
+import type { VipFailoverResult } from '@lvs/checks/simulation'
 import { count, joinWords, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
@@ -134,9 +134,13 @@ export function addNewServers(
  * Returns a test for whether a director has the clients of a service.
  * If no instance has its VIP, any MASTER may have them, and so may a director without instances.
  */
-function findActive(courses: readonly VipCourse[], host: string, cluster: Cluster): Setting['isActive'] {
+function findActive(
+  courses: readonly VipFailoverResult[],
+  host: string,
+  cluster: Cluster,
+): Setting['isActive'] {
   const leaders = findLeaders(cluster)
-  const isHeld = ({ before, after }: VipCourse) =>
+  const isHeld = ({ before, after }: VipFailoverResult) =>
     after.includes(host) || (after.length === 0 && before.includes(host))
   const held = new Map(
     courses.flatMap(each => [each.instance, ...each.vips].map(name => [name, isHeld(each)] as const)),
@@ -215,7 +219,7 @@ function playRejection(reload: Reload, cluster: Cluster): Played {
   const isCertain =
     plan.result === 'fatal' &&
     mistakes.every(({ rule, isFatal }) => !isFatal || /^(?:vrrp-stops|duplicate-vrid|interface-)/.test(rule))
-  const leave = (course: VipCourse): VipCourse => {
+  const leave = (course: VipFailoverResult): VipFailoverResult => {
     if (!course.before.includes(host)) return course
     const { vips, instance, before, obstacles } = course
     const doubt = isCertain ? course.doubt : ({ director: host, kind: 'not modelled' } as const)

@@ -1,6 +1,6 @@
 /** Judges the open connections that break in a failover. */
 
-import { type About, type Action, elsewhere, fix, inspect, sumOf } from '@lvs/checks/core'
+import { type Action, elsewhere, fix, inspect, type ProblemSubjects, sumOf } from '@lvs/checks/core'
 import { count, plural } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Service } from '#model/parts.ts'
@@ -118,7 +118,11 @@ function judgeUncounted({ isFilesOnly, situation }: Cluster, courses: readonly S
   return [reportUncounted(because, aboutServices(uncounted, host), check)]
 }
 
-export function reportUncounted(because: string, about: About, ...actions: readonly Action[]): Concern {
+export function reportUncounted(
+  because: string,
+  about: ProblemSubjects,
+  ...actions: readonly Action[]
+): Concern {
   const text = 'open connections may break'
   return cannotPredict(because, actions, { rule: 'connections-unknown', text, about })
 }

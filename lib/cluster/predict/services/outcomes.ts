@@ -2,7 +2,6 @@
 
 import { ipvs } from '@lvs/checks/balancers'
 import {
-  type About,
   type Action,
   elsewhere,
   fix,
@@ -10,6 +9,7 @@ import {
   inspect,
   joinAbout,
   type NonEmpty,
+  type ProblemSubjects,
   unique,
 } from '@lvs/checks/core'
 import { findScheduler } from '@lvs/checks/parsers'
@@ -143,7 +143,7 @@ export function judgeGroups(
 }
 
 /** Returns the subjects of a concern about a group. `servers` are addresses, or names behind a proxy. */
-export function aboutCourses(group: Group, servers: readonly string[], subject?: string): About {
+export function aboutCourses(group: Group, servers: readonly string[], subject?: string): ProblemSubjects {
   const [{ director, pool }] = group
   if (pool === undefined) return aboutServices(group, director, servers)
   const backEnds: readonly string[] = servers.length > 0 || subject === undefined ? servers : [subject]

@@ -1,7 +1,7 @@
 /** Looks up where servers are used in a simulated cluster: their virtual servers, their hosts and their names. */
 
 import { unique } from '@lvs/checks/core'
-import type { Situation } from '@lvs/checks/simulation'
+import type { SimulatedCluster } from '@lvs/checks/simulation'
 import type { Cluster } from '#model/cluster.ts'
 import type { RealServer, Service } from '#model/parts.ts'
 import { type Placed, placeServers } from '#simulation/ipvs/holders.ts'
@@ -13,7 +13,7 @@ import { findLeaders, findSimulated } from '../moves.ts'
 import { listMemberships, type Subject } from './subjects.ts'
 
 /** Caches the virtual servers of each address, because each simulated failure needs them. */
-const knownPlaces = new WeakMap<Situation, ReadonlyMap<string, readonly Placed[]>>()
+const knownPlaces = new WeakMap<SimulatedCluster, ReadonlyMap<string, readonly Placed[]>>()
 const knownNames = new WeakMap<Cluster['realServers'], ReadonlyMap<string, string>>()
 
 /** Returns the virtual servers of a real server, on all directors. */

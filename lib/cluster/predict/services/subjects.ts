@@ -9,7 +9,7 @@ import {
   type Website,
 } from '@lvs/checks/balancers'
 import { groupAlike, unique } from '@lvs/checks/core'
-import type { Situation } from '@lvs/checks/simulation'
+import type { SimulatedCluster } from '@lvs/checks/simulation'
 import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { OwnTree, RealServer } from '#model/parts.ts'
@@ -42,7 +42,7 @@ type Entry = Pick<Membership, 'tree' | 'pool'> & { readonly server: Server }
 /** Caches the result of `indexEntries`, because each simulated failure needs it. */
 const knownEntries = new WeakMap<Cluster['trees'], ReadonlyMap<string | undefined, readonly Entry[]>>()
 const knownWebsites = new WeakMap<Tree['websites'], ReadonlyMap<string, readonly Website[]>>()
-const knownHolders = new WeakMap<Situation, ReturnType<typeof indexHolders>>()
+const knownHolders = new WeakMap<SimulatedCluster, ReturnType<typeof indexHolders>>()
 
 /** Indexes the servers of all pools by their names, and by those of their hosts. */
 function indexEntries({ trees }: Cluster): ReadonlyMap<string | undefined, readonly Entry[]> {

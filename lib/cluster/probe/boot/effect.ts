@@ -1,4 +1,4 @@
-import type { Flaw } from '@lvs/checks/parsers'
+import type { ScriptDefect } from '@lvs/checks/parsers'
 import { type Change, listWords } from '#parsers/boot/commands.ts'
 import { listLines } from '#parsers/boot/lines.ts'
 
@@ -23,7 +23,7 @@ export const reasons = [
 ] as const
 
 /** Why a boot does not do what a file says. */
-export interface Obstacle extends Omit<Flaw, 'reason'> {
+export interface Obstacle extends Omit<ScriptDefect, 'reason'> {
   readonly reason: (typeof reasons)[number]
   /** The unit, file, interface or container that has this obstacle. */
   readonly name: string

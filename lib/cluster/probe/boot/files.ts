@@ -1,14 +1,14 @@
 import { posix } from 'node:path'
 import { decodeBytes } from '@lvs/checks/core'
 import {
+  checkPathTrust,
   type Failure,
   type FileFacts,
   failure,
-  findDistrust,
-  limitSight,
   matches,
   type Outcome,
   type Probes,
+  restrictProbes,
   scriptLimit,
   success,
   valueIfOk,
@@ -52,7 +52,7 @@ export class BootFiles {
    * In the privileged helper, they only see what every user sees once a file that a user may change has been read.
    */
   get limitedProbes(): Probes {
-    return limitSight(this.probes, this.#distrust)
+    return restrictProbes(this.probes, this.#distrust)
   }
 
   /**
@@ -69,7 +69,7 @@ export class BootFiles {
       return undefined
     }
     const text = await this.#texts.getOrInsertComputed(path, () => readText(path, this.limitedProbes))
-    if (text.ok && text.value !== undefined) this.#distrust ??= await findDistrust(path, this.probes)
+    if (text.ok && text.value !== undefined) this.#distrust ??= await checkPathTrust(path, this.probes)
     if (!text.ok) this.#note(path, topic, text)
     if (!text.ok || text.value === undefined) return undefined
     for (const each of listPastedLines(decodeBytes(text.value)))

@@ -10,7 +10,7 @@ import {
   listPoolNames,
   listServing,
   type Pool,
-  type Seen,
+  type YesNoUnknown,
 } from '@lvs/checks/balancers'
 import { sumOf, uniqueBy } from '@lvs/checks/core'
 import type { Labels } from '@lvs/plugin/runner'
@@ -25,7 +25,11 @@ import { type ClusterSample, listKnown, listRateSamples } from './families.ts'
  */
 const maxParts: number = 5_000
 
-const numbers: Readonly<Record<Seen, boolean | undefined>> = { yes: true, no: false, unknown: undefined }
+const numbers: Readonly<Record<YesNoUnknown, boolean | undefined>> = {
+  yes: true,
+  no: false,
+  unknown: undefined,
+}
 
 export function listTreeSamples(cluster: Cluster): ClusterSample[] {
   const { services, unusedPools } = cluster
@@ -55,8 +59,10 @@ function listWebsiteSamples(
   // A proxy may list one name twice.
   return [...Map.groupBy(websites, ({ names: [name = ''] }) => name)].flatMap(([website, same]) => {
     const names: string[] = listPoolNames(same)
-    const own: Seen[] = names.flatMap(name => (unused.includes(name) ? [] : (states.get(name) ?? 'unknown')))
-    const isUp: Seen = own.includes('no') ? 'no' : own.includes('unknown') ? 'unknown' : 'yes'
+    const own: YesNoUnknown[] = names.flatMap(name =>
+      unused.includes(name) ? [] : (states.get(name) ?? 'unknown'),
+    )
+    const isUp: YesNoUnknown = own.includes('no') ? 'no' : own.includes('unknown') ? 'unknown' : 'yes'
     return [
       ...listKnown({ ...labels, website }, { lvs_website_up: numbers[isUp] }),
       ...listRateSamples('website', { ...labels, website }, same.map(each => rates.get(each)).find(Boolean)),
@@ -71,7 +77,7 @@ function listPoolSamples(
   hasServers: boolean,
   rates: RatesOfParts,
 ): ClusterSample[] {
-  const state: Seen = hasServer(pool)
+  const state: YesNoUnknown = hasServer(pool)
   const ofPool = listKnown(labels, {
     lvs_pool_up: numbers[state],
     lvs_pool_servers: pool.servers.length,

@@ -1,6 +1,6 @@
 /** The causes about which the pager notifies, each with the levels of its keys. */
 
-import { type About, aboutAll, orderBy } from '@lvs/checks/core'
+import { aboutAll, orderBy, type ProblemSubjects } from '@lvs/checks/core'
 import type { Fault } from '#model/fault.ts'
 import { aboutOf, type Concern } from '#model/problem.ts'
 import type { ConcernValues } from '#rules/concerns.ts'
@@ -23,7 +23,9 @@ export function isFault(cause: Cause | undefined): cause is Fault {
 }
 
 /** Returns the machine-readable data of a cause. The `about` of a fault covers all hosts that have it. */
-export function identify(cause: Cause): Pick<Finding, 'clients' | 'values'> & { rule: RuleId; about: About } {
+export function identify(
+  cause: Cause,
+): Pick<Finding, 'clients' | 'values'> & { rule: RuleId; about: ProblemSubjects } {
   const { rule, values } = isFault(cause) ? cause.cause : cause
   return {
     rule: rule as RuleId,

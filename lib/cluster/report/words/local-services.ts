@@ -1,7 +1,7 @@
 /** Sentences about the services that the directors serve themselves. */
 
 import { groupAlike, shortenKey, unique } from '@lvs/checks/core'
-import { isUntested, type Readiness } from '@lvs/checks/facts'
+import { isUntested, type ServiceReadiness } from '@lvs/checks/facts'
 import { joinWords, plural, shorten, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
@@ -12,7 +12,7 @@ import { type Line, makeLines } from './budget.ts'
 interface Untested {
   readonly host: string
   readonly key: string
-  readonly socket: Readiness['socket']
+  readonly socket: ServiceReadiness['socket']
 }
 
 /** True if the proxy of the standby `to` has served clients after the loss of their director. */
@@ -56,7 +56,7 @@ export function listTestedStandbys({ directors, services, findVip }: Cluster): s
   })
 }
 
-const reasons: Readonly<Record<Readiness['socket'], string>> = {
+const reasons: Readonly<Record<ServiceReadiness['socket'], string>> = {
   'not started': 'nothing listens there yet, but a notify script may start the service',
   'name server': 'a name server listens on other addresses there, and may add the VIP when it arrives',
   'VIP only': 'a program listens there on the VIP itself, so no request reaches this socket',

@@ -1,9 +1,8 @@
 /** Builds the next steps of a fault from the actions of its checks: what to inspect or fix, and on which host. */
 
-import { allowAbsent, fitToDirectors, showSnat } from '@lvs/checks/advice'
+import { adviseNonlocalBind, fitToDirectors, showSnat } from '@lvs/checks/advice'
 import { formatLogCommand } from '@lvs/checks/balancers'
 import {
-  type About,
   type Action,
   addLastingSteps,
   daemon,
@@ -14,6 +13,7 @@ import {
   inspect,
   mergeHints,
   orderBy,
+  type ProblemSubjects,
   repeatFor,
   shortenKey,
   unique,
@@ -93,7 +93,7 @@ export function listStepsForSymptoms({ consequences }: Fault, cluster: Cluster):
  * Joins the order of `rollOut` with the fix before it, because a notification or the page may show only one step.
  * Omits the order if the directors disagree already, or if only one of them runs keepalived.
  */
-function fitRollout(hint: Hint, { vips }: About, { faults, directors, isOneHost }: Cluster): Hint {
+function fitRollout(hint: Hint, { vips }: ProblemSubjects, { faults, directors, isOneHost }: Cluster): Hint {
   const [first, second, ...others] = hint
   if (first === undefined || !second?.isRollout) return hint
   const isSplit: boolean = faults
@@ -382,7 +382,7 @@ function adviseOnAbsentVip(problem: Problem, { findVip, findDirector, settings }
     const held = findDirector(findVip(vip).holders[0])?.sockets.find(each => each.key === key)
     return vip !== undefined && held?.socket === 'VIP only' && isForbidden(vip) ? vip : []
   })
-  return vips.length === 0 ? undefined : addLastingSteps([allowAbsent(vips, undefined)])
+  return vips.length === 0 ? undefined : addLastingSteps([adviseNonlocalBind(vips, undefined)])
 }
 
 /**

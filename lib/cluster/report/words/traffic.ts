@@ -1,12 +1,12 @@
 /** Describes the client traffic that a result about clients is based on. */
 
 import {
+  defaultFailureThreshold,
   nameWebsites,
-  ownRequests,
   sumBuckets,
   sumPresent,
   type TimeBucket,
-  usualLimit,
+  testRequestsPerRun,
 } from '@lvs/checks/balancers'
 import { sumOf, unique } from '@lvs/checks/core'
 import { formatCount, joinWords, plural } from '@lvs/plugin/text'
@@ -31,7 +31,7 @@ export function describeBasis(cluster: Cluster, isLimitKnown: boolean = false): 
   const [requests, connections] = [sum(ofAnswers), sum(ofConnections)]
   const isOwn: boolean =
     ofAnswers.every(({ traffic }) => traffic.source === 'counters') && requests.failed === 0
-  const hasClients: boolean = requests.requests > (isOwn ? ownRequests : 0)
+  const hasClients: boolean = requests.requests > (isOwn ? testRequestsPerRun : 0)
   const covered = new Set(hasClients ? ofAnswers.flatMap(({ services }) => services) : [])
   const unseen: Service[] = listAsked(cluster).filter(
     each => !covered.has(each.key) && !(hasClients && onlyRedirects(each)),
@@ -50,7 +50,7 @@ export function describeBasis(cluster: Cluster, isLimitKnown: boolean = false): 
     unseen.length === 0 || silence?.names.length === 0 || (isLimitKnown && !hasClients)
       ? []
       : `${hasClients ? `For ${listTargets(unseen)}, only` : 'Only'} ${plural(unseen.length, 'the test request was', 'test requests were')} seen`,
-    connections.requests > ownRequests
+    connections.requests > testRequestsPerRun
       ? `The balancer counted ${formatCount(connections.requests)} connections ${describeWindow(connections.seconds)}, but cannot see their responses`
       : [],
     lone > 0 ? `Not counted: ${formatCount(lone)} errors of one or two visitors` : [],
@@ -94,7 +94,7 @@ function describeRejected(all: readonly Seen[], { requests }: TimeBucket): strin
     .map(([code, own]) => ({ code, share: sumOf(own, weigh) / requests }))
     .sort((one, other) => other.share - one.share)
   const isWide: boolean = all.some(({ traffic }) => traffic.rejected?.isWide)
-  return most && (most.share >= usualLimit || (isWide && most.share > 0))
+  return most && (most.share >= defaultFailureThreshold || (isWide && most.share > 0))
     ? [
         `${Math.max(1, Math.round(100 * most.share))} % got status ${most.code}, which has not counted as a failure`,
       ]

@@ -1,4 +1,4 @@
-import type { Seconds } from '@lvs/checks/simulation'
+import type { SecondsRange } from '@lvs/checks/simulation'
 
 /** The predicted effect of an event on one virtual server, on the director that gets its clients afterwards. */
 export interface ServiceCourse {
@@ -23,7 +23,7 @@ export interface ServiceCourse {
   /** Real servers that get clients although they are dead or drained: until `noticed`, or else for good. */
   readonly wrong?: readonly string[]
   /** How long some new clients fail, until a health check notices. */
-  readonly noticed?: Seconds
+  readonly noticed?: SecondsRange
   /** True if the proxy has no health checks, so it retries the dead server again and again, and then another one. */
   readonly isTriedAgain?: true
   /** With NAT: the real servers send their answers to this address, but another director has it. */

@@ -1,6 +1,6 @@
 /** Determines which director gets the clients of each VIP and virtual server in a simulated cluster. */
 
-import type { Director, Situation } from '@lvs/checks/simulation'
+import type { Director, SimulatedCluster } from '@lvs/checks/simulation'
 import { countEntries } from './outcome.ts'
 import { type DirectorPool, poolsOf } from './pool.ts'
 import { translateKey } from './twins.ts'
@@ -18,7 +18,10 @@ export interface Placed extends DirectorPool {
 }
 
 /** Maps the address of each real server to its virtual servers on all directors whose keepalived may run. */
-export function placeServers(situation: Situation, leaders: Leaders): ReadonlyMap<string, readonly Placed[]> {
+export function placeServers(
+  situation: SimulatedCluster,
+  leaders: Leaders,
+): ReadonlyMap<string, readonly Placed[]> {
   const { alive, held } = indexHolders(situation)
   const all = alive.flatMap(director => [...poolsOf(director).values()].map(pool => ({ director, pool })))
   const placed = new Map<string, Placed[]>()
@@ -45,7 +48,7 @@ interface Holders {
   find(leader: string): readonly Director[]
 }
 
-export function indexHolders({ directors }: Situation): Holders {
+export function indexHolders({ directors }: SimulatedCluster): Holders {
   const alive = directors.filter(({ keepalived }) => keepalived === 'running' || keepalived === 'unknown')
   const held = new Map(alive.map(each => [each, listHeld(each)]))
   return { alive, held, find: leader => alive.filter(each => held.get(each)?.has(leader)) }

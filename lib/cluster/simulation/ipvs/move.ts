@@ -3,9 +3,17 @@
  * break.
  */
 
-import { isOfLoopback } from '@lvs/checks/core'
+import { isLoopbackAddress } from '@lvs/checks/core'
 import { type DescribedModel, findScheduler } from '@lvs/checks/parsers'
-import type { Course, Director, Load, Sample, Seconds, Situation, VipCourse } from '@lvs/checks/simulation'
+import type {
+  ConnectionListStatistics,
+  Director,
+  FailoverResult,
+  SecondsRange,
+  SimulatedCluster,
+  VipFailoverResult,
+  VirtualServerConnections,
+} from '@lvs/checks/simulation'
 import type { ServiceCourse } from './course.ts'
 import { gatewaysOf } from './gateways.ts'
 import type { Leaders } from './holders.ts'
@@ -29,7 +37,7 @@ import { translateKey } from './twins.ts'
 interface Move {
   readonly from?: Director
   readonly to: Director
-  readonly course: VipCourse
+  readonly course: VipFailoverResult
 }
 
 /**
@@ -37,8 +45,8 @@ interface Move {
  * real servers.
  */
 export function moveServices(
-  before: Situation,
-  course: Course,
+  before: SimulatedCluster,
+  course: FailoverResult,
   leaders: Leaders = new Map(),
 ): ServiceCourse[] {
   const moves = course.vips.flatMap(each => findMove(each, before, course.after) ?? [])
@@ -70,7 +78,11 @@ export function moveServices(
 }
 
 /** Returns the move of the VIPs of an instance, if they get a new owner. Of several owners afterwards, the new one counts. */
-function findMove(course: VipCourse, before: Situation, after: Situation): Move | undefined {
+function findMove(
+  course: VipFailoverResult,
+  before: SimulatedCluster,
+  after: SimulatedCluster,
+): Move | undefined {
   const name = course.after.find(each => !course.before.includes(each))
   if (name === undefined) return undefined
   const to = after.directors.find(each => each.name === name)
@@ -78,7 +90,7 @@ function findMove(course: VipCourse, before: Situation, after: Situation): Move 
   return to && { from, to, course }
 }
 
-function moveService(key: string, { from, to, course }: Move, before: Situation): ServiceCourse {
+function moveService(key: string, { from, to, course }: Move, before: SimulatedCluster): ServiceCourse {
   const earlier = before.directors.find(({ name }) => name === to.name)
   const own = translateKey(key, to, before)
   // A reload adds this virtual server, so the table cannot have it yet.
@@ -116,7 +128,7 @@ function listKeys(model: DescribedModel, vip: string | undefined): readonly stri
  * With NAT, the responses must pass the director that has the VIP, so the gateway of the real servers must be there too.
  */
 function findParted(
-  { after, vips }: Course,
+  { after, vips }: FailoverResult,
   leaders: Leaders,
   moved: ReadonlyMap<string, ServiceCourse>,
 ): ServiceCourse[] {
@@ -138,9 +150,9 @@ function findParted(
  * Of several addresses, the real servers use one that was with the VIP before.
  */
 function findGateway(
-  own: VipCourse,
+  own: VipFailoverResult,
   gateways: readonly string[],
-  courseOf: ReadonlyMap<string, VipCourse>,
+  courseOf: ReadonlyMap<string, VipFailoverResult>,
 ): ServiceCourse['gateway'] {
   let parted: ServiceCourse['gateway']
   for (const address of gateways) {
@@ -170,7 +182,11 @@ type Effects = Omit<ServiceCourse, 'key' | 'vip' | 'director'>
  * Predicts what the clients of a virtual server get from another director. `old` is undefined if no director had them.
  * `started` is set if the new keepalived has only just started: the seconds from then until it gets the clients.
  */
-function takeOver(old: DirectorPool | undefined, next: DirectorPool, started: Seconds | undefined): Effects {
+function takeOver(
+  old: DirectorPool | undefined,
+  next: DirectorPool,
+  started: SecondsRange | undefined,
+): Effects {
   const { after: before = [], outcome: was } = old ? serve(old.pool) : {}
   const isUnchecked = started !== undefined || next.pool.block.haSuspend
   const { pool, ...first } = isUnchecked
@@ -214,7 +230,7 @@ function compare(old: SimulatedPool | undefined, pool: SimulatedPool): First {
 function beginChecks(
   old: SimulatedPool | undefined,
   next: DirectorPool,
-  started: Seconds | undefined,
+  started: SecondsRange | undefined,
 ): First {
   const configured = poolsOf({ model: next.director.model }).get(next.pool.key) ?? next.pool
   if (next.pool.isMissing && started === undefined) return { pool: next.pool }
@@ -254,7 +270,7 @@ const tolerance = 0.1
 function countLosses(old: DirectorPool, next: DirectorPool, isStarting: boolean): Losses {
   const uncopied = countUncopied(old, next, isStarting)
   const isLeft = ({ address, real }: Member): boolean =>
-    isOfLoopback(address) ||
+    isLoopbackAddress(address) ||
     ((old.director.addresses.includes(address) || real?.notifiesDown === true) &&
       next.pool.members.every(each => each.address !== address))
   const left = (old.director.kernel?.services && countOpen(old.pool.members.filter(isLeft))) ?? 0
@@ -297,7 +313,10 @@ function findLacking(old: DirectorPool, next: DirectorPool): Uncopied | undefine
   return compareCounters(own, countOpen(old.pool.members), countOpen(next.pool.members))
 }
 
-function compareFingerprints(own: Load | undefined, other: Load | undefined): Uncopied {
+function compareFingerprints(
+  own: VirtualServerConnections | undefined,
+  other: VirtualServerConnections | undefined,
+): Uncopied {
   const copies = new Set([other?.idle, other?.busy, other?.closed].flatMap(split))
   const count = (text: string | undefined) => split(text).filter(each => !copies.has(each)).length
   return { idle: count(own?.idle), busy: count(own?.busy) }
@@ -313,7 +332,7 @@ function split(text = ''): string[] {
  * list. The copies should be at least as many as the idle connections.
  */
 function compareCounters(
-  { idleShare }: Sample,
+  { idleShare }: ConnectionListStatistics,
   open: number | undefined,
   copies: number | undefined,
 ): Uncopied | undefined {

@@ -10,7 +10,7 @@ import {
   type DescribedVirtualServer,
   servicesOf,
 } from '@lvs/checks/parsers'
-import type { Director, Load, TableRow } from '@lvs/checks/simulation'
+import type { Director, TableRow, VirtualServerConnections } from '@lvs/checks/simulation'
 
 /** A virtual server as one director has it: its configuration, joined with its table. */
 export interface SimulatedPool {
@@ -23,7 +23,7 @@ export interface SimulatedPool {
   readonly isMissing: boolean
   /** The servers of the table in its order, then the other configured ones. */
   readonly members: readonly Member[]
-  readonly load?: Load
+  readonly load?: VirtualServerConnections
 }
 
 /** A virtual server on one director. */
@@ -71,7 +71,7 @@ export function poolsOf({ model, table, kernel }: Pick<Director, 'model' | 'tabl
 function makePools(
   model: DescribedModel,
   table: Director['table'],
-  loads: readonly Load[] | undefined,
+  loads: readonly VirtualServerConnections[] | undefined,
 ): Pools {
   const rows = new Map(table?.map(row => [row.key, row]))
   const loadOf = new Map(loads?.map(load => [load.key, load]))

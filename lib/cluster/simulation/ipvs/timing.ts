@@ -1,7 +1,7 @@
 /** Computes how long the health checks of keepalived need to remove or to admit a real server. */
 
 import type { DescribedChecker } from '@lvs/checks/parsers'
-import type { Seconds } from '@lvs/checks/simulation'
+import type { SecondsRange } from '@lvs/checks/simulation'
 import type { Member } from './pool.ts'
 
 /**
@@ -12,8 +12,8 @@ import type { Member } from './pool.ts'
 export function timeToNotice(
   members: readonly Member[],
   first: 'delayLoop' | 'warmup' = 'delayLoop',
-): Seconds | undefined {
-  let last: Seconds | undefined
+): SecondsRange | undefined {
+  let last: SecondsRange | undefined
   for (const { real } of members) {
     const times = (real?.checkers ?? []).flatMap(each => timeToFail(each, each[first]) ?? [])
     if (times.length === 0) return undefined
@@ -24,14 +24,17 @@ export function timeToNotice(
   return last
 }
 
-function timeToFail(checker: DescribedChecker, wait: number | undefined): Seconds | undefined {
+function timeToFail(checker: DescribedChecker, wait: number | undefined): SecondsRange | undefined {
   const { timeout = 0, retry = 0, delayBeforeRetry = 0 } = checker
   if (wait === undefined) return undefined
   return { least: retry * delayBeforeRetry, most: wait + timeout + retry * (delayBeforeRetry + timeout) }
 }
 
 /** Returns how long it takes, with alpha, until the first of these real servers has passed all its health checks. */
-export function timeToAdmit(members: readonly Member[], first: 'delayLoop' | 'warmup'): Seconds | undefined {
+export function timeToAdmit(
+  members: readonly Member[],
+  first: 'delayLoop' | 'warmup',
+): SecondsRange | undefined {
   const max = members.reduce((soonest, { real }) => {
     const wait = (real?.checkers ?? []).reduce((all, each) => Math.max(all, each[first] ?? Infinity), 0)
     return Math.min(soonest, wait)

@@ -1,5 +1,5 @@
-import { makeChecksum } from '@lvs/checks/core'
-import type { Parsed } from '@lvs/checks/parsers'
+import { checksumOfSecret } from '@lvs/checks/core'
+import type { ParsedSyntax } from '@lvs/checks/parsers'
 import { listPublicLines, type PublicLine } from '#parsers/keepalived/public-lines.ts'
 import type { Entry, Outline } from './outline.ts'
 
@@ -8,8 +8,8 @@ import type { Entry, Outline } from './outline.ts'
  * `digest` hashes the secrets: an outline that stays on this host can use an exact one.
  */
 export function makeOutline(
-  trees: Parsed['trees'],
-  digest: (secret: string) => string = makeChecksum,
+  trees: ParsedSyntax['trees'],
+  digest: (secret: string) => string = checksumOfSecret,
 ): Outline {
   const toEntry = ({ keyword, whole, shown, block }: PublicLine): Entry => {
     const checksum: string = whole === shown ? '' : digest(whole)

@@ -8,7 +8,7 @@ import {
   type Sourced,
   unknownVersion,
 } from '@lvs/checks/parsers'
-import { type Outcome, type Probes, readModel, readWhole, success } from '@lvs/checks/probe'
+import { type Outcome, type Probes, parseCompleteConfig, readModel, success } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { withoutSecrets } from '#parsers/keepalived/without-secrets.ts'
 import { type Copy, type DirectorSource, listPathParts } from './directors.ts'
@@ -24,7 +24,7 @@ export async function readCopy(
   const { 'config-id': given } = director
   const files = await probes.configFiles(path, given, deadline, unknownVersion, 'unknown')
   if (!files.ok) return files
-  const read = await readWhole(files.value)
+  const read = await parseCompleteConfig(files.value)
   if (!read.ok) return read
   const { model, parsed } = read.value
   const ids = unique(parsed.conditions.keys().map(each => each.replace(/^@\^?/, '')))

@@ -14,7 +14,7 @@ import {
   tcpOptions,
   udpOptions,
 } from '@lvs/checks/options'
-import { file, type Kind, type Option, type Table } from '@lvs/plugin'
+import { file, type Option, type OptionTable, type OptionValueType } from '@lvs/plugin'
 import { commonOptions } from '@lvs/plugin/runner'
 import { failoverOptions } from '../options/failover-options.ts'
 import { clusterOptions } from '../options/options.ts'
@@ -110,7 +110,7 @@ function readEnabled(text: string): { readonly enabled: boolean } | string {
 
 /** The options of some checks, and whether these run on the monitoring host. */
 interface Receiver {
-  readonly tables: readonly Table[]
+  readonly tables: readonly OptionTable[]
   readonly isLocal: boolean
 }
 
@@ -137,7 +137,7 @@ function adaptOption(value: unknown, path: Path, context: SiteContext): unknown 
   const [section, check] = path
   const receiver = section === 'options' ? receivers.get(check) : section === 'services' ? service : hostCheck
   const name = String(path.at(-1))
-  const tables: readonly Table[] = [...(receiver?.tables ?? []), commonOptions]
+  const tables: readonly OptionTable[] = [...(receiver?.tables ?? []), commonOptions]
   const option: Option | undefined = tables.find(table => Object.hasOwn(table, name))?.[name]
   if (value === null)
     throw context.refuse(path, 'the value is missing: use yes or no for a flag, and quotes for a text')
@@ -170,12 +170,12 @@ function readSwitch(value: unknown, option: Option | undefined): boolean | undef
     : undefined
 }
 
-function isProgramName(text: string, { placeholder }: Kind<unknown>): boolean {
+function isProgramName(text: string, { placeholder }: OptionValueType<unknown>): boolean {
   return placeholder === 'PROGRAM' && !text.includes('/')
 }
 
 /** Gives a number or a time its usual spelling: `5.0` and `5s` become `5`. A text stays as it was typed. */
-function respell(text: string, value: unknown, kind: Kind<unknown>): string {
+function respell(text: string, value: unknown, kind: OptionValueType<unknown>): string {
   const typed: unknown = kind.parse(text)
   const isTime: boolean = typed === undefined && ['SECONDS', 'TIME'].includes(kind.placeholder)
   const number: unknown = (isTime ? readSeconds(text) : undefined) ?? value

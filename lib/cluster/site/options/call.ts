@@ -1,7 +1,7 @@
 /** Converts between a call of a check, with its options by name, and the words of its command line. */
 
 import type { AnyMode, Check } from '@lvs/checks/runtime'
-import type { Option, Table } from '@lvs/plugin'
+import type { Option, OptionTable } from '@lvs/plugin'
 import { commonOptions, textsOf } from '@lvs/plugin/runner'
 
 export type Value = true | string | readonly string[]
@@ -96,7 +96,7 @@ export function modeOf(check: Called, flag: string | undefined): AnyMode {
 }
 
 export function optionOf(check: Called, mode: AnyMode, name: string): Option {
-  const tables: readonly Table[] = [mode.options, commonOptions]
+  const tables: readonly OptionTable[] = [mode.options, commonOptions]
   const option = tables.find(table => Object.hasOwn(table, name))?.[name]
   if (option === undefined) throw new RangeError(`${check.name} has no option --${name}`)
   return option

@@ -1,10 +1,20 @@
 import { configId, noKeepalivedOption } from '@lvs/checks/options'
-import { file, flag, type Kind, many, seconds, single, text, type Values, withDefault } from '@lvs/plugin'
+import {
+  file,
+  flag,
+  many,
+  type OptionValueType,
+  seconds,
+  single,
+  text,
+  type Values,
+  withDefault,
+} from '@lvs/plugin'
 
 /** Matches an ssh option: `NAME=VALUE` or `NAME VALUE`, in one line. */
 export const sshOption = /^ *[A-Za-z][A-Za-z0-9]*[ =][^\x00-\x1f\x7f]+$/
 
-const sshSetting: Kind<string> = {
+const sshSetting: OptionValueType<string> = {
   placeholder: 'NAME=VALUE',
   expected: 'an option of ssh without -o, such as ConnectTimeout=5',
   example: 'User=monitor',

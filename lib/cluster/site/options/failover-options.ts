@@ -1,4 +1,4 @@
-import type { Given, Idle } from '@lvs/plugin'
+import type { Given, IneffectiveOptions } from '@lvs/plugin'
 import { idleOnMetrics } from '@lvs/plugin/runner'
 import { directorsOptions, validateSshOptions } from './directors-options.ts'
 import { clusterOptions, namesCluster, transportIdle } from './options.ts'
@@ -20,7 +20,10 @@ export const failoverOptions = {
 
 export type FailoverOptions = Given<typeof failoverOptions>
 
-export const failoverIdle: readonly Idle<FailoverOptions>[] = [transportIdle, idleOnMetrics('cluster')]
+export const failoverIdle: readonly IneffectiveOptions<FailoverOptions>[] = [
+  transportIdle,
+  idleOnMetrics('cluster'),
+]
 
 /** What is wrong with these options together, in one sentence. */
 export function validateFailover(options: FailoverOptions): string | undefined {

@@ -1,6 +1,6 @@
 /** Parses and formats the times that people type or paste for `--at`. */
 
-import type { Kind } from '@lvs/plugin'
+import type { OptionValueType } from '@lvs/plugin'
 
 /** A minute or a second, in milliseconds since the epoch. `to` is not a part of it. */
 export interface Span {
@@ -11,7 +11,7 @@ export interface Span {
 /** A parsed time: returns the latest matching span that is not after `now`. With a date, it may lie in the future. */
 export type Moment = (now: number) => Span
 
-export const moment: Kind<Moment> = {
+export const moment: OptionValueType<Moment> = {
   placeholder: 'TIME',
   expected: "a time such as 03:12, '20 min ago', 'yesterday 23:50' or '2026-12-28 23:50'",
   example: '03:12',

@@ -5,10 +5,10 @@ import {
   file,
   flag,
   type Given,
-  type Idle,
+  type IneffectiveOptions,
   integer,
-  type Kind,
   many,
+  type OptionValueType,
   seconds,
   single,
   text,
@@ -29,10 +29,15 @@ import { type Generated, readGenerated } from './monitored.ts'
 import { sharedOption } from './sharing.ts'
 
 /** The value of `--memory`. It may be empty, because Icinga 2 passes an empty text if a function returns nothing. */
-const memoryName: Kind<string> = { placeholder: 'NAME', expected: 'a name', example: 'shop', parse: String }
+const memoryName: OptionValueType<string> = {
+  placeholder: 'NAME',
+  expected: 'a name',
+  example: 'shop',
+  parse: String,
+}
 
 /** Parses `0,1 lvs1,lvs2` to the hosts in a downtime. Nagios has no macro for these hosts, only lists for a whole host group. */
-const hostsInDowntime: Kind<readonly string[]> = {
+const hostsInDowntime: OptionValueType<readonly string[]> = {
   placeholder: "'DEPTHS HOSTS'",
   expected: 'a list of numbers of downtimes and a list of as many hosts, such as 1,0 lvs1,lvs2',
   example: '1,0 lvs1,lvs2',
@@ -45,7 +50,7 @@ const hostsInDowntime: Kind<readonly string[]> = {
   },
 }
 
-const generatedFiles: Kind<Generated> = {
+const generatedFiles: OptionValueType<Generated> = {
   placeholder: 'FORMAT:HASHES',
   expected: 'the value that lvs-checks objects has written',
   example: 'nagios:0a1b',
@@ -173,7 +178,7 @@ export function namesCluster({ site, config }: Pick<ClusterOptions, 'site' | 'co
 }
 
 /** Declares --check-nrpe as without effect with --ssh, for each check that queries agents. */
-export const transportIdle: Idle<DirectorsOptions> = {
+export const transportIdle: IneffectiveOptions<DirectorsOptions> = {
   options: ['check-nrpe'],
   when: 'with --ssh',
   applies: ({ ssh }) => ssh,
@@ -183,7 +188,7 @@ export function isBrief({ verbose, output }: ClusterOptions): boolean {
   return verbose === 0 && output !== 'json'
 }
 
-export const clusterIdle: readonly Idle<ClusterOptions>[] = [
+export const clusterIdle: readonly IneffectiveOptions<ClusterOptions>[] = [
   {
     options: [
       ...families,

@@ -1,7 +1,7 @@
 /** The option `--shared`, with which the generated services of a cluster share one snapshot. */
 
 import { describeAge } from '@lvs/checks/core'
-import { type Kind, type State, single } from '@lvs/plugin'
+import { type OptionValueType, type State, single } from '@lvs/plugin'
 import { parseState } from '@lvs/plugin/runner'
 
 /** How a service uses the snapshot that the services of its cluster share. */
@@ -13,7 +13,7 @@ export interface Sharing {
 }
 
 /** Parses the value of `--shared`. In `70,HARD,OK`, the macros of the monitoring system add the last result of the service. */
-const sharing: Kind<Sharing> = {
+const sharing: OptionValueType<Sharing> = {
   placeholder: 'SECONDS[,WHEN]',
   expected: 'whole seconds, and perhaps new or the last result, such as 70,new or 70,HARD,OK',
   example: '70,HARD,OK',

@@ -1,4 +1,4 @@
-import { type About, addressesOf, formatEndpoint } from '@lvs/checks/core'
+import { addressesOf, formatEndpoint, type ProblemSubjects } from '@lvs/checks/core'
 import type { Values } from '@lvs/checks/rules'
 import type { Report } from '#wire/answer.ts'
 import type { Layout, VirtualService } from '#wire/layout.ts'
@@ -79,7 +79,7 @@ export class AddressIndex<Service extends VirtualService = VirtualService> {
    * Finds the VIPs, services and real servers among the addresses that a finding mentions.
    * Agents before 0.10.0 only send the addresses in their sentences.
    */
-  readMentions(mentions: readonly string[]): About {
+  readMentions(mentions: readonly string[]): ProblemSubjects {
     const endpoints = mentions.map(each => each.split(' '))
     const addresses = endpoints.map(([address = '']) => address)
     const keys = endpoints.flatMap(([address = '', port], at) => {
@@ -94,7 +94,7 @@ export class AddressIndex<Service extends VirtualService = VirtualService> {
     }
   }
 
-  findSubjects(report: AskedEndpoint, about: About): Subjects<Service> {
+  findSubjects(report: AskedEndpoint, about: ProblemSubjects): Subjects<Service> {
     const named = {
       servers: setOf(about.backEnds ?? about.realServers?.map(address => this.nameOf(address))),
       instances: setOf(about.instances),

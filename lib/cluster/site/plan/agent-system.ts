@@ -1,10 +1,10 @@
-import { type Family, listSystems, unique } from '@lvs/checks/core'
+import { type DistributionFamily, listSystems, unique } from '@lvs/checks/core'
 import type { Site } from '../file/site.ts'
 import { findSshUser, setupUser } from '../file/ssh-login.ts'
 import type { Plan } from './plan.ts'
 
 /** Returns the distribution family of a director or a real server, or undefined if the site file does not name it. */
-export function systemOf(host: string, { system, systems }: Site): Family | undefined {
+export function systemOf(host: string, { system, systems }: Site): DistributionFamily | undefined {
   return Object.hasOwn(systems, host) ? systems[host] : system
 }
 

@@ -1,6 +1,6 @@
 /** Plans the hosts to monitor (directors, real servers and VIPs), with their names, parents and host checks. */
 
-import { familyOf, fix, groupAlike, isOfLoopback, parseAddress } from '@lvs/checks/core'
+import { familyOf, fix, groupAlike, isLoopbackAddress, parseAddress } from '@lvs/checks/core'
 import { proxyOptions } from '@lvs/checks/options'
 import { findOwnServers } from '@lvs/checks/parsers'
 import { namesOf } from '#core/lists.ts'
@@ -53,7 +53,7 @@ export function listRealServers(
   for (const { director, address } of findOwnServers(directors))
     if (director.addresses.includes(address)) all.add(address)
   // A sorry server on the loopback is the director itself.
-  const addresses = [...all].filter(address => !isOfLoopback(address))
+  const addresses = [...all].filter(address => !isLoopbackAddress(address))
   const directorAt = (address: string) =>
     directors.find(director => director.addresses.includes(address) || director.name === names.get(address))
   const nameOf = (address: string) => directorAt(address)?.name ?? names.get(address)

@@ -1,6 +1,6 @@
 /** Finds the ports of VIPs that programs on the directors serve, from their listening sockets. */
 
-import { familyOf, formatEndpoint, isOfLoopback, unique } from '@lvs/checks/core'
+import { familyOf, formatEndpoint, isLoopbackAddress, unique } from '@lvs/checks/core'
 import { isWildcard } from '@lvs/checks/parsers'
 
 /** A TCP socket of a director. */
@@ -66,7 +66,7 @@ export function listBoundServices(
   proxied: readonly number[] = [],
 ): string[] {
   const isOwn = ({ address }: Listener): boolean =>
-    !vips.includes(address) && !isWildcard({ address }) && !isOfLoopback(address)
+    !vips.includes(address) && !isWildcard({ address }) && !isLoopbackAddress(address)
   const unsure: ReadonlySet<number> = new Set([53, ...listeners.filter(isOwn).map(({ port }) => port)])
   return listLocalPorts(vips, new Set(), listeners).flatMap(({ vip, port, isBound }) =>
     (isBound ? mayServeClients(port) && !unsure.has(port) : proxied.includes(port))

@@ -1,5 +1,5 @@
 import { addressesOf, familyOf, isInSubnet, unique } from '@lvs/checks/core'
-import type { Target } from '@lvs/checks/facts'
+import type { ForwardedService } from '@lvs/checks/facts'
 import { targetsOfModel } from '@lvs/checks/facts'
 import type { DescribedModel } from '@lvs/checks/parsers'
 import { listAllServers } from '#parsers/keepalived/all-servers.ts'
@@ -76,6 +76,6 @@ function gatewaysOf(rips: readonly string[], models: readonly DescribedModel[]):
   return unique(addressesOf(near))
 }
 
-function formatPort({ protocol, port }: NonNullable<Target['service']>): string {
+function formatPort({ protocol, port }: NonNullable<ForwardedService['service']>): string {
   return protocol === 'TCP' ? `${port}` : `${port}/${protocol.toLowerCase()}`
 }

@@ -1,6 +1,6 @@
 /** Builds the call of check_vip_service for each service, from its health checks and the site file. */
 
-import { formatEndpoint, isOfLoopback, parseAddress, parseEndpoint } from '@lvs/checks/core'
+import { formatEndpoint, isLoopbackAddress, parseAddress, parseEndpoint } from '@lvs/checks/core'
 import { type DescribedRealServer, protocols } from '@lvs/checks/parsers'
 import { mayBePlainHttp } from '@lvs/checks/probe'
 import { hideInChecker, type KnownChecker } from '#parsers/keepalived/without-secrets.ts'
@@ -50,7 +50,7 @@ function chooseTargets(
 ): Call['options'] {
   const { realServers, persistence } = block
   // Only a director reaches a real server on its own loopback. With a VIP there, this host is that director.
-  const others = realServers.filter(({ address }) => isOfLoopback(vip) || !isOfLoopback(address))
+  const others = realServers.filter(({ address }) => isLoopbackAddress(vip) || !isLoopbackAddress(address))
   const asksDirectly = given['ask-real-servers'] ?? areReachable(others)
   return {
     port: `${port}`,

@@ -1,7 +1,7 @@
 /** Compresses the parts of a description with Brotli, so that it fits into the 64 KiB of NRPE. */
 
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
-import type { Mark } from '@lvs/checks/core'
+import type { LineMark } from '@lvs/checks/core'
 import { list, path } from '@lvs/checks/parsers'
 import { formatCount, formatSize } from '@lvs/plugin/text'
 
@@ -56,7 +56,7 @@ export function packBlocks(blocks: object, counting: Counting, skipped?: Readonl
   const json = JSON.stringify(blocks, function (this: { kind?: string }, key, value) {
     if (value === undefined || skipped?.has(key)) return undefined
     if (isMark(key)) {
-      const { file, line, column }: Mark = value
+      const { file, line, column }: LineMark = value
       const kind = counting === 'by kind' && this.kind
       const step = line - (lines.get(kind) ?? 0)
       lines.set(kind, line)

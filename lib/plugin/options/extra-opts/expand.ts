@@ -4,7 +4,7 @@ import { blameLookalike, hasTypographicQuotes, toAscii } from '../../text/lookal
 import { undecodable } from '../../text/saved-text.ts'
 import { quote } from '../../text/text.ts'
 import { commonOptions } from '../common.ts'
-import type { Option, Table } from '../option.ts'
+import type { Option, OptionTable } from '../option.ts'
 import { type GivenOption, type Invalid, isValid, listFitting, textsOf } from '../parse.ts'
 import { findSynonym, type Synonyms } from '../synonyms.ts'
 import { failure, type IniFailure, type IniFiles, type IniResult, localFiles, success } from './files.ts'
@@ -13,7 +13,7 @@ import { type FileEntry, readSection } from './section.ts'
 /** How one mode of a check reads its words. */
 interface Syntax {
   readonly flag?: string
-  readonly table: Table
+  readonly table: OptionTable
   readonly positional?: string
   /** The plugins that this mode replaces. */
   readonly replaces?: readonly string[]
@@ -77,7 +77,7 @@ async function readEntries(
  * Lists only grow.
  */
 function writeWords(
-  table: Table,
+  table: OptionTable,
   entries: readonly FileEntry[],
   given: readonly GivenOption[],
   synonyms: Synonyms,
@@ -111,14 +111,14 @@ function refuse({ file, line }: FileEntry, problem: string): IniFailure {
 type ReadEntry = { readonly ok: true; readonly name: string; readonly words: readonly string[] } | Invalid
 
 /** The option that a key names: by its letter, its long name or an abbreviation. */
-function findOption(table: Table, written: string): string | undefined {
+function findOption(table: OptionTable, written: string): string | undefined {
   const key = written.replace(/^--?/, '')
   if (key.length === 1) return Object.keys(table).find(name => table[name]?.short === key)
   const [only, second] = listFitting(table, key)
   return second === undefined ? only : undefined
 }
 
-function readEntry(table: Table, { key, value, pasted }: FileEntry, synonyms: Synonyms): ReadEntry {
+function readEntry(table: OptionTable, { key, value, pasted }: FileEntry, synonyms: Synonyms): ReadEntry {
   const name = findOption(table, key)
   const option = table[name ?? '']
   if (name === undefined || option === undefined)
@@ -145,7 +145,7 @@ function isOff(value: string): boolean {
   return /^(?:0|false|no|off)$/i.test(value)
 }
 
-function explainUnknown(table: Table, key: string, synonyms: Synonyms): string {
+function explainUnknown(table: OptionTable, key: string, synonyms: Synonyms): string {
   if (key.startsWith('[')) return 'expected only the name of a section, in brackets'
   if (/[\s:]/.test(key)) return 'expected OPTION=VALUE'
   const near = findSynonym(key.slice(0, 100).toLowerCase(), Object.keys(table), synonyms)

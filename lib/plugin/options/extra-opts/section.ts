@@ -3,7 +3,7 @@
 import { blameLookalike, toAscii } from '../../text/lookalike.ts'
 import { decodeSavedText } from '../../text/saved-text.ts'
 import { quote } from '../../text/text.ts'
-import type { Locator } from '../option-types.ts'
+import type { IniSectionLocator } from '../option-types.ts'
 import { failure, type IniFailure, type IniFiles, type IniResult, success } from './files.ts'
 
 export interface FileEntry extends IniEntry {
@@ -35,7 +35,7 @@ export const usualPaths: readonly string[] = [
  * A failure never repeats a part of the file.
  */
 export async function readSection(
-  locator: Locator,
+  locator: IniSectionLocator,
   defaults: readonly string[],
   files: IniFiles,
 ): Promise<IniResult<readonly FileEntry[]>> {

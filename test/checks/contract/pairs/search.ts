@@ -1,9 +1,9 @@
 import { hash } from 'node:crypto'
 import type { Call } from '../../../../lib/checks/runtime/check.ts'
 import { writeOption } from '../../../../lib/cluster/site/options/call.ts'
-import { findIdle } from '../../../../lib/plugin/options/idle.ts'
+import { findIneffectiveOptions } from '../../../../lib/plugin/options/idle.ts'
 import type { Option } from '../../../../lib/plugin/options/option.ts'
-import { idleOf, readCall } from '../../../../lib/plugin/run/call.ts'
+import { ineffectiveOptionsOf, readCall } from '../../../../lib/plugin/run/call.ts'
 import type { Variant } from '../../../support/contract.ts'
 import { firstRuleOf, observe, type World } from './observe.ts'
 
@@ -124,7 +124,10 @@ function makeRunner(
     return false
   }
   const isIdle = (call: Call | undefined, name: string): boolean =>
-    call !== undefined && findIdle(idleOf(mode), table, call.values).some(({ names }) => names.includes(name))
+    call !== undefined &&
+    findIneffectiveOptions(ineffectiveOptionsOf(mode), table, call.values).some(({ names }) =>
+      names.includes(name),
+    )
   const compare = async (base: Options, without: Options, [name, value]: Sample) => {
     const [before, after] = [read(without), read({ ...without, [name]: value })]
     if (after === undefined) return 'is refused'

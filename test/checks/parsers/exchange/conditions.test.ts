@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type Condition, confirmStall } from '../../../../lib/checks/parsers/exchange/condition.ts'
+import { confirmStall, type DatabaseHealth } from '../../../../lib/checks/parsers/exchange/condition.ts'
 import { askMysqlCondition } from '../../../../lib/checks/parsers/exchange/mysql-condition.ts'
 import {
   findReplication,
@@ -149,7 +149,7 @@ test.each([
 })
 
 test('the short commit of a long statement does not hang', async () => {
-  const readings: Condition[] = [{ stall: { cause: 'replica', clients: 1 } }]
+  const readings: DatabaseHealth[] = [{ stall: { cause: 'replica', clients: 1 } }]
   expect(
     await confirmStall(
       async () => readings.shift() ?? {},

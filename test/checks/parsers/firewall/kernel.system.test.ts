@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { follow } from '../../../../lib/checks/parsers/firewall/follow.ts'
 import type { Packet } from '../../../../lib/checks/parsers/firewall/packet.ts'
 import { readFirewall } from '../../../../lib/checks/probe/host/firewall.ts'
-import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { within } from '../../../support/deadline.ts'
 import { type Host, runSync } from '../../../support/hosts/host.ts'
 import { namespaces } from '../../../support/hosts/namespaces.ts'
@@ -121,9 +121,9 @@ need(
     return stderr.includes('refused')
   }
   const probes = {
-    ...world,
-    command: (program: string, argv: readonly string[], deadline: Parameters<typeof world.command>[2]) =>
-      world.command('nsenter', [...server.enter.slice(1), program, ...argv], deadline),
+    ...realProbes,
+    command: (program: string, argv: readonly string[], deadline: Parameters<typeof realProbes.command>[2]) =>
+      realProbes.command('nsenter', [...server.enter.slice(1), program, ...argv], deadline),
   }
 
   test.each(Object.entries(rulesets))('%s', async (_, text) => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseIptablesSave } from '../../../../lib/checks/parsers/firewall/parse-iptables.ts'
-import { dropUnread, parseQueues } from '../../../../lib/checks/parsers/firewall/queues.ts'
+import { dropUnreadQueues, parseQueues } from '../../../../lib/checks/parsers/firewall/queues.ts'
 
 test.each([
   ['no program reads the queue', '-p tcp -j NFQUEUE --queue-num 3', '', 'drop'],
@@ -13,6 +13,6 @@ test.each([
   ['without a program, packets pass', '-p tcp -j NFQUEUE --queue-num 3 --queue-bypass', '', 'unknown'],
 ])('%s', (_, rule, queues, expected) => {
   const ruleset = parseIptablesSave(`*filter\n:INPUT ACCEPT [0:0]\n-A INPUT ${rule}\nCOMMIT\n`, 4) ?? []
-  const [chain] = dropUnread(ruleset, parseQueues(queues))
+  const [chain] = dropUnreadQueues(ruleset, parseQueues(queues))
   expect(chain?.rules[0]?.actions[0]?.do).toBe(expected)
 })

@@ -3,16 +3,16 @@ import { expect, test } from 'vitest'
 import { parseNginxFile, readNginxConfig } from '../../../../lib/checks/balancers/nginx/config.ts'
 import { listDeclared } from '../../../../lib/checks/balancers/proxy/declared.ts'
 import {
-  admit,
-  admitCommand,
-  admitMessage,
-  admitStatus,
-  admitUrl,
+  redactCommandLine,
+  redactForeignUrl,
+  redactHttpStatus,
+  redactText,
+  redactToolMessage,
 } from '../../../../lib/checks/parsers/foreign/admit.ts'
 import { nameError } from '../../../../lib/checks/parsers/foreign/errors.ts'
-import { admitOfKeepalived } from '../../../../lib/checks/parsers/foreign/keepalived.ts'
+import { redactKeepalivedMessage } from '../../../../lib/checks/parsers/foreign/keepalived.ts'
 import { phrases, splitList } from '../../../../lib/checks/parsers/foreign/known.ts'
-import { admitLine, findLogErrors } from '../../../../lib/checks/parsers/log/errors.ts'
+import { findLogErrors, redactLogLine } from '../../../../lib/checks/parsers/log/errors.ts'
 import { followTracking } from '../../../../lib/checks/parsers/log/tracking.ts'
 import { errors, expectNoLeak, keepalivedLines, plant, secrets } from '../../../security/secrets/plant.ts'
 
@@ -74,18 +74,18 @@ test.each([
   ["number '1111' outside range [1, 255]", 'number … outside range [1, 255]'],
   ['Disabling misc script /bin/x master due to insecure', 'Disabling misc script /bin/x …'],
 ])('the message %j of keepalived', (line, shown) => {
-  expect(admitOfKeepalived(line)).toBe(shown)
+  expect(redactKeepalivedMessage(line)).toBe(shown)
 })
 
 test('messages of tools, commands, URLs and statuses', () => {
-  expect(admitMessage('sudo: unable to open sesame')).toBe("'sudo: unable to open …'")
-  expect(['/bin/x', '/bin/x -p a', 'PW=a /bin/x'].map(admitCommand)).toEqual(['/bin/x', '/bin/x …', '…'])
-  expect(['https://a:b@shop:8443/login?to=a', '/reset/X9fA/now', '/a/'].map(admitUrl)).toEqual([
+  expect(redactToolMessage('sudo: unable to open sesame')).toBe("'sudo: unable to open …'")
+  expect(['/bin/x', '/bin/x -p a', 'PW=a /bin/x'].map(redactCommandLine)).toEqual(['/bin/x', '/bin/x …', '…'])
+  expect(['https://a:b@shop:8443/login?to=a', '/reset/X9fA/now', '/a/'].map(redactForeignUrl)).toEqual([
     'https://shop:8443/login?…',
     '/reset/…',
     '/a/',
   ])
-  expect(['404 Not Found', '500 sesame'].map(admitStatus)).toEqual(['404 Not Found', '500'])
+  expect(['404 Not Found', '500 sesame'].map(redactHttpStatus)).toEqual(['404 Not Found', '500'])
 })
 
 const known = fc.constantFrom(...splitList(phrases), '192.0.2.1:80', '/etc/a/b.conf:3', '/var/lib/app/x')
@@ -97,7 +97,7 @@ test('no secret passes between known words, and a second pass changes nothing', 
     fc.array(fc.tuple(fc.option(known, { freq: 3 }), glue)),
     (secret, pieces) => {
       const text: string = pieces.map(([piece, after]) => (piece ?? secret) + after).join('')
-      expectNoLeak(secret, [admit(text), admitMessage(text), admitOfKeepalived(text)])
+      expectNoLeak(secret, [redactText(text), redactToolMessage(text), redactKeepalivedMessage(text)])
     },
   )
   fc.assert(property, { numRuns: 500 })
@@ -112,7 +112,7 @@ test.each(keepalivedLines)('the stored form of %j shows the same trouble', templ
     pid: 1,
     priority: 6,
   } as const
-  const stored = { ...line, text: admitLine(line) }
+  const stored = { ...line, text: redactLogLine(line) }
   expect(stored.text).not.toContain('sesame')
   expect(findLogErrors([stored])).toEqual(findLogErrors([line]))
   expect(followTracking([stored], 0).refused).toEqual(followTracking([line], 0).refused)
@@ -124,6 +124,10 @@ test('each phrase is known in any case, but not as a part of a word', () => {
     each.toLowerCase(),
     each.replace(/^./, first => first.toUpperCase()),
   ])
-  expect(all.filter(each => !admit(each).includes(each))).toEqual([])
-  expect(['xBroken pipe', 'Broken pipe2', 'Broken pipe_'].map(each => admit(each))).toEqual(['…', '…', '…'])
+  expect(all.filter(each => !redactText(each).includes(each))).toEqual([])
+  expect(['xBroken pipe', 'Broken pipe2', 'Broken pipe_'].map(each => redactText(each))).toEqual([
+    '…',
+    '…',
+    '…',
+  ])
 })

@@ -1,6 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { holdingsOf, type Interface, isRunning } from '../../../../lib/checks/parsers/host/interface.ts'
+import {
+  findAddressAssignments,
+  type Interface,
+  isRunning,
+} from '../../../../lib/checks/parsers/host/interface.ts'
 import { parseInterfaces } from '../../../../lib/checks/parsers/host/parse-interfaces.ts'
 
 /** The output of `ip -j -d address show` (iproute2 6.1) with a label, a VIP on lo and a link without carrier. */
@@ -24,9 +28,9 @@ test('interfaces with their flags, addresses and labels', () => {
 })
 
 test('finds an address on any interface, with any prefix', () => {
-  expect(holdingsOf('192.0.2.10', interfaces).map(each => each.interface.name)).toEqual(['lo'])
-  expect(holdingsOf('2001:db8::1', interfaces).map(each => each.interface.name)).toEqual(['e0'])
-  expect(holdingsOf('192.0.2.99', interfaces)).toEqual([])
+  expect(findAddressAssignments('192.0.2.10', interfaces).map(each => each.interface.name)).toEqual(['lo'])
+  expect(findAddressAssignments('2001:db8::1', interfaces).map(each => each.interface.name)).toEqual(['e0'])
+  expect(findAddressAssignments('192.0.2.99', interfaces)).toEqual([])
 })
 
 test.each<[string, Partial<Interface>, boolean]>([

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import {
   announcesArp,
   answersArp,
-  effective,
+  effectiveSetting,
   sysctlName,
 } from '../../../../lib/checks/parsers/host/arp-settings.ts'
 import { countProcessors, parseLoadAverages } from '../../../../lib/checks/parsers/host/load.ts'
@@ -43,7 +43,7 @@ describe('the ARP rules of the kernel', () => {
     expect(announcesArp(announce, isInNetwork)).toBe(announces)
   })
   test('the larger value counts: of the interface or of "all"', () => {
-    expect([effective({ all: 1, own: 0 }), effective({ all: 0, own: 2 })]).toEqual([1, 2])
+    expect([effectiveSetting({ all: 1, own: 0 }), effectiveSetting({ all: 0, own: 2 })]).toEqual([1, 2])
   })
   test('sysctl needs a slash for a dot in an interface name', () => {
     expect(sysctlName(4, 'eth0.5', 'arp_ignore')).toBe('net.ipv4.conf.eth0/5.arp_ignore')

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { parseQueues, parseShaping } from '../../../../lib/checks/parsers/host/traffic-control.ts'
+import { parseQdiscs, parseShaping } from '../../../../lib/checks/parsers/host/traffic-control.ts'
 
 test.each([
   ['noqueue 0: dev eth0 root refcnt 2', {}],
@@ -7,5 +7,5 @@ test.each([
   ['tbf 8002: dev eth0 root refcnt 2 rate 10Kbit burst 1600b lat 1.12s', { rate: 1250 }],
   ['netem 8001: dev eth0 parent 1:10 limit 1000 delay 200ms loss 5%', { delay: 0.2, loss: 0.05 }],
 ])('qdisc %s', (line, expected) => {
-  expect(parseQueues(`qdisc ${line}\n`).map(({ options }) => parseShaping(options))).toEqual([expected])
+  expect(parseQdiscs(`qdisc ${line}\n`).map(({ options }) => parseShaping(options))).toEqual([expected])
 })

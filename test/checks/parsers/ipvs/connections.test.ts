@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { formatPlace, parseConnections } from '../../../../lib/checks/parsers/ipvs/connections.ts'
+import { formatHexEndpoint, parseConnections } from '../../../../lib/checks/parsers/ipvs/connections.ts'
 
 const recorded = (name: string) =>
   readFileSync(new URL(`../../../fixtures/connections/${name}.txt`, import.meta.url), 'utf8')
@@ -32,21 +32,21 @@ test('IPv6 addresses have no brackets', () => {
   const [found] = parseConnections(
     `TCP ${client} C872 ${vip} 0050 ${server} 0050 SYN_RECV    LOCAL       58\n`,
   )
-  expect([found?.virtual, found?.server].map(each => formatPlace(each ?? ''))).toEqual([
+  expect([found?.virtual, found?.server].map(each => formatHexEndpoint(each ?? ''))).toEqual([
     '[2001:db8::10]:80',
     '2001:db8::22',
   ])
 })
 test('names of places', () => {
-  expect(formatPlace('C000020A 0050')).toBe('192.0.2.10:80')
-  expect(formatPlace('C0000216')).toBe('192.0.2.22')
+  expect(formatHexEndpoint('C000020A 0050')).toBe('192.0.2.10:80')
+  expect(formatHexEndpoint('C0000216')).toBe('192.0.2.22')
 })
 test('a real server may have another address family than its VIP', () => {
   const six: string = '2001:0db8:0000:0000:0000:0000:0000:0022'
   const text: string = [`C0000264 C872 C000020A 0050 ${six}`, `${six} C872 ${six} 0050 C0000216`]
     .map(places => `TCP ${places} 0050 ESTABLISHED LOCAL      899\n`)
     .join('')
-  expect(parseConnections(text).map(({ server }) => formatPlace(server))).toEqual([
+  expect(parseConnections(text).map(({ server }) => formatHexEndpoint(server))).toEqual([
     '2001:db8::22',
     '192.0.2.22',
   ])

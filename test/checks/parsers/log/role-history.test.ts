@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { findLogErrors, logErrorKinds } from '../../../../lib/checks/parsers/log/errors.ts'
 import type { LogLine } from '../../../../lib/checks/parsers/log/event.ts'
-import { withoutVainStarts } from '../../../../lib/checks/parsers/log/reloads.ts'
-import { followRoles } from '../../../../lib/checks/parsers/log/role-history.ts'
+import { withoutAbortedStarts } from '../../../../lib/checks/parsers/log/reloads.ts'
+import { buildRoleHistories } from '../../../../lib/checks/parsers/log/role-history.ts'
 import { findServerChanges } from '../../../../lib/checks/parsers/log/server-changes.ts'
 import { stateLine } from '../../../../lib/checks/parsers/log/state-lines.ts'
 import { findTransitions } from '../../../../lib/checks/parsers/log/transitions.ts'
@@ -11,7 +11,7 @@ import { line, timed } from './support.ts'
 
 /** `!` marks the beginning of a disturbance. */
 function tell(lines: readonly LogLine[], instance = 'VI_1'): string[] {
-  const steps = followRoles(lines).get(instance)?.steps ?? []
+  const steps = buildRoleHistories(lines).get(instance)?.steps ?? []
   return steps
     .filter(({ cause }) => cause.kind !== 'start')
     .map(({ to, cause: { text, detail }, isUpset }) =>
@@ -58,7 +58,7 @@ describe.each(versions)('the logs of keepalived %s', version => {
   })
 
   test('a second keepalived that ends at once is not a restart', () => {
-    expect(tell(withoutVainStarts(linesOf(version, 'started-twice', 'd1')))).toEqual([])
+    expect(tell(withoutAbortedStarts(linesOf(version, 'started-twice', 'd1')))).toEqual([])
   })
 
   test('a removal names the failed health check', () => {

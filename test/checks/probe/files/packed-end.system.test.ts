@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 import { unpackEnd } from '../../../../lib/checks/probe/files/packed-end.ts'
-import { findPacker } from '../../../../lib/checks/probe/files/packers.ts'
+import { detectCompression } from '../../../../lib/checks/probe/files/packers.ts'
 import { within } from '../../../support/deadline.ts'
 import { need } from '../../../support/need.ts'
 
@@ -12,7 +12,7 @@ need('xz', 'bzip2')('a file that another program unpacks', () => {
     const packed = execFileSync(packer, ['-1'], { input })
     const unpack = (bytes: Buffer, total = input.length) =>
       within(60, deadline => unpackEnd(packer, bytes, { kept: 8, total }, deadline))
-    expect(findPacker(packed)).toBe(packer)
+    expect(detectCompression(packed)).toBe(packer)
     expect(await unpack(packed)).toMatchObject({ value: { bytes: Buffer.from('the end\n') } })
     expect(await unpack(packed.subarray(0, -4))).toMatchObject({ text: 'it is damaged or incomplete' })
     expect(await unpack(packed, 1_000)).toMatchObject({ text: expect.stringContaining('contains more than') })

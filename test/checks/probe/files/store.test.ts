@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, readdirSync, statSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { makeFolder, type TemporaryFolder } from '../../../support/temporary.ts'
 
-const { store } = world
+const { store } = realProbes
 let folder: TemporaryFolder
 let own: string
 

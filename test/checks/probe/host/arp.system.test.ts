@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { macsOf } from '../../../../lib/checks/parsers/arp/round.ts'
-import { askArp, askNdisc, findArping } from '../../../../lib/checks/probe/host/arp.ts'
+import { findArping, probeArp, probeNdisc } from '../../../../lib/checks/probe/host/arp.ts'
 import type { Probes } from '../../../../lib/checks/probe/probes.ts'
 import { runCommand } from '../../../../lib/checks/probe/programs/command.ts'
-import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { within } from '../../../support/deadline.ts'
 import { habetsArping } from '../../../support/habets-arping.ts'
 import { hosts, type Lan, makeLan, take, vips } from '../../../support/lan.ts'
@@ -15,7 +15,7 @@ import type { NeedName } from '../../../support/requirements.ts'
 function probesOn(lan: Lan, name: 'm' | 'd1'): Pick<Probes, 'command' | 'findProgram' | 'thisHost'> {
   const [program = '', ...words] = lan[name].enter
   return {
-    findProgram: world.findProgram,
+    findProgram: realProbes.findProgram,
     thisHost: onDebian,
     command: (asked, argv, deadline) => runCommand(program, [...words, asked, ...argv], deadline),
   }
@@ -41,7 +41,7 @@ describe.each(arpings)('arping of %s', (_, needed, program) => {
         const arping = await findArping(program, probes, deadline)
         if (!arping.ok) return arping
         const request = { address, interface: 'eth0', count: 3, quiet }
-        return askArp(arping.value, request, probes, deadline)
+        return probeArp(arping.value, request, probes, deadline)
       })
 
     test('finds one holder, two holders, and from a holder only the other one', async () => {
@@ -72,7 +72,7 @@ need('netns', 'ndisc6')('ndisc6 on a LAN', () => {
 
   const ask = (name: 'm' | 'd1', address: string) =>
     within(10, deadline =>
-      askNdisc('ndisc6', { address, interface: 'eth0', count: 3 }, probesOn(lan, name), deadline),
+      probeNdisc('ndisc6', { address, interface: 'eth0', count: 3 }, probesOn(lan, name), deadline),
     )
 
   test('finds one holder, two holders or none', async () => {

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
 import { expect, test } from 'vitest'
-import { askArp } from '../../../../lib/checks/probe/host/arp.ts'
+import { probeArp } from '../../../../lib/checks/probe/host/arp.ts'
 import type { Probes } from '../../../../lib/checks/probe/probes.ts'
 import { within } from '../../../support/deadline.ts'
 import { onDebian } from '../../../support/probes.ts'
@@ -19,7 +19,7 @@ const iputils = { program: '/usr/bin/arping', kind: 'iputils' } as const
 
 test('without permission, the hint shows both commands that grant it', async () => {
   const probes = saying('arping: socket: Operation not permitted')
-  const answer = await within(5, deadline => askArp(iputils, request, probes, deadline))
+  const answer = await within(5, deadline => probeArp(iputils, request, probes, deadline))
   expect(answer).toMatchObject({
     ok: false,
     kind: 'denied',
@@ -40,6 +40,6 @@ test.each([
   ['arping: Interface "eth0" is down', 'unreachable'],
   ['arping: what is this', 'malformed'],
 ])('%s is %s', async (stderr, kind) => {
-  const answer = await within(5, deadline => askArp(iputils, request, saying(stderr), deadline))
+  const answer = await within(5, deadline => probeArp(iputils, request, saying(stderr), deadline))
   expect(answer).toMatchObject({ ok: false, kind })
 })

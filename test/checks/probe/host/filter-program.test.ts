@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { askFilterProgram, type FirewallProbes } from '../../../../lib/checks/probe/host/filter-program.ts'
+import { type FirewallProbes, runFirewallProgram } from '../../../../lib/checks/probe/host/filter-program.ts'
 import { success } from '../../../../lib/checks/probe/outcome.ts'
 import type { Deadline } from '../../../../lib/plugin/run/deadline.ts'
 
@@ -12,7 +12,7 @@ test('checks that share the output of a program parse it once', async () => {
       command: async () => answer,
       findProgram: async () => success('/usr/sbin/iptables-save'),
     }
-    return askFilterProgram(['iptables-save'], parse, probes as unknown as FirewallProbes, {} as Deadline)
+    return runFirewallProgram(['iptables-save'], parse, probes as unknown as FirewallProbes, {} as Deadline)
   }
   const shared = print('old')
   const answers = [await ask(shared), await ask(shared), await ask(print('new'))]

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { mayAdminister } from '../../../../lib/checks/probe/host/capabilities.ts'
+import { hasNetAdmin } from '../../../../lib/checks/probe/host/capabilities.ts'
 import { readFirewall } from '../../../../lib/checks/probe/host/firewall.ts'
 import { failure, type Outcome, success } from '../../../../lib/checks/probe/outcome.ts'
 import type { CommandResult } from '../../../../lib/checks/probe/programs/command.ts'
-import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { within } from '../../../support/deadline.ts'
 import { hintWith } from '../../../support/hint.ts'
 import { onDebian } from '../../../support/probes.ts'
@@ -33,7 +33,7 @@ function hostWith(
       const answer = answers[[program, ...argv].join(' ')] ?? answers[program]
       return Promise.resolve(answer ?? failure('missing', `${program} is not installed`))
     },
-    findProgram: world.findProgram,
+    findProgram: realProbes.findProgram,
     readFile: (path: string) => {
       const text = files[path]
       if (text === undefined)
@@ -260,7 +260,7 @@ test.each([
   ['', false],
 ])('%j allows reading firewalls: %s', async (text, may) => {
   const readFile = () => Promise.resolve(success(Buffer.from(`Name:\tnode\n${text}`)))
-  expect(await mayAdminister({ ...world, readFile })).toBe(may)
+  expect(await hasNetAdmin({ ...realProbes, readFile })).toBe(may)
 })
 
 describe('nft is asked for as little as possible', () => {

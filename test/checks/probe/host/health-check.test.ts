@@ -5,7 +5,7 @@ import { readFiles } from '../../../../lib/checks/parsers/keepalived/read-config
 import { newestVersion } from '../../../../lib/checks/parsers/keepalived/version.ts'
 import { repeatCheck } from '../../../../lib/checks/probe/host/health/repeat.ts'
 import type { Verdict } from '../../../../lib/checks/probe/host/health/verdict.ts'
-import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { keepBusy } from '../../../support/busy.ts'
 import { makeIdentity } from '../../../support/certificate.ts'
 import { sourcesOf } from '../../../support/config-sources.ts'
@@ -19,7 +19,7 @@ async function repeat(port: number, lines: string, seconds = 2): Promise<Verdict
   const files = { sources: sourcesOf(config), configId: 'd1', version: newestVersion, diagnostics: [] }
   const [checker] = readFiles(files).read.model.virtualServers[0]?.realServers[0]?.checkers ?? []
   if (checker === undefined) throw new Error(`no check: ${lines}`)
-  return within(10, deadline => repeatCheck(checker, seconds, world, deadline))
+  return within(10, deadline => repeatCheck(checker, seconds, realProbes, deadline))
 }
 
 async function repeatAt(behaviour: Behaviour, lines: string, seconds?: number): Promise<Verdict> {

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { readDefaultRoutes, readInterfaces, readRoute } from '../../../../lib/checks/probe/host/iproute.ts'
 import { success } from '../../../../lib/checks/probe/outcome.ts'
 import { runCommand } from '../../../../lib/checks/probe/programs/command.ts'
-import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { within } from '../../../support/deadline.ts'
 import { makeHost, type NamespaceHost } from '../../../support/hosts/namespaces.ts'
 import { need } from '../../../support/need.ts'
@@ -10,12 +10,12 @@ import { onDebian } from '../../../support/probes.ts'
 
 need('ip')('this host, as any user', () => {
   test('has a loopback interface', async () => {
-    const outcome = await within(5, deadline => readInterfaces(world, deadline))
+    const outcome = await within(5, deadline => readInterfaces(realProbes, deadline))
     expect(outcome.ok ? outcome.value.map(({ name }) => name) : outcome).toContain('lo')
   })
 
   test('has a local route to its loopback', async () => {
-    const outcome = await within(5, deadline => readRoute('127.0.0.2', world, deadline))
+    const outcome = await within(5, deadline => readRoute('127.0.0.2', realProbes, deadline))
     expect(outcome).toMatchObject({ ok: true, value: { type: 'local', device: 'lo' } })
   })
 })

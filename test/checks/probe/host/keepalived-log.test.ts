@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { readLogOf } from '../../../../lib/checks/probe/host/keepalived-log.ts'
-import type { Manager } from '../../../../lib/checks/probe/host/keepalived-manager.ts'
+import type { KeepalivedManager } from '../../../../lib/checks/probe/host/keepalived-manager.ts'
 import { failure, success } from '../../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../../lib/checks/probe/probes.ts'
 import { startDeadline } from '../../../../lib/plugin/run/clock.ts'
@@ -11,7 +11,7 @@ const printed = 'Sun Dec 27 13:00:00 2026: (VI_1) Entering MASTER STATE'
 const missing = failure('missing', 'no such file')
 
 /** Where the log was found, or why not. The journal has a line only for `match`. */
-async function find(manager: Manager, files: readonly string[], match = ''): Promise<string> {
+async function find(manager: KeepalivedManager, files: readonly string[], match = ''): Promise<string> {
   const entry = { MESSAGE: printed, SYSLOG_IDENTIFIER: 'ceph-a', __REALTIME_TIMESTAMP: '1798376400000000' }
   const probes: Probes = {
     ...deafProbes,

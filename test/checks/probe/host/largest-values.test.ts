@@ -4,7 +4,7 @@ import { readCounters } from '../../../../lib/checks/lvs-realserver/path/gather/
 import { readOpenFiles } from '../../../../lib/checks/lvs-realserver/path/gather/open-files.ts'
 import { parseQueues } from '../../../../lib/checks/parsers/firewall/queues.ts'
 import { parseCounters6 } from '../../../../lib/checks/parsers/host/counters.ts'
-import { type Format, formats } from '../../../../lib/checks/parsers/host/formats.ts'
+import { formats, type OutputFormat } from '../../../../lib/checks/parsers/host/formats.ts'
 import { countProcessors, parseLoadAverages } from '../../../../lib/checks/parsers/host/load.ts'
 import { parseMounts } from '../../../../lib/checks/parsers/host/mounts.ts'
 import {
@@ -63,7 +63,7 @@ function unwrap<T>(outcome: Outcome<T>): T {
 type Read = (probes: Probes, path: string) => unknown
 
 /** Checks the format as the readers do, and then parses the text. */
-function parsed(parse: (text: string) => unknown, format?: Format): Read {
+function parsed(parse: (text: string) => unknown, format?: OutputFormat): Read {
   return async (probes, path) =>
     parse(unwrap(await readKernelFile(path, 1_000_000, format ?? { subject: '', line: /./ }, probes)))
 }

@@ -7,7 +7,7 @@ import { unpackEnd } from '../../../../lib/checks/probe/files/packed-end.ts'
 import { readLog } from '../../../../lib/checks/probe/host/log.ts'
 import { success } from '../../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../../lib/checks/probe/probes.ts'
-import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { within } from '../../../support/deadline.ts'
 import { makeFolder } from '../../../support/temporary.ts'
 import { minute, now, request } from './log-request.ts'
@@ -25,7 +25,7 @@ const found = {
 type File = string | Buffer | readonly [string | Buffer, number]
 
 /** Reads the first of these files. */
-async function read(files: Readonly<Record<string, File>>, probes: Probes = world) {
+async function read(files: Readonly<Record<string, File>>, probes: Probes = realProbes) {
   using folder = makeFolder()
   const [file] = Object.entries(files).map(([name, given]) => {
     const [content, age] = typeof given === 'string' || Buffer.isBuffer(given) ? [given, 1] : given
@@ -173,7 +173,7 @@ describe('after a rotation', () => {
     utimesSync(archive.write('log.1', crashed), new Date(now), new Date(now))
     const config = Buffer.from(`/var/log/log {\n  # olddir x\n  olddir "${archive.path}"\n}\n`)
     const readFile = async () => success(config)
-    expect(await read({ log: '' }, { ...world, readFile })).toMatchObject(found)
+    expect(await read({ log: '' }, { ...realProbes, readFile })).toMatchObject(found)
   })
 
   test('a rotated file that ended more than a day earlier does not cover the time since', async () => {
@@ -189,7 +189,7 @@ describe('after a rotation', () => {
     const file = join(folder.path, 'link')
     symlinkSync(folder.write('0.log', ''), file)
     const log = await within(60, deadline =>
-      readLog({ ...request, file }, world, { ...deadline, today: () => now }),
+      readLog({ ...request, file }, realProbes, { ...deadline, today: () => now }),
     )
     expect(log).toMatchObject(found)
   })

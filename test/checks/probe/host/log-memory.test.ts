@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { LogLine, LogReading } from '../../../../lib/checks/parsers/log/event.ts'
+import type { LogLine, LogReadResult } from '../../../../lib/checks/parsers/log/event.ts'
 import type { Keepalived } from '../../../../lib/checks/probe/host/keepalived-process.ts'
 import { addDeletedLines } from '../../../../lib/checks/probe/host/log-memory.ts'
 import { failure, success } from '../../../../lib/checks/probe/outcome.ts'
@@ -31,7 +31,7 @@ function makeHost(cache: { text?: string; isForeign?: boolean } = {}) {
   }
   return async (today: number, oldest: number, all: readonly LogLine[] = logged, pid = 30) => {
     const lines = all.filter(({ time = 0 }) => time >= oldest * day && time <= today * day)
-    const journal: LogReading = {
+    const journal: LogReadResult = {
       from: 'the journal',
       lines,
       completeSince: oldest * day,

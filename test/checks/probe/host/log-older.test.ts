@@ -2,7 +2,7 @@ import { gzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { readLog } from '../../../../lib/checks/probe/host/log.ts'
 import type { LastRun } from '../../../../lib/checks/probe/host/log-request.ts'
-import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { within } from '../../../support/deadline.ts'
 import { makeFolder } from '../../../support/temporary.ts'
 
@@ -24,7 +24,7 @@ async function read(files: Readonly<Record<string, string | Buffer>>, run: Parti
   const [file] = Object.entries(files).map(([name, content]) => folder.write(name, content))
   const lastRun = { pids: [30, 31], since: 0, isSearched: true, ...run }
   const request = { since: Date.now() - hour / 4, kernel: false, file, lastRun }
-  const log = await within(30, deadline => readLog(request, world, deadline))
+  const log = await within(30, deadline => readLog(request, realProbes, deadline))
   return log.ok ? log.value.lines.map(({ text }) => text) : log
 }
 
@@ -41,12 +41,12 @@ test('ends the search in time on a slow disk', async () => {
   const lastRun = { pids: [30, 31], since: 0, isSearched: true }
   const request = { since: Date.now() - hour / 4, kernel: false, file, lastRun }
   let elapsed = 0
-  const readFileEnd: typeof world.readFileEnd = (...given) => {
+  const readFileEnd: typeof realProbes.readFileEnd = (...given) => {
     elapsed += 2_000
-    return world.readFileEnd(...given)
+    return realProbes.readFileEnd(...given)
   }
   const log = await within(10, deadline =>
-    readLog(request, { ...world, readFileEnd }, { ...deadline, elapsed: () => elapsed }),
+    readLog(request, { ...realProbes, readFileEnd }, { ...deadline, elapsed: () => elapsed }),
   )
   expect(log.ok).toBe(true)
   expect(elapsed).toBeLessThan(10_000)

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import type { LogReading } from '../../../../lib/checks/parsers/log/event.ts'
-import type { Space } from '../../../../lib/checks/probe/files/disk-space.ts'
+import type { LogReadResult } from '../../../../lib/checks/parsers/log/event.ts'
+import type { DiskSpace } from '../../../../lib/checks/probe/files/disk-space.ts'
 import type { Keepalived } from '../../../../lib/checks/probe/host/keepalived-process.ts'
-import { explainSilence } from '../../../../lib/checks/probe/host/log-silence.ts'
+import { findLoggingFailure } from '../../../../lib/checks/probe/host/log-silence.ts'
 import { type Outcome, success } from '../../../../lib/checks/probe/outcome.ts'
-import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { within } from '../../../support/deadline.ts'
 import { probesThatAnswer } from '../../../support/probes.ts'
 import { makeFolder } from '../../../support/temporary.ts'
@@ -13,9 +13,9 @@ import { line } from '../../parsers/log/support.ts'
 const now = Date.now()
 const hour = 3_600_000
 const GiB = 2 ** 30
-const room: Space = { total: 20 * GiB, free: 10 * GiB, available: 9 * GiB }
+const room: DiskSpace = { total: 20 * GiB, free: 10 * GiB, available: 9 * GiB }
 
-const journal: LogReading = {
+const journal: LogReadResult = {
   from: 'the journal',
   lines: [],
   completeSince: now - 5 * hour,
@@ -23,7 +23,7 @@ const journal: LogReading = {
   unread: [],
   pids: [30, 31],
 }
-const syslog: LogReading = {
+const syslog: LogReadResult = {
   ...journal,
   from: '/var/log/syslog',
   file: { path: '/var/log/syslog', modified: now - hour },
@@ -42,10 +42,10 @@ const running: Keepalived = {
 }
 
 interface World {
-  readonly log?: LogReading
+  readonly log?: LogReadResult
   readonly running?: Keepalived
   readonly started?: number
-  readonly space?: Space
+  readonly space?: DiskSpace
   /** Options of the file system of /var/log, and of its mount. */
   readonly mounted?: readonly [system: string, mount: string]
   /** The owner of the log file. */
@@ -82,7 +82,7 @@ function explain({
     hasReader: async () => (isRead === 'missing' ? missing : success(isRead)),
   }
   const { log = syslog, running: keepalived = running, started = now - 2 * hour } = about
-  return within(5, deadline => explainSilence(log, keepalived, started, probes, deadline))
+  return within(5, deadline => findLoggingFailure(log, keepalived, started, probes, deadline))
 }
 
 /** As in /proc/self/mountinfo. */
@@ -91,10 +91,10 @@ const mountsOf = (system: string, mount: string) => `28 1 254:0 / / rw,relatime 
 91 28 7:0 / /var/lo ro,relatime - ext4 /dev/vdb ro
 `
 
-const full: Space = { ...room, free: 0, available: 0 }
-const ofUser: Space = { ...room, free: GiB, available: 0 }
+const full: DiskSpace = { ...room, free: 0, available: 0 }
+const ofUser: DiskSpace = { ...room, free: GiB, available: 0 }
 const earlier = { pids: [7, 8] }
-const withoutIds: LogReading = { ...syslog, pids: [], lines: [line('x', { time: now })] }
+const withoutIds: LogReadResult = { ...syslog, pids: [], lines: [line('x', { time: now })] }
 const withConsole = { ...running, arguments: { isErrand: false, logsToConsole: true } } as const
 
 describe('nobody writes the log', () => {
@@ -146,12 +146,12 @@ function withOwnLog(): Keepalived {
 
 test('a directory has space, and a socket may be missing', async () => {
   using folder = makeFolder()
-  expect(await world.describeSpace(folder.path)).toMatchObject({
+  expect(await realProbes.describeSpace(folder.path)).toMatchObject({
     ok: true,
     value: { total: expect.any(Number) },
   })
-  expect(await world.describeSpace('/no/such/folder')).toMatchObject({ ok: false, kind: 'missing' })
-  expect(await within(5, deadline => world.hasReader(`${folder.path}/log`, deadline))).toMatchObject({
+  expect(await realProbes.describeSpace('/no/such/folder')).toMatchObject({ ok: false, kind: 'missing' })
+  expect(await within(5, deadline => realProbes.hasReader(`${folder.path}/log`, deadline))).toMatchObject({
     kind: 'missing',
   })
 })

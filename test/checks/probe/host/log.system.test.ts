@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { type LogProbes, readLog } from '../../../../lib/checks/probe/host/log.ts'
-import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { within } from '../../../support/deadline.ts'
 import { writeJournal } from '../../../support/journald.ts'
 import { need } from '../../../support/need.ts'
@@ -28,7 +28,7 @@ need('journald', 'setpriv')('a journal written by journald', () => {
   })
   afterAll(() => journal[Symbol.dispose]())
 
-  const ask = (probes: LogProbes = world) =>
+  const ask = (probes: LogProbes = realProbes) =>
     within(20, until =>
       readLog({ since: Date.now() - 5 * minute, kernel: false, journal: journal.path }, probes, until),
     )
@@ -57,22 +57,24 @@ need('journald', 'setpriv')('a journal written by journald', () => {
     using long = writeJournal(lines.map(each => ({ identifier: 'Keepalived_vrrp', ...each })))
     const lastRun = { pids: [], since: 0, isSearched: true }
     const found = await texts(
-      within(60, until => readLog({ since: 0, kernel: false, journal: long.path, lastRun }, world, until)),
+      within(60, until =>
+        readLog({ since: 0, kernel: false, journal: long.path, lastRun }, realProbes, until),
+      ),
     )
     expect(found).toEqual([...states, ...Array(1_999).fill(flood.text), 'the last line'])
   })
 
   test('is denied for the user nobody', async () => {
     const asNobody: LogProbes = {
-      ...world,
-      command: (program, argv, until) => world.command('setpriv', [...nobody, program, ...argv], until),
+      ...realProbes,
+      command: (program, argv, until) => realProbes.command('setpriv', [...nobody, program, ...argv], until),
     }
     expect(await ask(asNobody)).toMatchObject({ ok: false, kind: 'denied' })
   })
 
   test('a missing directory is a failure', async () => {
     const outcome = await within(5, until =>
-      readLog({ ...request, journal: join(journal.path, 'none') }, world, until),
+      readLog({ ...request, journal: join(journal.path, 'none') }, realProbes, until),
     )
     expect(outcome).toMatchObject({ ok: false })
   })

@@ -8,7 +8,7 @@ import { type LogProbes, readLog } from '../../../../lib/checks/probe/host/log.t
 import type { LogRequest } from '../../../../lib/checks/probe/host/log-request.ts'
 import { failure, type Outcome, success } from '../../../../lib/checks/probe/outcome.ts'
 import type { CommandResult } from '../../../../lib/checks/probe/programs/command.ts'
-import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import type { Deadline } from '../../../../lib/plugin/run/deadline.ts'
 import { within } from '../../../support/deadline.ts'
 import { hintWith } from '../../../support/hint.ts'
@@ -427,7 +427,7 @@ test('times without a zone are local time', async () => {
   const line = `${stamp} ${at.toTimeString().slice(0, 8)} d1 Keepalived_vrrp[31]: (VI_1) Entering MASTER STATE\n`
   const file = folder.write('syslog', line)
   const outcome = await within(5, until =>
-    readLog({ since: Date.now() - 15 * minute, kernel: true, file }, world, until),
+    readLog({ since: Date.now() - 15 * minute, kernel: true, file }, realProbes, until),
   )
   const time = Math.trunc(at.getTime() / 1000) * 1000
   expect(outcome).toMatchObject({ value: { lines: [{ time }] } })

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { parseStarter } from '../../../../lib/checks/parsers/host/cgroup.ts'
 import { findKeepalived } from '../../../../lib/checks/probe/host/keepalived.ts'
-import { findOthers, readLaunch } from '../../../../lib/checks/probe/host/second-keepalived.ts'
+import { findOtherKeepaliveds, readLaunch } from '../../../../lib/checks/probe/host/second-keepalived.ts'
 import { type Made, processProbes } from '../../../support/processes.ts'
 
 const own: Made = { words: ['keepalived', '--dont-fork'] }
@@ -14,7 +14,7 @@ async function othersOf(processes: Readonly<Record<number, Made>>): Promise<numb
   })
   const found = await findKeepalived({}, probes)
   if (!found.ok || found.value.running === undefined) throw new Error(JSON.stringify(found))
-  return (await findOthers(found.value.running, probes)).map(({ process }) => process.pid)
+  return (await findOtherKeepaliveds(found.value.running, probes)).map(({ process }) => process.pid)
 }
 
 test.each<[string, Readonly<Record<number, Made>>, number[]]>([

@@ -3,8 +3,12 @@ import { once } from 'node:events'
 import { connect, createServer } from 'node:net'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Socket } from '../../../../lib/checks/parsers/host/socket.ts'
-import { askNetstat, askSs, readProcNet } from '../../../../lib/checks/probe/host/sockets.ts'
-import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import {
+  readProcNet,
+  readSocketsWithNetstat,
+  readSocketsWithSs,
+} from '../../../../lib/checks/probe/host/sockets.ts'
+import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { countConnections } from '../../../../lib/cluster/probe/connections.ts'
 import { within } from '../../../support/deadline.ts'
 import { need } from '../../../support/need.ts'
@@ -32,8 +36,8 @@ need('netstat', 'ipv6')('ss, netstat and /proc/net', () => {
   })
 
   test('show the same sockets', async () => {
-    const told = (await within(10, deadline => askNetstat(world, deadline))) ?? []
-    const read = await readProcNet(world)
+    const told = (await within(10, deadline => readSocketsWithNetstat(realProbes, deadline))) ?? []
+    const read = await readProcNet(realProbes)
     const mine = (sockets: readonly Socket[]) =>
       sockets
         .filter(({ port }) => ports.includes(port))
@@ -41,7 +45,7 @@ need('netstat', 'ipv6')('ss, netstat and /proc/net', () => {
         .toSorted()
     expect(mine(told)).toHaveLength(6)
     expect(mine(read.ok ? read.value : [])).toEqual(mine(told))
-    const shown = await within(10, deadline => askSs(world, deadline))
+    const shown = await within(10, deadline => readSocketsWithSs(realProbes, deadline))
     expect(mine(shown.ok ? shown.value : [])).toEqual(mine(told))
   })
 
@@ -49,7 +53,7 @@ need('netstat', 'ipv6')('ss, netstat and /proc/net', () => {
     const clients = [0, 0, 1, 2].map(at => connect(ports[at] ?? 0, '127.0.0.1'))
     await Promise.all(clients.map(client => once(client, 'connect')))
     const [first = 0, , third = 0] = ports
-    const counts = await within(10, deadline => countConnections([first, third], world, deadline))
+    const counts = await within(10, deadline => countConnections([first, third], realProbes, deadline))
     for (const client of clients) client.destroy()
     expect(Object.fromEntries(counts ?? [])).toEqual({
       [`TCP 127.0.0.1:${first}`]: 2,

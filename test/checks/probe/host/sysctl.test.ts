@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
 import { readSysctl } from '../../../../lib/checks/probe/host/sysctl.ts'
 import { failure, success } from '../../../../lib/checks/probe/outcome.ts'
-import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 
 test('a setting of the running kernel', async () => {
-  expect(await readSysctl(['net', 'ipv4', 'ip_forward'], world)).toMatchObject({
+  expect(await readSysctl(['net', 'ipv4', 'ip_forward'], realProbes)).toMatchObject({
     ok: true,
     value: expect.toBeOneOf([0, 1]),
   })
 })
 
 test('a setting that the kernel does not have is missing', async () => {
-  expect(await readSysctl(['net', 'ipv4', 'no_such_setting'], world)).toMatchObject({
+  expect(await readSysctl(['net', 'ipv4', 'no_such_setting'], realProbes)).toMatchObject({
     ok: false,
     kind: 'missing',
   })

@@ -3,14 +3,14 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { BoundedBytes } from '../../../../lib/checks/probe/http/bounded-bytes.ts'
 import { PageDigest } from '../../../../lib/checks/probe/http/page-digest.ts'
-import { Finder } from '../../../../lib/checks/probe/http/stream-search.ts'
+import { StreamSearch } from '../../../../lib/checks/probe/http/stream-search.ts'
 
 const text = fc.stringMatching(/^[ab]{0,6}$/)
 
 test('texts are found and bytes are kept, wherever the stream is cut', () => {
   fc.assert(
     fc.property(fc.array(text), fc.array(text), fc.nat(30), (parts, sought, limit) => {
-      const [finder, kept] = [new Finder(sought), new BoundedBytes(limit)]
+      const [finder, kept] = [new StreamSearch(sought), new BoundedBytes(limit)]
       for (const part of parts) for (const reader of [finder, kept]) reader.add(Buffer.from(part))
       expect(finder.found).toEqual(sought.map(each => parts.join('').includes(each)))
       expect(kept.bytes.toString()).toBe(parts.join('').slice(0, limit))

@@ -4,7 +4,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { Worker } from 'node:worker_threads'
 import { afterAll, describe, expect, test } from 'vitest'
 import { hangUp } from '../../../../lib/checks/probe/net/hang-up.ts'
-import { converse, type TcpRequest } from '../../../../lib/checks/probe/net/tcp.ts'
+import { probeTcp, type TcpRequest } from '../../../../lib/checks/probe/net/tcp.ts'
 import { runBinary } from '../../../support/binary.ts'
 import { keepBusy } from '../../../support/busy.ts'
 import { makeCertificates } from '../../../support/certificates.ts'
@@ -22,7 +22,7 @@ const probe =
   (asked: Partial<TcpRequest> = {}, target: Partial<TcpRequest['target']> = {}, seconds = 10): Client =>
   port =>
     within(seconds, deadline =>
-      converse({ ...asked, target: { host: '127.0.0.1', port, ...target } }, deadline),
+      probeTcp({ ...asked, target: { host: '127.0.0.1', port, ...target } }, deadline),
     )
 
 /**

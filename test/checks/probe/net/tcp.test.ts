@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { converse, type TcpReply, type TcpRequest } from '../../../../lib/checks/probe/net/tcp.ts'
+import { probeTcp, type TcpReply, type TcpRequest } from '../../../../lib/checks/probe/net/tcp.ts'
 import type { Outcome } from '../../../../lib/checks/probe/outcome.ts'
 import { makeManualDeadline, within } from '../../../support/deadline.ts'
 import { countResources, leftBehind } from '../../../support/process.ts'
@@ -21,7 +21,7 @@ function talk(port: number, asked: Asked, seconds = 5): Promise<Outcome<TcpReply
     delay: 0,
     ...asked,
   }
-  return within(seconds, deadline => converse(request, deadline))
+  return within(seconds, deadline => probeTcp(request, deadline))
 }
 
 describe('the answer', () => {
@@ -73,7 +73,7 @@ describe('the answer', () => {
   test('something else and then silence ends after the pause, without a deadline', async () => {
     await using server = await startTcp(behaviours.banner)
     const request = { target: { host: '127.0.0.1', port: server.port }, expect: ['421'] }
-    const outcome = await converse(request, makeManualDeadline())
+    const outcome = await probeTcp(request, makeManualDeadline())
     expect(outcome).toMatchObject({ ok: true, value: { found: [false], ended: 'silent' } })
   })
 
@@ -91,7 +91,7 @@ describe('the answer', () => {
       expect: ['220'],
       delay: 0.03,
     }
-    const outcome = await converse(
+    const outcome = await probeTcp(
       request,
       makeManualDeadline(() => elapsedMs),
     )
@@ -151,7 +151,7 @@ describe('no answer', () => {
     const end = new AbortController()
     const watch = () => end.abort()
     const request = { target: { host: '127.0.0.1', port: server.port }, expect: ['220'], toEnd: true, watch }
-    const outcome = await converse(request, { ...makeManualDeadline(), signal: end.signal })
+    const outcome = await probeTcp(request, { ...makeManualDeadline(), signal: end.signal })
     expect(outcome).toMatchObject({ ok: true, value: { found: [false], ended: 'silent' } })
   })
 

@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto'
 import { afterAll, describe, expect, test } from 'vitest'
 import { request } from '../../../../lib/checks/probe/http/http.ts'
 import type { TlsRequest } from '../../../../lib/checks/probe/net/target.ts'
-import { converse, type TcpReply } from '../../../../lib/checks/probe/net/tcp.ts'
+import { probeTcp, type TcpReply } from '../../../../lib/checks/probe/net/tcp.ts'
 import type { Outcome } from '../../../../lib/checks/probe/outcome.ts'
 import { makeCertificates } from '../../../support/certificates.ts'
 import { within } from '../../../support/deadline.ts'
@@ -30,7 +30,7 @@ async function shake(
     },
     expect: ['220'],
   }
-  return await within(seconds, deadline => converse(asked, deadline))
+  return await within(seconds, deadline => probeTcp(asked, deadline))
 }
 
 describe('trusted certificates', () => {
@@ -121,7 +121,7 @@ describe('untrusted certificates', () => {
     }
     expect(await within(5, deadline => request(asked, deadline))).toMatchObject({ kind: 'untrusted' })
     const words = { target, send: 'secret', expect: ['x'], quit: 'secret' }
-    expect(await within(5, deadline => converse(words, deadline))).toMatchObject({ kind: 'untrusted' })
+    expect(await within(5, deadline => probeTcp(words, deadline))).toMatchObject({ kind: 'untrusted' })
     await server.close()
     expect({ heard, connections: server.connections }).toEqual({ heard: 0, connections: 2 })
   })
@@ -177,7 +177,7 @@ describe('client certificates', () => {
       port: server.port,
       tls: { serverName: 'localhost', verify: true, ...tls },
     }
-    expect(await within(5, deadline => converse({ target }, deadline))).toMatchObject({
+    expect(await within(5, deadline => probeTcp({ target }, deadline))).toMatchObject({
       ok: false,
       kind: 'denied',
     })
@@ -240,7 +240,7 @@ describe('the wrong protocol', () => {
       port: server.port,
       tls: { serverName: 'localhost', verify: true, ca: authority.cert },
     }
-    const outcome = await within(0.5, deadline => converse({ target }, deadline))
+    const outcome = await within(0.5, deadline => probeTcp({ target }, deadline))
     expect(outcome).toMatchObject({ ok: false, kind })
     await server.close()
     await expect.poll(() => leftBehind(before)).toEqual({})

@@ -5,7 +5,7 @@ import type { FileFacts } from '../../../../lib/checks/probe/files/file-facts.ts
 import type { StoredText } from '../../../../lib/checks/probe/files/store.ts'
 import { failure, success } from '../../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../../lib/checks/probe/probes.ts'
-import type { Losses } from '../../../../lib/checks/shared/kernel/facts.ts'
+import type { KernelLosses } from '../../../../lib/checks/shared/kernel/facts.ts'
 import { findLosses } from '../../../../lib/checks/shared/kernel/losses.ts'
 import { makeManualDeadline } from '../../../support/deadline.ts'
 import { makeTimedStore, probesThatAnswer } from '../../../support/probes.ts'
@@ -30,8 +30,8 @@ const missing = failure('missing', 'it does not exist')
 async function play(
   runs: readonly Run[],
   files = new Map<string, StoredText>(),
-): Promise<Losses | undefined> {
-  let losses: Losses | undefined
+): Promise<KernelLosses | undefined> {
+  let losses: KernelLosses | undefined
   for (const {
     minute,
     drop = 0,

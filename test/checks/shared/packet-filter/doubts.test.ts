@@ -6,8 +6,8 @@ import type { Packet } from '../../../../lib/checks/parsers/firewall/packet.ts'
 import { parseIptablesSave } from '../../../../lib/checks/parsers/firewall/parse-iptables.ts'
 import { parseNftRuleset } from '../../../../lib/checks/parsers/firewall/parse-nft.ts'
 import type { Ruleset } from '../../../../lib/checks/parsers/firewall/ruleset.ts'
-import { noteDoubt } from '../../../../lib/checks/shared/packet-filter/doubts.ts'
-import type { Journey } from '../../../../lib/checks/shared/packet-filter/packet-to-follow.ts'
+import { noteUndecidableRule } from '../../../../lib/checks/shared/packet-filter/doubts.ts'
+import type { PacketToTrace } from '../../../../lib/checks/shared/packet-filter/packet-to-follow.ts'
 
 const packet: Packet = {
   ...{ family: 4, protocol: 'tcp', address: '192.0.2.10', place: 'local', port: 80 },
@@ -16,7 +16,7 @@ const packet: Packet = {
 const hooks = ['prerouting', 'input'] as const
 
 function judge(ruleset: Ruleset = []): string {
-  const doubt = noteDoubt(ruleset, [{ hooks, packet }], {})
+  const doubt = noteUndecidableRule(ruleset, [{ hooks, packet }], {})
   return (
     doubt?.replace(/.*? pass /, '') ?? (follow(ruleset, hooks, packet) === undefined ? 'passes' : 'blocked')
   )
@@ -96,7 +96,7 @@ test.each(['firewalld-1.3.3', 'firewalld-1.3.3-with-vrrp', 'ufw-0.36.2-ipv4', 'u
       ),
     )
     const adverts = (['224.0.0.18', 'ff02::12'] as const).map(
-      (address): Journey => ({
+      (address): PacketToTrace => ({
         hooks,
         packet: {
           ...packet,
@@ -114,14 +114,16 @@ test.each(['firewalld-1.3.3', 'firewalld-1.3.3-with-vrrp', 'ufw-0.36.2-ipv4', 'u
         each.hooks[0] === 'prerouting' ? { ...each, packet: { ...each.packet, in: ['eth0'] } } : each,
       )
     for (const conntrack of [true, false, undefined])
-      expect(noteDoubt(ruleset, [...journeys(conntrack), ...adverts], {})).toBeUndefined()
+      expect(noteUndecidableRule(ruleset, [...journeys(conntrack), ...adverts], {})).toBeUndefined()
   },
 )
 
 test('an answer does not go to this host', () => {
   const text = '*filter\n:OUTPUT ACCEPT [0:0]\n-A OUTPUT -m addrtype ! --dst-type LOCAL -j DROP\nCOMMIT\n'
-  const answer: Journey = { hooks: ['output'], packet: { family: 4, protocol: 'tcp', sourcePort: 80 } }
-  expect(noteDoubt(parseIptablesSave(text, 4) ?? [], [answer], {})).toContain('--dst-type LOCAL -j DROP')
+  const answer: PacketToTrace = { hooks: ['output'], packet: { family: 4, protocol: 'tcp', sourcePort: 80 } }
+  expect(noteUndecidableRule(parseIptablesSave(text, 4) ?? [], [answer], {})).toContain(
+    '--dst-type LOCAL -j DROP',
+  )
 })
 
 test('MASQUERADE for IPVS does not stop a health check', () => {
@@ -129,5 +131,7 @@ test('MASQUERADE for IPVS does not stop a health check', () => {
   const ruleset = parseIptablesSave(`*nat\n:POSTROUTING ACCEPT [0:0]\n${rule}\nCOMMIT\n`, 4) ?? []
   const servers = [{ address: '192.0.2.21', port: 80, checked: 80, method: 'NAT' }] as const
   const services = [{ family: 4, protocol: 'TCP', address: '192.0.2.10', port: 80, servers }] as const
-  expect(noteDoubt(ruleset, listJourneys({ services, links: {}, conntrack: true }, []), {})).toBeUndefined()
+  expect(
+    noteUndecidableRule(ruleset, listJourneys({ services, links: {}, conntrack: true }, []), {}),
+  ).toBeUndefined()
 })

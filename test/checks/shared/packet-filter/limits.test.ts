@@ -1,11 +1,14 @@
 import { expect, test } from 'vitest'
 import { parseIptablesSave } from '../../../../lib/checks/parsers/firewall/parse-iptables.ts'
 import { judgeLimits } from '../../../../lib/checks/shared/packet-filter/judge.ts'
-import { findBlockades, type Journey } from '../../../../lib/checks/shared/packet-filter/packet-to-follow.ts'
+import {
+  findBlockedPackets,
+  type PacketToTrace,
+} from '../../../../lib/checks/shared/packet-filter/packet-to-follow.ts'
 
 const dropping = (match: string) =>
   parseIptablesSave(`*filter\n:INPUT ACCEPT [0:0]\n-A INPUT ${match} -j DROP\nCOMMIT\n`, 4) ?? []
-const connect = (port: number): Journey => ({
+const connect = (port: number): PacketToTrace => ({
   hooks: ['input'],
   packet: { family: 4, protocol: 'tcp', address: '192.0.2.10', port, states: ['new'], flags: ['syn'] },
 })
@@ -34,12 +37,12 @@ test.each([
   ).toHaveLength(expected)
 })
 
-test.each<[string, string, Partial<Journey>, number]>([
+test.each<[string, string, Partial<PacketToTrace>, number]>([
   ['all clients are banned', '-s 203.0.113.0/24', { clients: ['203.0.113.5', '203.0.113.6'] }, 1],
   ['one of them is', '-s 203.0.113.5/32', { clients: ['203.0.113.5', '203.0.113.6'] }, 0],
   ['none is known', '-s 203.0.113.0/24', {}, 0],
   ['none is allowed', '! -s 192.0.2.0/24', { clients: ['203.0.113.5'] }, 1],
   ['they may use another port', '! -s 192.0.2.0/24', { clients: ['203.0.113.5'], mayHaveOthers: true }, 0],
 ])('%s', (_, match, about, expected) => {
-  expect(findBlockades(dropping(match), [{ ...connect(80), ...about }], () => '')).toHaveLength(expected)
+  expect(findBlockedPackets(dropping(match), [{ ...connect(80), ...about }], () => '')).toHaveLength(expected)
 })

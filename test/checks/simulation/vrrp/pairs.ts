@@ -1,13 +1,18 @@
 /** Small clusters from the text of their files. */
 import { readConfig } from '../../../../lib/checks/parsers/keepalived/read.ts'
-import type { Director, Event, Situation, Tracked } from '../../../../lib/checks/simulation/situation.ts'
-import type { VipCourse } from '../../../../lib/checks/simulation/vrrp/course.ts'
-import { play } from '../../../../lib/checks/simulation/vrrp/play.ts'
-import { settle } from '../../../../lib/checks/simulation/vrrp/settle.ts'
+import type {
+  Director,
+  Event,
+  SimulatedCluster,
+  TrackerRef,
+} from '../../../../lib/checks/simulation/situation.ts'
+import type { VipFailoverResult } from '../../../../lib/checks/simulation/vrrp/course.ts'
+import { simulateEvent } from '../../../../lib/checks/simulation/vrrp/play.ts'
+import { simulateHealthyStart } from '../../../../lib/checks/simulation/vrrp/settle.ts'
 import { sourcesOf } from '../../../support/config-sources.ts'
 
 export const vip = '192.0.2.10'
-export const check: Tracked = { kind: 'script', name: 'check' }
+export const check: TrackerRef = { kind: 'script', name: 'check' }
 
 /** `;` ends a line. */
 export function read(text: string, version = '2.2.7'): Director['model'] {
@@ -30,17 +35,21 @@ export function script(lines = '', name = 'check'): string {
 export const tracking = 'track_script { check }'
 
 /** The healthy state of lvs1, lvs2 and so on. */
-export function start(texts: readonly string[], version?: string): Situation {
-  return settle(
+export function start(texts: readonly string[], version?: string): SimulatedCluster {
+  return simulateHealthyStart(
     texts.map((text, at) => ({ name: `lvs${at + 1}`, model: read(text, version), addresses: [] })),
   ).after
 }
 
-export function alter({ directors }: Situation, name: string, change: Partial<Director>): Situation {
+export function alter(
+  { directors }: SimulatedCluster,
+  name: string,
+  change: Partial<Director>,
+): SimulatedCluster {
   return { directors: directors.map(each => (each.name === name ? { ...each, ...change } : each)) }
 }
 
 /** What happens to the first VIP. */
-export function follow(situation: Situation, event: Event): VipCourse | undefined {
-  return play(situation, event).vips.find(({ vips }) => vips.includes(vip))
+export function follow(situation: SimulatedCluster, event: Event): VipFailoverResult | undefined {
+  return simulateEvent(situation, event).vips.find(({ vips }) => vips.includes(vip))
 }

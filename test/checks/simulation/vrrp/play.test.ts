@@ -1,8 +1,8 @@
 /** test/oracle/predictions/ compares holders and times with the real keepalived. These tests add the reasons and the doubts. */
 import { describe, expect, test } from 'vitest'
-import type { Event, Situation } from '../../../../lib/checks/simulation/situation.ts'
-import { play } from '../../../../lib/checks/simulation/vrrp/play.ts'
-import { settle } from '../../../../lib/checks/simulation/vrrp/settle.ts'
+import type { Event, SimulatedCluster } from '../../../../lib/checks/simulation/situation.ts'
+import { simulateEvent } from '../../../../lib/checks/simulation/vrrp/play.ts'
+import { simulateHealthyStart } from '../../../../lib/checks/simulation/vrrp/settle.ts'
 import { listTracked } from '../../../../lib/checks/simulation/vrrp/trackers.ts'
 import { alter, check, follow, instance, read, script, start, tracking } from './pairs.ts'
 
@@ -28,7 +28,7 @@ const reload = (director: string, text: string, version?: string): Event => ({
 })
 
 /** The line that the first obstacle blames, as `lvs1:3`. */
-function blame(situation: Situation, event: Event): string {
+function blame(situation: SimulatedCluster, event: Event): string {
   const { director, mark } = follow(situation, event)?.obstacles[0]?.place ?? {}
   return `${director}:${mark?.line}`
 }
@@ -141,7 +141,7 @@ describe('a failure that does not move the VIP', () => {
   })
 
   test('the script fails on the standby too', () => {
-    const { after } = play(start(tracked('weight -60')), { ...fails, director: 'lvs2' })
+    const { after } = simulateEvent(start(tracked('weight -60')), { ...fails, director: 'lvs2' })
     expect(follow(after, fails)?.obstacles).toMatchObject([
       { kind: 'weight', priority: 40, failing: [check] },
     ])
@@ -160,7 +160,7 @@ describe('a failure that does not move the VIP', () => {
 test('names why nobody takes over', () => {
   let situation = start([...tracked(''), instance(90), instance(80, '', 2)])
   for (const event of [{ ...fails, director: 'lvs2' }, { kind: 'stops', director: 'lvs3' } as const])
-    situation = play(situation, event).after
+    situation = simulateEvent(situation, event).after
   expect(follow(situation, dies)).toMatchObject({
     after: [],
     obstacles: [
@@ -182,7 +182,7 @@ test.each([
       each => `track_file f { file /run/f; ${lines} } ${instance(each, `track_file { ${use} }`)}`,
     ),
   )
-  const { after, vips } = play(situation, { ...fails, tracker: { kind: 'file', name: 'f' } })
+  const { after, vips } = simulateEvent(situation, { ...fails, tracker: { kind: 'file', name: 'f' } })
   expect(vips).toMatchObject([{ before: ['lvs1'], after: ['lvs2'] }])
   expect(after.directors[0]?.instances).toEqual({ VI_1: { role } })
 })
@@ -261,7 +261,7 @@ describe('adverts', () => {
           instance(250 - priority, `interface ${other}; virtual_router_id 1`, 2),
       ),
     )
-    expect(play(situation, dies).vips).toMatchObject([
+    expect(simulateEvent(situation, dies).vips).toMatchObject([
       { before: ['lvs1'], after: ['lvs2'] },
       { before: ['lvs2'], after: ['lvs2'] },
     ])
@@ -273,7 +273,7 @@ describe('doubts', () => {
   const silent = (texts: string[], name: string) =>
     alter(start(texts), name, { keepalived: 'unknown', instances: {} })
   const three = [...plain, instance(50)]
-  const withoutCandidates = (situation: Situation): Situation => ({
+  const withoutCandidates = (situation: SimulatedCluster): SimulatedCluster => ({
     directors: situation.directors.map(each => ({
       ...each,
       model: { ...each.model, instances: each.model.instances.map(({ candidate, ...rest }) => rest) },
@@ -284,7 +284,7 @@ describe('doubts', () => {
   const tie = [instance(150, 'advert_int 2'), instance(150)]
   const repair = reload('lvs1', instance(150))
 
-  test.each<[string, Situation, Event, string | undefined]>([
+  test.each<[string, SimulatedCluster, Event, string | undefined]>([
     ['an unseen weight that decides', unseen(tracked('weight -60')), fails, 'tracker unseen'],
     ['an unseen weight that does not', unseen(tracked('weight -60')), dies, undefined],
     [
@@ -373,10 +373,14 @@ describe('doubts', () => {
     [
       'an unseen script on the heir, and one that explains the FAULT state of a third director',
       alter(
-        alter(play(start(tracked('', '', [150, 100, 50])), { ...fails, tracker: eth0 }).after, 'lvs3', {
-          unseen: [check],
-          instances: { VI_1: { role: 'FAULT' } },
-        }),
+        alter(
+          simulateEvent(start(tracked('', '', [150, 100, 50])), { ...fails, tracker: eth0 }).after,
+          'lvs3',
+          {
+            unseen: [check],
+            instances: { VI_1: { role: 'FAULT' } },
+          },
+        ),
         'lvs1',
         { unseen: [check] },
       ),
@@ -417,17 +421,17 @@ describe('doubts', () => {
       model: read(text, 'unknown'),
       addresses: [],
     }))
-    expect(settle(hosts).vips[0]?.doubt?.kind).toBe('version unknown')
+    expect(simulateHealthyStart(hosts).vips[0]?.doubt?.kind).toBe('version unknown')
   })
 })
 
 test('a renamed instance keeps its role, and the next event starts from the result', () => {
-  const { after, vips } = play(start(plain), reload('lvs1', instance(150).replace('VI_1', 'WEB')))
+  const { after, vips } = simulateEvent(start(plain), reload('lvs1', instance(150).replace('VI_1', 'WEB')))
   expect(vips).toEqual([
     { vips: ['192.0.2.10'], instance: 'WEB', before: ['lvs1'], after: ['lvs1'], obstacles: [] },
   ])
   expect(after.directors[0]?.instances).toMatchObject({ WEB: { role: 'MASTER' } })
-  expect(follow(play(after, dies).after, { kind: 'starts', director: 'lvs1' })).toMatchObject({
+  expect(follow(simulateEvent(after, dies).after, { kind: 'starts', director: 'lvs1' })).toMatchObject({
     before: ['lvs2'],
     after: ['lvs1'],
   })
@@ -444,7 +448,7 @@ test('an event reuses the courses of the instances that it does not concern', ()
     ),
   )
   const [one, other] = ['check', 'other'].map(
-    name => play(situation, { ...fails, tracker: { kind: 'script', name } }).vips,
+    name => simulateEvent(situation, { ...fails, tracker: { kind: 'script', name } }).vips,
   )
   expect(one?.[1]).toMatchObject({ before: ['lvs1'], after: ['lvs1'] })
   expect(other?.[1]).toBe(one?.[1])

@@ -1,5 +1,5 @@
-import type { Condition } from '../../../../lib/checks/parsers/exchange/condition.ts'
-import type { Protocol, Standing } from '../../../../lib/checks/parsers/exchange/standing.ts'
+import type { DatabaseHealth } from '../../../../lib/checks/parsers/exchange/condition.ts'
+import type { HandshakeResult, Protocol } from '../../../../lib/checks/parsers/exchange/standing.ts'
 import type { TcpAttempt } from '../../../../lib/checks/vip-service/facts.ts'
 import type { Scenario, Scenarios } from '../../../support/scenario.ts'
 import { greeting, status, vip } from '../attempts.ts'
@@ -9,11 +9,11 @@ const ports: Readonly<Record<Protocol, number>> = { postgresql: 5432, mysql: 330
 /** @param direct the answers of real servers */
 function ask(
   protocol: Protocol,
-  through: readonly Standing[],
+  through: readonly HandshakeResult[],
   argv: readonly string[] = [],
-  direct: readonly Standing[] = [],
+  direct: readonly HandshakeResult[] = [],
 ): Pick<Scenario, 'argv' | 'facts'> {
-  const attempt = (host: string, standing: Standing): TcpAttempt =>
+  const attempt = (host: string, standing: HandshakeResult): TcpAttempt =>
     greeting({ endpoint: `${host}:${ports[protocol]}`, received: '', bytes: 0, found: [], standing })
   return {
     argv: ['--tcp', `${vip}:${ports[protocol]}`, '--protocol', protocol, ...argv],
@@ -24,13 +24,16 @@ function ask(
   }
 }
 
-const primary: Standing = { kind: 'serves', isReadOnly: false }
-const replica: Standing = { kind: 'serves', isReadOnly: true }
-const noEntry: Standing = { kind: 'refuses us', words: 'no pg_hba.conf entry' }
+const primary: HandshakeResult = { kind: 'serves', isReadOnly: false }
+const replica: HandshakeResult = { kind: 'serves', isReadOnly: true }
+const noEntry: HandshakeResult = { kind: 'refuses us', words: 'no pg_hba.conf entry' }
 const login = ['--auth-file', 'login']
 
-const withCondition = (standing: Standing, condition: Condition): Standing => ({ ...standing, condition })
-const stopped: Condition = { replication: { state: 'stopped', reason: 'error', code: 1062 } }
+const withCondition = (standing: HandshakeResult, condition: DatabaseHealth): HandshakeResult => ({
+  ...standing,
+  condition,
+})
+const stopped: DatabaseHealth = { replication: { state: 'stopped', reason: 'error', code: 1062 } }
 
 function reject(protocol: Protocol, words: string, hint: string): Scenario {
   const call = ask(protocol, [{ kind: 'rejects clients', words }])

@@ -1,6 +1,6 @@
 import { inspect } from '../../../../lib/checks/core/action.ts'
 import { failure } from '../../../../lib/checks/probe/outcome.ts'
-import type { HttpAttempt, Searched } from '../../../../lib/checks/vip-service/facts.ts'
+import type { HttpAttempt, ResponseSearchResults } from '../../../../lib/checks/vip-service/facts.ts'
 import type { Scenario, Scenarios } from '../../../support/scenario.ts'
 import { connection, page, refused, secured, status, trouble, vip } from '../attempts.ts'
 
@@ -17,7 +17,7 @@ function ask(
 }
 
 const endpoint = `${vip}:80`
-const searched = (found: Partial<Searched>): Partial<HttpAttempt> => ({
+const searched = (found: Partial<ResponseSearchResults>): Partial<HttpAttempt> => ({
   searched: { headers: [], strings: [], notStrings: [], ...found },
 })
 const moved = status(301, 'Moved', { headers: [['location', '/a|b']] })

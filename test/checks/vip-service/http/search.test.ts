@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { search } from '../../../../lib/checks/vip-service/http/gather/gather.ts'
 import { httpGiven } from '../../../support/vip-service.ts'
 
@@ -10,7 +10,7 @@ const headers = [
 ] as const
 
 function look(...argv: string[]) {
-  return search({ headers, body }, httpGiven('-H', '192.0.2.10', ...argv), world, 1_000)
+  return search({ headers, body }, httpGiven('-H', '192.0.2.10', ...argv), realProbes, 1_000)
 }
 
 describe('texts', () => {
@@ -30,7 +30,7 @@ describe('texts', () => {
     const found = await search(
       { headers, body: odd },
       httpGiven('-H', '192.0.2.10', '-s', 'Welcome'),
-      world,
+      realProbes,
       1_000,
     )
     expect(found.strings[0]?.found).toBe(true)
@@ -63,7 +63,7 @@ describe('patterns', () => {
 
   test('a pattern that would run for years is given up, and keeps its text', async () => {
     const options = httpGiven('-H', '192.0.2.10', '-r', '^([[:alpha:]]+)+$')
-    const found = await search({ headers, body: Buffer.from(`${'a'.repeat(60)}1`) }, options, world, 50)
+    const found = await search({ headers, body: Buffer.from(`${'a'.repeat(60)}1`) }, options, realProbes, 50)
     expect(found.pattern).toEqual({
       text: '^([[:alpha:]]+)+$',
       found: false,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { exchange } from '../../../../lib/checks/probe/net/udp-exchange.ts'
+import { exchangeUdp } from '../../../../lib/checks/probe/net/udp-exchange.ts'
 import { within } from '../../../support/deadline.ts'
 import { makeFolder } from '../../../support/temporary.ts'
 import { startUdp, type UdpBehaviour } from '../../../support/udp-server.ts'
@@ -80,7 +80,7 @@ describe.concurrent('datagrams that get lost or go astray', () => {
   test('in a hurry, silence ends before the time limit', async () => {
     using server = await startUdp(silent)
     const request = { target: { host: '127.0.0.1', port: server.port }, compose: () => Buffer.from('ping') }
-    const outcome = await within(60, deadline => exchange(request, { ...deadline, isHurried: true }))
+    const outcome = await within(60, deadline => exchangeUdp(request, { ...deadline, isHurried: true }))
     expect(outcome).toMatchObject({ kind: 'timeout', text: 'no answer within 4 s' })
   })
 

@@ -2,8 +2,8 @@
 import { vi } from 'vitest'
 import {
   type Connection,
+  defaultStateTimeouts,
   parseConnections,
-  usualTimes,
 } from '../../../../lib/checks/parsers/ipvs/connections.ts'
 import type { TableServer, TableService } from '../../../../lib/checks/parsers/ipvs/table.ts'
 import { success } from '../../../../lib/checks/probe/outcome.ts'
@@ -11,7 +11,7 @@ import { followConnections } from '../../../../lib/cluster/balancers/ipvs/traffi
 import { defaultLimits } from '../../../../lib/cluster/balancers/traffic/judge.ts'
 import type { ServerTraffic } from '../../../../lib/cluster/balancers/traffic/select.ts'
 import type { Verdict } from '../../../../lib/cluster/balancers/traffic/verdict.ts'
-import { Switch } from '../../../../lib/plugin/run/signal.ts'
+import { AbortableSignal } from '../../../../lib/plugin/run/signal.ts'
 import { makePool } from '../../../checks/balancers/trees.ts'
 import { makeRandom } from '../../../oracle/predictions/random.ts'
 import { deafProbes, makeStore } from '../../../support/probes.ts'
@@ -47,7 +47,7 @@ export async function lookAt(
   const describeFile = async () => success({ inode: 1 }) as never
   const probes = { ...deafProbes, store: makeStore(files), describeFile }
   const deadline = {
-    signal: new Switch(),
+    signal: new AbortableSignal(),
     seconds: 24,
     elapsed: () => Date.now() - time,
     today: () => Date.now(),
@@ -118,7 +118,7 @@ export class Director {
       const age: number = (Date.now() - time) / 1000
       const state: string = age < seconds ? 'ESTABLISHED' : last
       const silence: number = age >= seconds ? age - seconds : isBusy ? 0 : age
-      const left: number = Math.floor((usualTimes[state] ?? 0) - silence)
+      const left: number = Math.floor((defaultStateTimeouts[state] ?? 0) - silence)
       const from: string = `${hex(0xcb_00_00_00 + client, 8)} ${hex(1 + (at % 60_000), 4)}`
       return left < 0
         ? []

@@ -2,9 +2,9 @@
 
 import { vi } from 'vitest'
 import {
-  type Counts,
+  type CounterReading,
   followCounters,
-  type Reading,
+  type RequestCounts,
 } from '../../../../lib/checks/balancers/traffic/counters.ts'
 import type { LoggedRequest } from '../../../../lib/checks/balancers/traffic/logged-request.ts'
 import { keyOfServer } from '../../../../lib/checks/balancers/traffic/memory.ts'
@@ -15,7 +15,7 @@ import type { Pool } from '../../../../lib/checks/balancers/tree.ts'
 import { success } from '../../../../lib/checks/probe/outcome.ts'
 import { defaultLimits, judgePool } from '../../../../lib/cluster/balancers/traffic/judge.ts'
 import type { Verdict } from '../../../../lib/cluster/balancers/traffic/verdict.ts'
-import { Switch } from '../../../../lib/plugin/run/signal.ts'
+import { AbortableSignal } from '../../../../lib/plugin/run/signal.ts'
 import { makePool } from '../../../checks/balancers/trees.ts'
 import { makeRandom } from '../../../oracle/predictions/random.ts'
 import { deafProbes, makeStore } from '../../../support/probes.ts'
@@ -48,7 +48,7 @@ export class Clients {
   #loaded = Date.now()
   #next = Date.now()
   #log: LoggedRequest[] = []
-  #counts = new Map<string, Counts>()
+  #counts = new Map<string, RequestCounts>()
 
   constructor(source: Source, rate: number, seed = 1) {
     this.#source = source
@@ -90,7 +90,12 @@ export class Clients {
   async #read(): Promise<Map<string, Traffic>> {
     const describeFile = async () => success({ inode: 1 }) as never
     const probes = { ...deafProbes, store: makeStore(this.files), describeFile }
-    const deadline = { signal: new Switch(), seconds: 30, elapsed: () => 0, today: () => Date.now() } as never
+    const deadline = {
+      signal: new AbortableSignal(),
+      seconds: 30,
+      elapsed: () => 0,
+      today: () => Date.now(),
+    } as never
     if (this.#source === 'counters') {
       const readAgain = async () => this.#count()
       return followCounters(
@@ -116,7 +121,7 @@ export class Clients {
     return followRequests({ ...log, earlier: await loadVisits(log, probes, deadline) }, probes, deadline)
   }
 
-  #count(): Reading {
+  #count(): CounterReading {
     this.#catchUp()
     const counts = new Map(keys.map(key => [key, this.#counts.get(key) ?? { requests: 0, failures: {} }]))
     return { run: `${this.#loaded}`, seconds: (Date.now() - this.#loaded) / 1000, counts }
@@ -142,7 +147,8 @@ export class Clients {
       this.#log.push(request)
       for (const key of request.keys) {
         const { requests = 0, failures = {} } = this.#counts.get(key) ?? {}
-        const status = ((failures as Counts['failures']).status ?? 0) + Number(request.failure !== undefined)
+        const status =
+          ((failures as RequestCounts['failures']).status ?? 0) + Number(request.failure !== undefined)
         this.#counts.set(key, { requests: requests + 1, failures: { status } })
       }
     }

@@ -4,7 +4,7 @@ import { connect, createServer, type Socket } from 'node:net'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { describe, expect, test } from 'vitest'
-import { type Source, sources } from '../../../../lib/checks/core/permissions.ts'
+import { type FactSource, factSources } from '../../../../lib/checks/core/permissions.ts'
 import { arpingArguments } from '../../../../lib/checks/parsers/arp/arping.ts'
 import { ping } from '../../../../lib/checks/probe/net/ping.ts'
 import { failure } from '../../../../lib/checks/probe/outcome.ts'
@@ -29,7 +29,7 @@ test('root runs five short files and its entry, and docs/security.md names them'
 
 describe('the fixed commands', () => {
   test('they contain all that a check would run with sudo, except for the journal', () => {
-    const lines = Object.values<Source>(sources).flatMap(({ sudo = [] }) =>
+    const lines = Object.values<FactSource>(factSources).flatMap(({ sudo = [] }) =>
       sudo.map(each => each.replace(/^\S*\//, '')),
     )
     expect(lines.filter(each => findRights(each) === undefined && !each.startsWith('journalctl'))).toEqual([])

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Probes } from '../../../../lib/checks/probe/probes.ts'
-import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { keepLogin } from '../../../../lib/cluster/commands/init/directors.ts'
 import { nameDirectors, undescribed } from '../../../../lib/cluster/site/file/directors.ts'
 import { emptySite, type Site } from '../../../../lib/cluster/site/file/site.ts'
@@ -8,10 +8,10 @@ import { within } from '../../../support/deadline.ts'
 
 /** The lines of `ssh -G`. Only the alias lb1 has a block in the configuration. */
 const probes: Probes = {
-  ...world,
+  ...realProbes,
   command: (_, argv, deadline) => {
     const own = argv.includes('lb1') ? 'user adm1\nport 2222\nproxyjump gate' : 'user root\nport 22'
-    return world.command('printf', ['%s\n', `hostname 192.0.2.1\n${own}`], deadline)
+    return realProbes.command('printf', ['%s\n', `hostname 192.0.2.1\n${own}`], deadline)
   },
 }
 

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import { failure, success } from '../../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../../lib/checks/probe/probes.ts'
-import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { runInit } from '../../../../lib/cluster/commands/init/init.ts'
 import { registry as checks } from '../../../../lib/cluster/registry.ts'
 import { readSite } from '../../../../lib/cluster/site/file/read-site.ts'
@@ -30,20 +30,20 @@ const hosts =
   '192.0.2.21 web1.example.com web1\n192.0.2.22 web2 # second\n192.0.2.23 web3\n192.0.2.23 other\n'
 /** The directors 127.0.0.2 and 127.0.0.3 answer by ssh. The VIP ignores ping. */
 const probes: Probes = {
-  ...world,
+  ...realProbes,
   command: (_, argv, deadline) =>
     argv.some(word => /^127\.0\.0\.[23]$/.test(word))
-      ? world.command('printf', ['%s', description], deadline)
-      : world.command('sh', ['-c', 'echo Connection refused >&2; exit 255'], deadline),
+      ? realProbes.command('printf', ['%s', description], deadline)
+      : realProbes.command('sh', ['-c', 'echo Connection refused >&2; exit 255'], deadline),
   // The real servers are not on the loopback.
   tcp: async (request, deadline) =>
     request.target.host.startsWith('192.0.2.')
       ? failure('refused', 'connection refused')
-      : world.tcp(request, deadline),
+      : realProbes.tcp(request, deadline),
   ping: async () =>
     success({ sent: 3, received: 0, duplicates: 0, damaged: 0, notices: [], redirects: [], times: [] }),
   readFile: async (path, ...rest) =>
-    path === '/etc/hosts' ? success(Buffer.from(hosts)) : world.readFile(path, ...rest),
+    path === '/etc/hosts' ? success(Buffer.from(hosts)) : realProbes.readFile(path, ...rest),
   // An earlier answer of a silent director must not count.
   store: { ...makeStore(), read: async () => success({ text: description, time: Date.now() }) },
   findProgram: async () => failure('missing', 'not installed'),

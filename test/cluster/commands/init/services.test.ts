@@ -3,8 +3,8 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { createServer as createHttpsServer } from 'node:https'
 import { afterAll, describe, expect, test } from 'vitest'
-import type { Standing } from '../../../../lib/checks/parsers/exchange/standing.ts'
-import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import type { HandshakeResult } from '../../../../lib/checks/parsers/exchange/standing.ts'
+import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import type { FoundService } from '../../../../lib/cluster/commands/init/entry.ts'
 import { findServices } from '../../../../lib/cluster/commands/init/services.ts'
 import { registry as checks } from '../../../../lib/cluster/registry.ts'
@@ -47,7 +47,7 @@ function startBehindProxy(beginning: string): Promise<RunningServer> {
 async function findLocal(port: number, isBound = false): Promise<FoundService | undefined> {
   return (
     await within(30, deadline =>
-      findServices([], [{ vip, port, isBound }], { checks, probes: world, deadline }),
+      findServices([], [{ vip, port, isBound }], { checks, probes: realProbes, deadline }),
     )
   )[0]
 }
@@ -59,7 +59,7 @@ test('a proxy without a default website gets a request for one that it has, and 
     within(30, deadline =>
       findServices([], [{ vip, port, isBound: false, way: { port, ...way } }], {
         checks,
-        probes: world,
+        probes: realProbes,
         deadline,
       }),
     )
@@ -79,7 +79,9 @@ test.each([
   async (status, usesTls, value) => {
     await using server = await startWeb(status, usesTls)
     const local = [{ vip, port: server.port, isBound: false, isPassedOn: true }]
-    const [found] = await within(30, deadline => findServices([], local, { checks, probes: world, deadline }))
+    const [found] = await within(30, deadline =>
+      findServices([], local, { checks, probes: realProbes, deadline }),
+    )
     expect(found?.value).toEqual(value)
   },
 )
@@ -94,7 +96,7 @@ async function findVirtual(
   const balanced = listVirtualServices(nameDirectors([sourceOf(config)], new Set()))
   const local = protocol === 'TCP' ? [{ vip, port, isBound: true }] : []
   const [found, ...others] = await within(30, deadline =>
-    findServices(balanced, local, { checks, probes: world, deadline }),
+    findServices(balanced, local, { checks, probes: realProbes, deadline }),
   )
   expect(others).toEqual([])
   return found
@@ -215,9 +217,11 @@ describe.concurrent('a UDP service', () => {
   })
 })
 
-const [primary, replica] = [false, true].map((isReadOnly): Standing => ({ kind: 'serves', isReadOnly }))
+const [primary, replica] = [false, true].map(
+  (isReadOnly): HandshakeResult => ({ kind: 'serves', isReadOnly }),
+)
 
-test.each<[string, number, (Standing | undefined)[], object, string?]>([
+test.each<[string, number, (HandshakeResult | undefined)[], object, string?]>([
   ['hides its role', 5432, [{ kind: 'serves' }], { check: 'postgresql' }, 'auth-file'],
   ['is writable', 6379, Array(6).fill(primary), { check: 'redis' }],
   ['has no role', 25, [{ kind: 'serves' }], { check: 'smtp' }],
@@ -231,7 +235,7 @@ test.each<[string, number, (Standing | undefined)[], object, string?]>([
     'replica',
   ],
 ])('a database that %s gets no page request', async (_, port, standings, value, note) => {
-  const tcp: typeof world.tcp = async ({ exchange, send }) => {
+  const tcp: typeof realProbes.tcp = async ({ exchange, send }) => {
     expect(send).toBeUndefined()
     const [connection, standing] = [{ address: vip, port, connectMs: 1 }, exchange && standings.shift()]
     return {
@@ -239,7 +243,7 @@ test.each<[string, number, (Standing | undefined)[], object, string?]>([
       value: { connection, received: '', bytes: 0, found: [], ended: 'not read', totalMs: 1, standing },
     }
   }
-  const probes = { ...world, tcp, http: () => expect.unreachable() }
+  const probes = { ...realProbes, tcp, http: () => expect.unreachable() }
   const local = [{ vip, port, isBound: true }]
   const [found] = await within(30, deadline => findServices([], local, { checks, probes, deadline }))
   expect([found?.value, found?.note]).toEqual([value, note && expect.stringContaining(note)])

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { describeUnseenIncludes } from '../../../../lib/cluster/commands/objects/advice.ts'
 import { within } from '../../../support/deadline.ts'
 import { sourceOf } from '../../../support/plan.ts'
@@ -10,7 +10,7 @@ test('a copy without its directory: the patterns that match nothing', async () =
   folder.write('web.inc', '')
   const path = folder.write('lvs1.conf', 'include conf.d/*.conf\ninclude *.inc\n')
   const source = { ...sourceOf(''), path }
-  const text = await within(5, deadline => describeUnseenIncludes([source], world, deadline))
+  const text = await within(5, deadline => describeUnseenIncludes([source], realProbes, deadline))
   expect(text).toContain(`${path} includes 'conf.d/*.conf'`)
   expect(text).not.toContain('.inc')
 })
@@ -18,5 +18,5 @@ test('a copy without its directory: the patterns that match nothing', async () =
 test('a whole copy: nothing to say', async () => {
   using folder = makeFolder()
   const source = { ...sourceOf(''), path: folder.write('lvs1.conf', 'vrrp_instance VI_1 {\n}\n') }
-  expect(await within(5, deadline => describeUnseenIncludes([source], world, deadline))).toBe('')
+  expect(await within(5, deadline => describeUnseenIncludes([source], realProbes, deadline))).toBe('')
 })

@@ -1,7 +1,7 @@
 import { appendFileSync, copyFileSync, mkdirSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
-import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { describePlan, publishFiles } from '../../../../lib/cluster/commands/objects/describe.ts'
 import { type Format, formats } from '../../../../lib/cluster/commands/objects/files.ts'
 import { runObjects } from '../../../../lib/cluster/commands/objects/objects.ts'
@@ -481,7 +481,7 @@ async function call(words: string, folder: TemporaryFolder, check = 'KEEPALIVED 
   const argv = words.replaceAll('DIR', folder.path).split(' ')
   const exitCode = check.includes(' CRITICAL ') ? exitCodes.CRITICAL : exitCodes.OK
   const runCheck = async () => ({ exitCode, stdout: `${check}\n` })
-  const program = { checks: [...checks.values()], probes: world, colour: false, runCheck }
+  const program = { checks: [...checks.values()], probes: realProbes, colour: false, runCheck }
   const { stdout } = await runObjects(argv, new AbortController().signal, program)
   // The address of this machine is in the advice for the NRPE agents.
   return stdout.replaceAll(folder.path, 'DIR').replace(/^ {2}- "[\da-f.:]+"$/m, '  - "OWN ADDRESS"')

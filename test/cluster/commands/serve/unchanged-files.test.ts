@@ -2,7 +2,7 @@ import { chmodSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { success } from '../../../../lib/checks/probe/outcome.ts'
-import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { cacheFiles } from '../../../../lib/cluster/commands/serve/runner/unchanged-files.ts'
 import { startDeadline } from '../../../../lib/plugin/run/clock.ts'
 import { makeFolder, type TemporaryFolder } from '../../../support/temporary.ts'
@@ -31,20 +31,20 @@ test.each(Object.entries(changes))('keepalived.conf is read once, and again when
   const path = folder.write('main', 'include *.conf\n')
   folder.write('a.conf', '# a\n')
   const deadline = startDeadline(20, new AbortController().signal)
-  const probes = cacheFiles(world)
+  const probes = cacheFiles(realProbes)
   const read = async (from = probes) => Object(await from.configFiles(path, 'lvs1', deadline)).value.sources
   await letFilesAge(folder)
   const first = await read()
   expect(await read()).toBe(first)
   change(folder)
   expect(await read()).not.toEqual(first)
-  expect(await read()).toEqual(await read(world))
+  expect(await read()).toEqual(await read(realProbes))
   deadline.stop()
 })
 
 test('other files are read once too, unless they have just changed or belong to the kernel', async () => {
   using folder = makeFolder()
-  const probes = cacheFiles(world)
+  const probes = cacheFiles(realProbes)
   const read = async (path: string) => Object(await probes.readFile(path, 1_000)).value
   const path = folder.write('password', 'old')
   expect(await read(path)).not.toBe(await read(path))
@@ -56,7 +56,7 @@ test('other files are read once too, unless they have just changed or belong to 
 })
 
 test('checks that start together share the routes, but later ones see new routes', async () => {
-  const probes = cacheFiles({ ...world, readFile: async () => success(Buffer.from('routes')) })
+  const probes = cacheFiles({ ...realProbes, readFile: async () => success(Buffer.from('routes')) })
   const read = async () => Object(await probes.readFile('/proc/net/fib_trie', 1_000)).value
   const first = await read()
   expect(await read()).toBe(first)

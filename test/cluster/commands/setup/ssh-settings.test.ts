@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { readSshConfig } from '../../../../lib/cluster/commands/init/ssh-config.ts'
 import { findCommonJump, writeSshSection } from '../../../../lib/cluster/commands/setup/ssh-settings.ts'
 import { within } from '../../../support/deadline.ts'
@@ -12,8 +12,8 @@ const configs: Record<string, string> = {
 }
 const read = (host: string) =>
   within(30, deadline => {
-    const command = () => world.command('echo', [configs[host] ?? 'port 22'], deadline)
-    return readSshConfig(host, { ...world, command }, deadline)
+    const command = () => realProbes.command('echo', [configs[host] ?? 'port 22'], deadline)
+    return readSshConfig(host, { ...realProbes, command }, deadline)
   })
 const loginOf = (host: string) => ({ host, user: undefined, port: undefined })
 const write = (...hosts: string[]) =>

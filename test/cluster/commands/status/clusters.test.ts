@@ -4,7 +4,7 @@ import { afterAll, describe, expect, test } from 'vitest'
 import { failure } from '../../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../../lib/checks/probe/probes.ts'
 import { parts } from '../../../../lib/checks/registry.ts'
-import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { runStatus } from '../../../../lib/cluster/commands/status/command.ts'
 import type { Result } from '../../../../lib/plugin/output/print.ts'
 import { makeFolder } from '../../../support/temporary.ts'
@@ -30,11 +30,12 @@ function siteOf({ folder }: Cluster, name: string, director = 'lvs1'): string {
 const missing = async () => failure('missing', 'not on this host')
 /** A host that has neither keepalived nor NRPE, whatever machine runs the tests. */
 const monitor: Probes = {
-  ...world,
-  readFile: (path, ...rest) => (path.startsWith('/etc/') ? missing() : world.readFile(path, ...rest)),
-  listFolder: (path, limit) => (path === '/proc' ? missing() : world.listFolder(path, limit)),
-  configFiles: (path, ...rest) => (path.startsWith('/etc/') ? missing() : world.configFiles(path, ...rest)),
-  command: (program, ...rest) => (program === 'ip' ? missing() : world.command(program, ...rest)),
+  ...realProbes,
+  readFile: (path, ...rest) => (path.startsWith('/etc/') ? missing() : realProbes.readFile(path, ...rest)),
+  listFolder: (path, limit) => (path === '/proc' ? missing() : realProbes.listFolder(path, limit)),
+  configFiles: (path, ...rest) =>
+    path.startsWith('/etc/') ? missing() : realProbes.configFiles(path, ...rest),
+  command: (program, ...rest) => (program === 'ip' ? missing() : realProbes.command(program, ...rest)),
 }
 
 async function status(

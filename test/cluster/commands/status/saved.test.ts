@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import type { Probes } from '../../../../lib/checks/probe/probes.ts'
 import { parts } from '../../../../lib/checks/registry.ts'
-import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { runStatus } from '../../../../lib/cluster/commands/status/command.ts'
 import { runWhatIf } from '../../../../lib/cluster/commands/what-if/command.ts'
 import { makeFolder } from '../../../support/temporary.ts'
@@ -18,8 +18,9 @@ const withPassword = (priority: number) =>
 const hosts = probesOf(pair(withPassword))
 
 /** It can read files, and fails the test at any other question. */
-const onlyFiles = new Proxy(world, {
-  get: (_, name) => (name === 'readFile' ? world.readFile : expect.fail(`--from has used ${String(name)}`)),
+const onlyFiles = new Proxy(realProbes, {
+  get: (_, name) =>
+    name === 'readFile' ? realProbes.readFile : expect.fail(`--from has used ${String(name)}`),
 })
 
 function run(command: typeof runStatus, probes: Probes, words: readonly string[], colour = false) {

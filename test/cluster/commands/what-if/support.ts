@@ -1,6 +1,6 @@
 import { failure } from '../../../../lib/checks/probe/outcome.ts'
 import { parts } from '../../../../lib/checks/registry.ts'
-import { world } from '../../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { runWhatIf } from '../../../../lib/cluster/commands/what-if/command.ts'
 import { makeFolder } from '../../../support/temporary.ts'
 
@@ -44,7 +44,7 @@ const refuse = async () => failure('denied', 'the test allows no program and no 
 export async function whatIf(files: Record<string, string>, words: readonly string[]) {
   using folder = makeFolder()
   for (const [name, text] of Object.entries(files)) folder.write(name, text)
-  const probes = { ...world, command: refuse, tcp: refuse, http: refuse }
+  const probes = { ...realProbes, command: refuse, tcp: refuse, http: refuse }
   const program = { checks: parts, probes, colour: false, siteFolder: folder.path }
   const argv = words.map(each => each.replace('@', `${folder.path}/`))
   const { exitCode, stdout } = await runWhatIf(argv, new AbortController().signal, program)

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import type { Action } from '../../../../lib/checks/core/action.ts'
-import type { About } from '../../../../lib/checks/core/finding.ts'
+import type { ProblemSubjects } from '../../../../lib/checks/core/finding.ts'
 import type { Report, SentProblem } from '../../../../lib/cluster/wire/answer.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import { isAlarm } from './output.ts'
@@ -80,7 +80,7 @@ export function addAlarm(snapshot: Snapshot, { check, problem }: Alarm): Snapsho
   const standby = layout.directors.find(({ name }) => name !== holder?.host)
   const [server] = layout.realServers
   const [pool] = holder?.programs?.[0]?.pools ?? []
-  const parts: About = {
+  const parts: ProblemSubjects = {
     vips: layout.vips,
     services: layout.services.flatMap(({ key, port }) => (port === 443 ? key : [])),
     instances: holder?.instances?.map(({ name }) => name),
@@ -91,7 +91,7 @@ export function addAlarm(snapshot: Snapshot, { check, problem }: Alarm): Snapsho
     backEnds: pool?.servers.slice(0, 1).map(({ address }) => address),
     websites: snapshot.websites?.ofServices,
   }
-  const about: About = Object.fromEntries(
+  const about: ProblemSubjects = Object.fromEntries(
     Object.entries(parts).filter(([key]) => key in (problem.about ?? {})),
   )
   const { role } = problem.values ?? {}

@@ -1,5 +1,5 @@
 import type { Action } from '../../../../lib/checks/core/action.ts'
-import type { About } from '../../../../lib/checks/core/finding.ts'
+import type { ProblemSubjects } from '../../../../lib/checks/core/finding.ts'
 import type { Finding } from '../../../../lib/cluster/rules/findings.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import { formatPhrase } from '../../../../lib/plugin/result/phrase.ts'
@@ -11,7 +11,7 @@ export interface JsonProblem {
   readonly state: State
   readonly host: string
   readonly text: string
-  readonly about: About
+  readonly about: ProblemSubjects
   readonly actions: readonly Action[]
 }
 

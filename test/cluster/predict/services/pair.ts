@@ -1,5 +1,8 @@
 import type { DescribedModel } from '../../../../lib/checks/parsers/keepalived/configuration.ts'
-import type { Kernel, Sample } from '../../../../lib/checks/simulation/kernel.ts'
+import type {
+  ConnectionListStatistics,
+  SimulatedIpvsState,
+} from '../../../../lib/checks/simulation/kernel.ts'
 import type { Director, TableRow } from '../../../../lib/checks/simulation/situation.ts'
 import { type Cluster, makeCluster } from '../../../../lib/cluster/model/cluster.ts'
 import { Observation } from '../../../../lib/cluster/model/parts.ts'
@@ -40,8 +43,8 @@ export interface Side {
   /** Entries that are not established. */
   readonly ended?: Readonly<Record<string, number>>
   readonly prints?: { readonly idle?: string; readonly busy?: string; readonly closed?: string }
-  readonly settings?: Kernel['settings']
-  readonly sample?: Partial<Sample>
+  readonly settings?: SimulatedIpvsState['settings']
+  readonly sample?: Partial<ConnectionListStatistics>
   readonly also?: Partial<Director>
 }
 

@@ -1,6 +1,6 @@
 /** The cluster with every kind of virtual server: two directors with IPVS, five real servers and an unknown host, in one guest. */
 import { availableParallelism } from 'node:os'
-import { Turns } from '../../../../lib/checks/probe/turns.ts'
+import { Semaphore } from '../../../../lib/checks/probe/turns.ts'
 import { findRule } from '../../../../lib/cluster/rules/rule-index.ts'
 import { ask, readVerdict } from '../../../support/verdict.ts'
 import { bootGuest } from '../../machine/guest.ts'
@@ -62,7 +62,7 @@ export function lvs(options: Options = {}): LvsTopology {
 }
 
 /** One run of `status` keeps a processor busy. */
-const turns = new Turns(availableParallelism())
+const turns = new Semaphore(availableParallelism())
 
 async function enter(
   cluster: Cluster,

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { readerUser } from '../../../../lib/checks/core/door.ts'
+import { helperWorkerUser } from '../../../../lib/checks/core/door.ts'
 import { parseNrpeConfig } from '../../../../lib/cluster/parsers/host/nrpe-config.ts'
 import { splitWords } from '../../../../lib/plugin/text/shell-word.ts'
 import type { PublishedFinding } from '../../../support/published.ts'
@@ -49,8 +49,8 @@ function fitLine({ hosts }: Shape, host: string, line: string): string {
 /** Root logs in everywhere. NRPE runs as nagios, with the door. The guest has no useradd for its reader. All hosts share these files. */
 const users: string = `echo nagios:x:102:102::/:/bin/sh >>/etc/passwd
 echo nagios:x:102: >>/etc/group
-echo ${readerUser}:x:103:103::/:/usr/sbin/nologin >>/etc/passwd
-echo ${readerUser}:x:103: >>/etc/group
+echo ${helperWorkerUser}:x:103:103::/:/usr/sbin/nologin >>/etc/passwd
+echo ${helperWorkerUser}:x:103: >>/etc/group
 echo /bin/bash >/etc/shells
 chown -R 0:0 ~
 mkdir -p -m 700 ~/.ssh /etc/dropbear

@@ -1,5 +1,5 @@
 /** A shape of LVS in a guest, with steady clients. The monitoring follows the guide, and uses the built program. */
-import { Turns } from '../../../../lib/checks/probe/turns.ts'
+import { Semaphore } from '../../../../lib/checks/probe/turns.ts'
 import { bootGuest, type Guest } from '../../machine/guest.ts'
 import type { Answer, Clients, Recording, Snapshots, User } from '../../runner/recordings.ts'
 import type { Scenario } from '../../runner/scenario.ts'
@@ -118,7 +118,7 @@ async function takeSnapshots(cluster: Cluster, ways: readonly Way[]): Promise<Sn
 function makeWatches(cluster: Cluster): Watches {
   const { shape } = cluster
   // All hosts share one processor, and two checks may ask the same program.
-  const turns = new Turns(1)
+  const turns = new Semaphore(1)
   const ask = async (name: string): Promise<Answer[]> => {
     // Only an agent may have root.
     const users: User[] = listAgentWatches(shape).includes(name) ? ['nobody', 'root'] : ['nobody']

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { Turns } from '../../../../lib/checks/probe/turns.ts'
+import { Semaphore } from '../../../../lib/checks/probe/turns.ts'
 import { need } from '../../../support/need.ts'
 import type { Design, Instance } from './design.ts'
 import { describeResults, listDesigns, playDesign } from './judge.ts'
@@ -18,7 +18,7 @@ need(
 )('real clients and the verdict of what-if', () => {
   test('agree in 40 random events', { timeout: 1_200_000 }, async () => {
     const seed = Number(process.env.TEST_SEED ?? 1)
-    const turns = new Turns(8)
+    const turns = new Semaphore(8)
     const results = await Promise.all(listDesigns(seed, 40).map(each => turns.run(() => playDesign(each))))
     const summary = `TEST_SEED=${seed}\n${describeResults(results)}`
     const wrong = results.filter(({ judgement }) => judgement.startsWith('false'))

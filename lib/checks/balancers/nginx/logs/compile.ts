@@ -1,6 +1,12 @@
 /** Decides which fields a `log_format` shows: it writes some ordinary requests in this format, and reads them back. */
 import type { LineFormat } from './format.ts'
-import { compileLayout, type Layout, type LogFormat, type Part, variableName } from './layout.ts'
+import {
+  compileLayout,
+  type LogFormat,
+  type LogFormatPart,
+  type LogLineLayout,
+  variableName,
+} from './layout.ts'
 import { readLast, splitRun, type Values } from './readings.ts'
 import { type Field, fields, mayBreakLine } from './variables.ts'
 
@@ -26,15 +32,17 @@ export function compileFormat(written: LogFormat): LineFormat | FormatProblem {
     height > maxFormat.lines
   )
     return { cause: 'too long' }
-  const layout: Layout = compileLayout(format)
+  const layout: LogLineLayout = compileLayout(format)
   const breaking = format.escaping === 'none' && layout.parts.find(({ name }) => mayBreakLine(name))
   if (breaking) return { cause: 'unescaped', variable: breaking.name }
-  const clear: readonly Part[] = layout.runs.length > 0 ? selectClear(format, layout) : layout.parts
+  const clear: readonly LogFormatPart[] = layout.runs.length > 0 ? selectClear(format, layout) : layout.parts
   const groups: Partial<Record<Field, number>> = {}
   const ambiguous: string[] = []
   for (const field of Object.keys(fields) as Field[]) {
-    const own: Part[] = fields[field].flatMap(name => layout.parts.filter(each => each.name === name))
-    const best: Part | undefined = own.find(each => clear.includes(each))
+    const own: LogFormatPart[] = fields[field].flatMap(name =>
+      layout.parts.filter(each => each.name === name),
+    )
+    const best: LogFormatPart | undefined = own.find(each => clear.includes(each))
     if (best) groups[field] = best.group
     else if (field === 'time' || field === 'status')
       return { cause: own[0] ? 'ambiguous' : 'missing', variable: own[0]?.name ?? fields[field][0] }
@@ -49,33 +57,38 @@ export function compileFormat(written: LogFormat): LineFormat | FormatProblem {
  * Selects the fields that can be parsed unambiguously in each kind of request.
  * Otherwise the check could count the successes, but skip the failures.
  */
-function selectClear({ text, escaping }: LogFormat, { pattern, parts, runs }: Layout): Part[] {
+function selectClear(
+  { text, escaping }: LogFormat,
+  { pattern, parts, runs }: LogLineLayout,
+): LogFormatPart[] {
   const empty: string = escaping === 'default' ? '-' : ''
   const redirected = joinServers(' : ')
-  const requests: readonly ((part: Part) => string)[] = [
+  const requests: readonly ((part: LogFormatPart) => string)[] = [
     ({ example }) => example,
     ({ name, example }) => (optional.test(name) ? empty : example),
     ({ name, example, shape }) => (!shape && optional.test(name) ? empty : example),
     joinServers(', '),
     redirected,
   ]
-  const unclear: Part[] = requests.flatMap(spell => {
+  const unclear: LogFormatPart[] = requests.flatMap(spell => {
     const written: string[] = parts.map(spell)
     let next: number = 0
     const values: Values = pattern.exec(text.replace(variableName, () => written[next++] ?? '')) ?? []
     for (const run of runs) splitRun(run, values)
-    const lost: Part[] = parts.filter((part, at) => !isReadBack(part, written[at] ?? '', values[part.group]))
+    const lost: LogFormatPart[] = parts.filter(
+      (part, at) => !isReadBack(part, written[at] ?? '', values[part.group]),
+    )
     // A request that passes two pools is rare. It must count, but it may lack its server.
     return spell === redirected ? lost.filter(({ needsProof, shape }) => needsProof && !shape?.isList) : lost
   })
   return parts.filter(each => !unclear.includes(each))
 }
 
-function joinServers(separator: string): (part: Part) => string {
+function joinServers(separator: string): (part: LogFormatPart) => string {
   return ({ example, shape }) => (shape?.isList ? `${example.slice(0, -1)}9${separator}${example}` : example)
 }
 
-function isReadBack({ shape, name }: Part, written: string, read: string | undefined): boolean {
+function isReadBack({ shape, name }: LogFormatPart, written: string, read: string | undefined): boolean {
   if (shape?.isList) return readLast(read) === readLast(written)
   // The check only uses the beginning of these texts.
   return /(?:agent|uri)$/.test(name) ? read?.startsWith(written) === true : read === written

@@ -5,18 +5,18 @@ import { limits } from '#core/limits.ts'
 import type { FileEnd } from '#probe/files/file-end.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { NoteSource } from '../../source.ts'
-import { courseSeconds, freshSeconds, usualLimit } from '../../traffic/traffic.ts'
+import { bucketRangeSeconds, defaultFailureThreshold, freshSeconds } from '../../traffic/traffic.ts'
 import { compileFormat, type FormatProblem } from './compile.ts'
 import { type AccessLine, type LineFormat, readLines } from './format.ts'
 import type { LogFormat } from './layout.ts'
-import type { AccessLog, Site } from './sites.ts'
+import type { AccessLog, NginxSite } from './sites.ts'
 import { reportLog } from './sources.ts'
 
 export interface UsableLog extends AccessLog {
   readonly lineFormat: LineFormat
   readonly origin: AccessLog
   /** The websites that it has. */
-  readonly sites: readonly Site[]
+  readonly sites: readonly NginxSite[]
 }
 
 export interface EndsRequest {
@@ -53,13 +53,13 @@ const leastSpace: number = 65_536
  * Chooses the logs to read. A request may be in several logs, but must only count once.
  * The logs that have most locations win, and then those that show most.
  */
-export function chooseLogs(sites: readonly Site[], isNeeded: (site: Site) => boolean): UsableLog[] {
+export function chooseLogs(sites: readonly NginxSite[], isNeeded: (site: NginxSite) => boolean): UsableLog[] {
   const formats = new Map<LogFormat, LineFormat | FormatProblem>()
   const uses = sites.flatMap(site =>
     site.places.flatMap(place => place.logs.map(log => ({ log, site, place }))),
   )
   const all = [...Map.groupBy(uses, ({ log }) => log)].flatMap(([origin, own]) => {
-    const ownSites: Site[] = [...new Set(own.map(({ site }) => site))]
+    const ownSites: NginxSite[] = [...new Set(own.map(({ site }) => site))]
     if (!ownSites.some(isNeeded)) return []
     const lineFormat = formats.getOrInsertComputed(origin.format, compileFormat)
     const places = new Set(own.map(({ place }) => place))
@@ -175,7 +175,7 @@ function planMore(ends: readonly LogEnd[], now: number): number[] {
   const usual: number = Math.min(reach.most, Math.max(reach.least, limits.proxyLog / sum(rates)))
   const wishes: number[] = ends.map(({ lines }, at) => {
     const failed: number = lines.filter(({ status }) => status >= 500).length
-    return (rates[at] ?? 0) * (failed > (lines.length * usualLimit) / 2 ? reach.most : usual)
+    return (rates[at] ?? 0) * (failed > (lines.length * defaultFailureThreshold) / 2 ? reach.most : usual)
   })
   const part: number = Math.min(1, limits.requestLog / sum(wishes))
   return wishes.map(each => Math.floor(each * part))
@@ -238,7 +238,7 @@ async function readPrevious(
   const day = new Date(now - new Date(now).getTimezoneOffset() * 60_000)
   for (const ending of ['.1', `-${day.toISOString().slice(0, 10).replaceAll('-', '')}`]) {
     const file: FileEnd | undefined = await readOwnFile(path + ending, bytes, probes)
-    if (file !== undefined && file.modified >= now - courseSeconds * 1000) return file
+    if (file !== undefined && file.modified >= now - bucketRangeSeconds * 1000) return file
   }
   return undefined
 }

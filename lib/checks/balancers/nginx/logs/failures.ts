@@ -5,7 +5,7 @@ import type { AccessLine } from './format.ts'
 import type { RequestPath } from './request-paths.ts'
 
 /** Why a request has ended with an error. */
-export type Ending =
+export type RequestErrorCause =
   | RequestFailure['kind']
   | 'deliberate' // the configuration asks for this answer
   | 'limited' // nginx has rejected a client that has sent too many requests
@@ -17,7 +17,7 @@ export interface ErrorLine {
 }
 
 /** The errors that lead to a status. A client chooses the words after the first comma. */
-const causes: readonly (readonly [status: number, ending: Ending, words: RegExp])[] = [
+const causes: readonly (readonly [status: number, ending: RequestErrorCause, words: RegExp])[] = [
   [503, 'limited', /^[^,]*limiting (?:requests|connections)/],
   [502, 'suspended', /^[^,]*no live upstreams/],
   [502, 'no connection', /^[^,]*(?:while connecting to upstream|could not be resolved)/],
@@ -43,8 +43,8 @@ export function isServerError({ status }: AccessLine): boolean {
 /** Returns a function that finds the reason of a 5xx. `errors` are the lines of the error log, oldest first. */
 export function prepareEndings(
   errors: readonly ErrorLine[],
-): (line: AccessLine, paths: readonly RequestPath[]) => Ending {
-  const logged = new Map<string, Ending>()
+): (line: AccessLine, paths: readonly RequestPath[]) => RequestErrorCause {
+  const logged = new Map<string, RequestErrorCause>()
   for (const { time, text } of errors) {
     const [status, ending] = causes.find(([, , words]) => words.test(text)) ?? []
     if (ending !== undefined) logged.set(`${status} ${Math.floor(time / 1000)}`, ending)
@@ -55,7 +55,7 @@ export function prepareEndings(
   return ({ time, status, upstream, path = '' }, paths) => {
     const isAfterReading: boolean = time > latest && time < latest + readingMs
     const second: number = Math.floor((isAfterReading ? latest : Math.max(time, earliest)) / 1000)
-    const cause: Ending | undefined =
+    const cause: RequestErrorCause | undefined =
       logged.get(`${status} ${second}`) ?? logged.get(`${status} ${second - 1}`)
     const isOwn: boolean = upstream === ''
     // The server for ACME only runs while a certificate is renewed.
@@ -77,10 +77,12 @@ export function prepareEndings(
  * Returns a function that finds whether a response has broken off after a good status.
  * A timeout does not count, because a stream of events may end with one.
  */
-export function prepareBreaks(errors: readonly ErrorLine[]): (line: AccessLine) => Ending | undefined {
+export function prepareBreaks(
+  errors: readonly ErrorLine[],
+): (line: AccessLine) => RequestErrorCause | undefined {
   const pattern: RegExp =
     /^.{20}\[(error|crit|alert)\](?![^,]*timed out)[^,]* while reading upstream, client: ([^, ]+), server: [^,]*, request: "\S+ ([^ ?]+)/
-  const broken = new Map<string, Ending>()
+  const broken = new Map<string, RequestErrorCause>()
   for (const { time, text } of errors) {
     const [, level, client, path] = pattern.exec(text) ?? []
     if (level !== undefined)

@@ -2,7 +2,7 @@
  * Parses the lines of an access log by their `log_format`.
  * A status, a time or a server only counts if no text of a client can take its place.
  */
-import type { Run } from './layout.ts'
+import type { AdjacentVariables } from './layout.ts'
 import { prepareRun, readLast, type Values } from './readings.ts'
 import type { Field } from './variables.ts'
 
@@ -29,7 +29,7 @@ export interface LineFormat {
   readonly pattern: RegExp
   /** The group of each field in the pattern. */
   readonly groups: Readonly<Partial<Record<Field, number>>>
-  readonly runs: readonly Run[]
+  readonly runs: readonly AdjacentVariables[]
   /** The number of lines that one request takes. */
   readonly height: number
   /** The variables of the fields that the format has, but does not separate from their neighbours. */

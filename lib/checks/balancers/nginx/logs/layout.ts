@@ -9,7 +9,7 @@ export interface LogFormat {
 }
 
 /** A variable, with the text that follows it. */
-export interface Part extends Variable {
+export interface LogFormatPart extends Variable {
   readonly name: string
   readonly after: string
   readonly needsProof: boolean
@@ -18,12 +18,12 @@ export interface Part extends Variable {
 }
 
 /** Adjacent variables whose borders depend on the line. The group of the first one gets the text of all. */
-export type Run = readonly Part[]
+export type AdjacentVariables = readonly LogFormatPart[]
 
-export interface Layout {
+export interface LogLineLayout {
   readonly pattern: RegExp
-  readonly parts: readonly Part[]
-  readonly runs: readonly Run[]
+  readonly parts: readonly LogFormatPart[]
+  readonly runs: readonly AdjacentVariables[]
 }
 
 export const variableName: RegExp = /\$(\{\w+\}|\w+)/g
@@ -32,14 +32,14 @@ export const variableName: RegExp = /\$(\{\w+\}|\w+)/g
 const escaped = { border: /(["\t\n])/, text: String.raw`[^"\t\n\\]*(?:\\.[^"\t\n\\]*)*` }
 const unescaped = { border: /(\n)/, text: String.raw`[^\n]*` }
 
-export function compileLayout({ text, escaping }: LogFormat): Layout {
+export function compileLayout({ text, escaping }: LogFormat): LogLineLayout {
   const syntax = escaping === 'none' ? unescaped : escaped
-  const parts: Part[] = []
-  const runs: Run[] = []
+  const parts: LogFormatPart[] = []
+  const runs: AdjacentVariables[] = []
   const patterns: string[] = text.split(syntax.border).map(segment => {
     const [start = '', ...rest] = segment.split(variableName)
-    const own: Part[] = listParts(rest, parts.length + 1)
-    const run: Run = findRun(own)
+    const own: LogFormatPart[] = listParts(rest, parts.length + 1)
+    const run: AdjacentVariables = findRun(own)
     parts.push(...own)
     if (run.length > 1) runs.push(run.map(each => (each === run.at(-1) ? { ...each, after: '' } : each)))
     const groups: string[] = own.map(part => {
@@ -55,7 +55,7 @@ export function compileLayout({ text, escaping }: LogFormat): Layout {
 }
 
 /** Builds the parts of a format. `pieces` alternates between a variable and the text after it. */
-function listParts(pieces: readonly string[], firstGroup: number): Part[] {
+function listParts(pieces: readonly string[], firstGroup: number): LogFormatPart[] {
   return pieces.flatMap((piece, at) => {
     if (at % 2 === 1) return []
     const name: string = piece.replace(/[{}]/g, '').toLowerCase()
@@ -73,8 +73,8 @@ function listParts(pieces: readonly string[], firstGroup: number): Part[] {
  * Returns the variables that a pattern cannot separate.
  * It removes from both ends those whose values cannot contain their separator.
  */
-function findRun(parts: readonly Part[]): Run {
-  const endsAt = ({ shape }: Part, separator: string = ''): boolean =>
+function findRun(parts: readonly LogFormatPart[]): AdjacentVariables {
+  const endsAt = ({ shape }: LogFormatPart, separator: string = ''): boolean =>
     shape !== undefined && (!shape.letter || [...separator].some(each => !shape.letter?.test(each)))
   const first: number = parts.findIndex(part => !endsAt(part, part.after))
   const last: number = parts.findLastIndex((part, at) => !endsAt(part, parts[at - 1]?.after))

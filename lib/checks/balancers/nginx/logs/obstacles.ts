@@ -6,7 +6,7 @@ import { type Failure, failure } from '#probe/outcome.ts'
 import { compileFormat, maxFormat } from './compile.ts'
 import type { LogFormat } from './layout.ts'
 
-export type Obstacle = keyof typeof obstacles
+export type AccessLogObstacle = keyof typeof obstacles
 
 const obstacles = {
   off: ['access_log is off', 'Log all requests to a file'],
@@ -25,7 +25,7 @@ function describe(reason: string, remedy: string): Failure {
 
 const nameFormat = ({ name }: LogFormat): string => `log_format ${shorten(name, 60)}`
 
-export function explainObstacle(obstacle: Obstacle): Failure {
+export function explainObstacle(obstacle: AccessLogObstacle): Failure {
   const [reason, remedy] = obstacles[obstacle]
   return describe(reason, remedy)
 }

@@ -2,14 +2,14 @@
  * Splits a part of a log line in which a client may have written the separators.
  * The true split is among those that fit the format. So a value is true if all splits agree on it.
  */
-import type { Part, Run } from './layout.ts'
+import type { AdjacentVariables, LogFormatPart } from './layout.ts'
 
 /** The value of each group. undefined if the line does not prove it. */
 export type Values = (string | undefined)[]
 
 /** The places that a value may have: one start for each end. A text of a client only has its earliest start. */
 interface Spans {
-  readonly part: Part
+  readonly part: LogFormatPart
   readonly starts: number[]
   readonly ends: number[]
 }
@@ -19,7 +19,7 @@ const extraSteps: number = 1_000
 const maxKnown: number = 1_000
 
 /** Replaces the text of a run with the values of its parts. */
-export function splitRun(run: Run, values: Values): void {
+export function splitRun(run: AdjacentVariables, values: Values): void {
   const text: string = values[run[0]?.group ?? 0] ?? ''
   for (const { group } of run) values[group] = undefined
   const all: Spans[] = listSpans(run, text)
@@ -34,7 +34,7 @@ export function splitRun(run: Run, values: Values): void {
 }
 
 /** Returns splitRun() for the lines of one log. Most of them repeat a few texts, such as a host and its server. */
-export function prepareRun(run: Run): (values: Values) => void {
+export function prepareRun(run: AdjacentVariables): (values: Values) => void {
   const known = new Map<string | undefined, Values>()
   return values => {
     const text: string | undefined = values[run[0]?.group ?? 0]
@@ -47,7 +47,7 @@ export function prepareRun(run: Run): (values: Values) => void {
 }
 
 /** Lists the possible spans of each variable, from left to right. Empty if no split fits, or if there are too many. */
-function listSpans(run: Run, text: string): Spans[] {
+function listSpans(run: AdjacentVariables, text: string): Spans[] {
   const all: Spans[] = []
   let steps: number = text.length + extraSteps
   let starts: number[] = [0]

@@ -1,11 +1,11 @@
 /** Finds the websites, locations and pools that a logged request may have passed in nginx, as exactly as its line allows. */
 import { posix } from 'node:path'
 import type { AccessLine } from './format.ts'
-import type { Place, Site } from './sites.ts'
+import type { NginxLocation, NginxSite } from './sites.ts'
 
 export interface RequestPath {
-  readonly site: Site
-  readonly place: Place
+  readonly site: NginxSite
+  readonly place: NginxLocation
   /** The pool. undefined if the location passes nothing on. */
   readonly pool: string | undefined
 }
@@ -15,7 +15,7 @@ export type PoolNames = ReadonlyMap<string, ReadonlySet<string>>
 
 /** The websites that remain for a name and a port. */
 interface Scope<Result> {
-  readonly sites: readonly Site[]
+  readonly sites: readonly NginxSite[]
   readonly beginnings: ReadonlySet<string>
   /** The lengths of `beginnings`, the longest first. */
   readonly lengths: readonly number[]
@@ -33,15 +33,15 @@ const maxWork: number = 2_000_000
  * upstream of the line.
  */
 export function preparePaths<Result>(
-  sites: readonly Site[],
+  sites: readonly NginxSite[],
   poolNames: PoolNames,
   conclude: (paths: readonly RequestPath[], line: AccessLine) => Result,
 ): (line: AccessLine) => Result | undefined {
   const byName = groupSites(sites, ({ website }) => website.names)
   const byServerName = groupSites(sites, ({ serverName }) => [serverName || '-', serverName])
-  const others: Site[] = sites.filter(({ takesOthers }) => takesOthers)
-  const scopes = new Map<readonly Site[], Map<string | undefined, Scope<Result>>>()
-  const findSites = ({ host, serverName }: AccessLine): readonly Site[] => {
+  const others: NginxSite[] = sites.filter(({ takesOthers }) => takesOthers)
+  const scopes = new Map<readonly NginxSite[], Map<string | undefined, Scope<Result>>>()
+  const findSites = ({ host, serverName }: AccessLine): readonly NginxSite[] => {
     const ofBlock = serverName === undefined ? undefined : byServerName.get(serverName)
     if (sites.length === 1 || host === undefined || ofBlock?.length === 1) return ofBlock ?? sites
     return findByName(host, byName) ?? (others.length > 0 ? others : sites)
@@ -49,7 +49,7 @@ export function preparePaths<Result>(
   let work: number = 0
   return line => {
     const { port, status, upstream, proxyHost } = line
-    const named: readonly Site[] = findSites(line)
+    const named: readonly NginxSite[] = findSites(line)
     const scope: Scope<Result> = scopes
       .getOrInsertComputed(named, () => new Map())
       .getOrInsertComputed(port, () => makeScope(narrow(named, each => listensOn(each, port))))
@@ -66,10 +66,10 @@ export function preparePaths<Result>(
 }
 
 function groupSites(
-  sites: readonly Site[],
-  listNames: (site: Site) => readonly string[],
-): Map<string, Site[]> {
-  const groups = new Map<string, Site[]>()
+  sites: readonly NginxSite[],
+  listNames: (site: NginxSite) => readonly string[],
+): Map<string, NginxSite[]> {
+  const groups = new Map<string, NginxSite[]>()
   for (const site of sites)
     for (const name of new Set(listNames(site))) groups.getOrInsertComputed(name, () => []).push(site)
   return groups
@@ -79,8 +79,8 @@ function groupSites(
  * Finds the websites for a host name.
  * nginx prefers the name itself, then the longest wildcard at the beginning, then that at the end.
  */
-function findByName(written: string, byName: ReadonlyMap<string, Site[]>): Site[] | undefined {
-  const exact: Site[] | undefined = byName.get(written)
+function findByName(written: string, byName: ReadonlyMap<string, NginxSite[]>): NginxSite[] | undefined {
+  const exact: NginxSite[] | undefined = byName.get(written)
   if (exact !== undefined) return exact
   const labels: string[] = written
     .slice(0, 260)
@@ -96,7 +96,7 @@ function findByName(written: string, byName: ReadonlyMap<string, Site[]>): Site[
   return byName.get(names.find(each => byName.has(each)) ?? '')
 }
 
-export function listensOn({ listens }: Site, port: string | undefined): boolean {
+export function listensOn({ listens }: NginxSite, port: string | undefined): boolean {
   return listens.some(({ ports: [from, to] }) => from <= Number(port) && Number(port) <= to)
 }
 
@@ -106,8 +106,8 @@ function narrow<Each>(all: readonly Each[], fits: (each: Each) => boolean): read
   return some.length > 0 ? some : all
 }
 
-function makeScope<Result>(sites: readonly Site[]): Scope<Result> {
-  const places: Place[] = [...new Set(sites.map(each => each.places))].flat()
+function makeScope<Result>(sites: readonly NginxSite[]): Scope<Result> {
+  const places: NginxLocation[] = [...new Set(sites.map(each => each.places))].flat()
   const { exact = [], others = [] } = Object.groupBy(places, ({ match }) =>
     match === 'exact' ? match : 'others',
   )
@@ -134,19 +134,19 @@ function shortenPath(written: string, { exact, beginnings, lengths }: Scope<unkn
 }
 
 /** Lists the locations and pools of a website that a request for `path` may reach, or all if it is undefined. */
-function listRequestPaths(site: Site, path: string | undefined): RequestPath[] {
+function listRequestPaths(site: NginxSite, path: string | undefined): RequestPath[] {
   return (path === undefined ? site.places : listPlaces(site, path)).flatMap(place => {
     const pools: readonly (string | undefined)[] = site.pools.get(place.location) ?? [undefined]
     return pools.map(pool => ({ site, place, pool }))
   })
 }
 
-function listPlaces({ places, pools }: Site, path: string): Place[] {
-  const fitting: Place[] = places.filter(each =>
+function listPlaces({ places, pools }: NginxSite, path: string): NginxLocation[] {
+  const fitting: NginxLocation[] = places.filter(each =>
     each.match === 'exact' ? each.path === path : path.startsWith(each.path),
   )
   const { pattern = [], name = [] } = Object.groupBy(fitting, ({ match }) => match)
-  const rank = ({ match, path: own }: Place): number => own.length + Number(match === 'exact')
+  const rank = ({ match, path: own }: NginxLocation): number => own.length + Number(match === 'exact')
   const [best] = fitting
     .filter(({ match }) => match !== 'pattern' && match !== 'name')
     .toSorted((one, other) => rank(other) - rank(one))

@@ -1,14 +1,14 @@
 /** Reads from nginx.conf where the requests of each website are logged, and what nginx does with them. */
 
 import { posix } from 'node:path'
-import type { Entrance, ListedWebsite, ProxyConfig } from '../../proxy/proxy.ts'
+import type { ListedWebsite, ProxyConfig, ProxyListener } from '../../proxy/proxy.ts'
 import { freshSeconds } from '../../traffic/traffic.ts'
 import { type Directive, flatten, select } from '../directives.ts'
 import type { LogFormat } from './layout.ts'
-import type { Obstacle } from './obstacles.ts'
+import type { AccessLogObstacle } from './obstacles.ts'
 
 export interface NginxConfig extends ProxyConfig {
-  readonly sites?: readonly Site[]
+  readonly sites?: readonly NginxSite[]
 }
 
 export interface AccessLog {
@@ -23,21 +23,21 @@ export interface AccessLog {
 }
 
 /** One website of a server block. */
-export interface Site {
+export interface NginxSite {
   readonly website: ListedWebsite
   /** The value of `$server_name`. */
   readonly serverName: string
-  readonly listens: readonly Pick<Entrance, 'address' | 'ports'>[]
+  readonly listens: readonly Pick<ProxyListener, 'address' | 'ports'>[]
   /** True if the website may get the requests for names that no website has. */
   readonly takesOthers: boolean
   /** The locations. The server block itself comes first. */
-  readonly places: readonly Place[]
+  readonly places: readonly NginxLocation[]
   /** The names of the pools, by the `location` of a place. An unknown pool has an empty name. */
   readonly pools: ReadonlyMap<string, readonly string[]>
 }
 
 /** A location, or a server block for the requests that match none. */
-export interface Place {
+export interface NginxLocation {
   /** The words after `location`, joined with spaces. */
   readonly location: string
   /** How the location matches. `final`: no regular expression takes its requests. */
@@ -47,7 +47,7 @@ export interface Place {
   /** The access logs that a check can use. */
   readonly logs: readonly AccessLog[]
   /** Why a check cannot use the first of its other logs. */
-  readonly obstacle: Obstacle | undefined
+  readonly obstacle: AccessLogObstacle | undefined
   /** The status with which the location answers each request, if it has a `return`. */
   readonly returns: number | undefined
   /** The statuses of `return` under a condition. */
@@ -77,7 +77,7 @@ type Settings = ReadonlyMap<string | undefined, readonly Directive[]>
 export function preparePlaces(
   http: readonly Directive[],
   prefix: string | undefined,
-): (server: readonly Directive[]) => Place[] {
+): (server: readonly Directive[]) => NginxLocation[] {
   const findLog = prepareLogs(http, prefix ?? '/usr/share/nginx')
   const usual: string = prefix === undefined ? '/var/log/nginx/access.log' : 'logs/access.log'
   const outer: Settings = inherit(new Map([['access_log', [{ words: ['access_log', usual] }]]]), http)
@@ -90,12 +90,16 @@ export function preparePlaces(
   return server => {
     const serverName: string = findServerName(server)
     const ofServer: number[] = listConditional(server)
-    const list = (block: readonly Directive[], location: readonly string[], above: Settings): Place[] => {
+    const list = (
+      block: readonly Directive[],
+      location: readonly string[],
+      above: Settings,
+    ): NginxLocation[] => {
       const settings: Settings = inherit(above, block)
       const [returns] = select(block, 'return').map(readStatus)
       const nested: Directive[] = select(block, 'location')
       const logs = (settings.get('access_log') ?? []).map(({ words }) => findLog(words, serverName))
-      const place: Place = {
+      const place: NginxLocation = {
         ...readLocation(location, nested.length > 0),
         logs: logs.includes('off') ? [] : logs.filter(each => typeof each !== 'string'),
         obstacle: logs.includes('off') ? 'off' : logs.find(each => typeof each === 'string'),
@@ -123,7 +127,7 @@ function inherit(outer: Settings, block: readonly Directive[]): Settings {
 function prepareLogs(
   http: readonly Directive[],
   prefix: string,
-): (words: readonly string[], serverName: string) => AccessLog | Obstacle {
+): (words: readonly string[], serverName: string) => AccessLog | AccessLogObstacle {
   const formats = new Map(select(http, 'log_format').map(({ words }) => [words[1], readFormat(words)]))
   formats.set('combined', { name: 'combined', text: combined, escaping: 'default' })
   const harmless = new Set(select(http, 'map').flatMap(each => (skipsFew(each) ? `if=${each.words[2]}` : [])))
@@ -182,7 +186,7 @@ function listConditional(block: readonly Directive[]): number[] {
 function readLocation(
   words: readonly string[],
   hasNested: boolean,
-): Pick<Place, 'location' | 'match' | 'path'> {
+): Pick<NginxLocation, 'location' | 'match' | 'path'> {
   const location: string = words.join(' ')
   const [, modifier, path = ''] = /^(=|\^~|~\*?|@)? ?(.*)/s.exec(location) ?? []
   if (modifier === '@') return { location, match: 'name', path: '' }
@@ -201,7 +205,7 @@ function findBeginning(pattern: string): string {
 function readLimits(
   settings: Settings,
   sharedZones: ReadonlySet<string | undefined>,
-): Pick<Place, 'limit' | 'limitsQuietly'> {
+): Pick<NginxLocation, 'limit' | 'limitsQuietly'> {
   const isUsual = (key: string, usual: string): boolean =>
     (settings.get(key)?.[0]?.words[1] ?? usual) === usual
   const keys: string[] = ['limit_req', 'limit_conn'].filter(

@@ -6,8 +6,8 @@ import { type Failure, failure } from '#probe/outcome.ts'
 import { reportSource, type SourceReport } from '../../source.ts'
 import { listPoolNames } from '../../tree.ts'
 import type { LogFormat } from './layout.ts'
-import { explainFormat, explainObstacle, type Obstacle } from './obstacles.ts'
-import type { AccessLog, Site } from './sites.ts'
+import { type AccessLogObstacle, explainFormat, explainObstacle } from './obstacles.ts'
+import type { AccessLog, NginxSite } from './sites.ts'
 
 type LogProblem = Failure | 'open to all' | 'disk full' | 'other format' | 'delayed' | 'closed'
 
@@ -44,13 +44,15 @@ function explain(problem: LogProblem, path: string): Failure {
 
 /** Reports the websites without a usable log. A block that only redirects needs none. */
 export function reportUnlogged(
-  sites: readonly Site[],
-  logs: readonly { readonly sites: readonly Site[] }[],
+  sites: readonly NginxSite[],
+  logs: readonly { readonly sites: readonly NginxSite[] }[],
 ): SourceReport[] {
   if (sites.length === 0) return []
   const name: string = 'the access log of nginx'
-  const logged = new Set<Site>(logs.flatMap(each => each.sites))
-  const unlogged: Site[] = sites.filter(each => !logged.has(each) && listPoolNames([each.website]).length > 0)
+  const logged = new Set<NginxSite>(logs.flatMap(each => each.sites))
+  const unlogged: NginxSite[] = sites.filter(
+    each => !logged.has(each) && listPoolNames([each.website]).length > 0,
+  )
   if (logs.length > 0 && unlogged.length === 0) return [reportSource(name)]
   const causes = (unlogged.length > 0 ? unlogged : sites).map(findCause)
   const [cause = 'off'] = causes
@@ -72,7 +74,7 @@ export function reportUnlogged(
 }
 
 /** Returns why a website has no usable log. A location for images often has no log on purpose, so any other cause comes first. */
-function findCause({ places }: Site): LogFormat | Obstacle {
+function findCause({ places }: NginxSite): LogFormat | AccessLogObstacle {
   const causes = places.map(({ logs, obstacle }) => logs[0]?.format ?? obstacle)
   return causes.find(each => each !== 'off') ?? 'off'
 }

@@ -9,29 +9,35 @@ import type { Probes } from '#probe/probes.ts'
 import { joinPortGroups, type PortGroup } from '../../proxy/port-groups.ts'
 import {
   type ConfiguredPool,
-  type Entrance,
   type ListedServer,
   measureConfig,
-  nameMemory,
+  nameProxyStateFile,
   type PortsRequest,
   type PortsTraffic,
-  type Watched,
-  type WatchRequest,
+  type ProxyListener,
+  type ProxyObservation,
+  type ProxyObservationRequest,
 } from '../../proxy/proxy.ts'
 import type { NoteSource } from '../../source.ts'
 import type { LoggedRequest } from '../../traffic/logged-request.ts'
 import { attachTraffic, keyOfAll, keyOfServer } from '../../traffic/memory.ts'
 import { hasHarm } from '../../traffic/past.ts'
-import { followRequests, type ReadLog } from '../../traffic/requests.ts'
-import { courseSeconds, slowMs, type Traffic } from '../../traffic/traffic.ts'
+import { followRequests, type ParsedAccessLog } from '../../traffic/requests.ts'
+import { bucketRangeSeconds, slowMs, type Traffic } from '../../traffic/traffic.ts'
 import { type EarlierVisits, isHarmed, loadVisits } from '../../traffic/visitors/visits.ts'
 import { listPoolNames, type Website } from '../../tree.ts'
 import { chooseLogs, type EndsRequest, type LogEnd, readLogEnds, type UsableLog } from './ends.ts'
-import { type Ending, type ErrorLine, isServerError, prepareBreaks, prepareEndings } from './failures.ts'
+import {
+  type ErrorLine,
+  isServerError,
+  prepareBreaks,
+  prepareEndings,
+  type RequestErrorCause,
+} from './failures.ts'
 import type { AccessLine } from './format.ts'
 import { explainAmbiguous } from './obstacles.ts'
 import { type PoolNames, preparePaths, type RequestPath } from './request-paths.ts'
-import type { AccessLog, NginxConfig, Site } from './sites.ts'
+import type { AccessLog, NginxConfig, NginxSite } from './sites.ts'
 import { reportUnlogged } from './sources.ts'
 
 /**
@@ -42,8 +48,8 @@ function keyOfWebsite(website: Pick<Website, 'names' | 'routes'>): string {
   return `website ${website.names[0]} ${listPoolNames([website])}`
 }
 
-function matchSites(entrances: readonly Entrance[]): (site: Site) => boolean {
-  const format = ({ address, ports }: Site['listens'][number]): string => `${address} ${ports}`
+function matchSites(entrances: readonly ProxyListener[]): (site: NginxSite) => boolean {
+  const format = ({ address, ports }: NginxSite['listens'][number]): string => `${address} ${ports}`
   const reached = new Set<string>(entrances.map(format))
   return ({ listens }) => listens.some(each => reached.has(format(each)))
 }
@@ -72,14 +78,14 @@ function noteAmbiguous(logs: readonly UsableLog[], probes: Probes): void {
  * `inLog` returns the address to which nginx has resolved the name of a server.
  */
 export async function addTraffic(
-  { proxy, services, config, pools, entrances = [], noteSource = () => {} }: WatchRequest,
+  { proxy, services, config, pools, entrances = [], noteSource = () => {} }: ProxyObservationRequest,
   inLog: (server: ListedServer) => string,
   errors: readonly ErrorLine[],
   probes: Probes,
   deadline: Deadline,
-): Promise<Pick<Watched, 'pools' | 'traffic' | 'findTraffic'>> {
+): Promise<Pick<ProxyObservation, 'pools' | 'traffic' | 'findTraffic'>> {
   const { sites = [] }: NginxConfig = config
-  const own = new Set<Site>(sites.filter(matchSites(entrances)))
+  const own = new Set<NginxSite>(sites.filter(matchSites(entrances)))
   const format = (server: ListedServer): string => formatUpstream({ ...server, address: inLog(server) })
   const servers = new Map<string | undefined, ReadonlyMap<string, string>>(
     pools.map(pool => [
@@ -87,12 +93,12 @@ export async function addTraffic(
       new Map(pool.servers.map(each => [format(each), keyOfServer(pool.name, each.name)])),
     ]),
   )
-  const siteKeys = new Map<Site, string>(sites.map(each => [each, keyOfWebsite(each.website)]))
+  const siteKeys = new Map<NginxSite, string>(sites.map(each => [each, keyOfWebsite(each.website)]))
   const logs: UsableLog[] = chooseLogs(sites, each => own.has(each))
   reportUnlogged([...own], logs).forEach(noteSource)
   noteAmbiguous(logs, probes)
   const request: LogRequest = {
-    name: nameMemory({ proxy, services }, 'log'),
+    name: nameProxyStateFile({ proxy, services }, 'log'),
     config: measureConfig(proxy, config),
     logs,
     worker: proxy.worker,
@@ -140,7 +146,7 @@ export async function readPortsTraffic(
     })),
   )
   const request: LogRequest = {
-    name: nameMemory({ proxy, services: ports.map(({ key }) => key) }, 'log'),
+    name: nameProxyStateFile({ proxy, services: ports.map(({ key }) => key) }, 'log'),
     config: measureConfig(proxy, config),
     isOfRealServer: true,
     logs,
@@ -162,7 +168,7 @@ export async function readPortsTraffic(
 }
 
 /** What `followLogs` needs to turn the access logs into the traffic of some subjects, such as pools or ports. */
-interface LogRequest extends EndsRequest, Pick<ReadLog, 'name' | 'config' | 'isOfRealServer'> {
+interface LogRequest extends EndsRequest, Pick<ParsedAccessLog, 'name' | 'config' | 'isOfRealServer'> {
   readonly poolNames: PoolNames
   readErrors(): Promise<readonly ErrorLine[]>
   /** The subjects for which a request counts. It may only use the status, the port and the upstream of the line. */
@@ -225,7 +231,7 @@ async function followLogs(
   const latest: number = since.values().reduce((one, other) => Math.max(one, other))
   const requests: LoggedRequest[] = []
   for (const [at, entry] of entries.entries()) {
-    const ending: Ending | undefined = endings[at]
+    const ending: RequestErrorCause | undefined = endings[at]
     const kind = ending === 'limited' ? ofLimit : ending === 'exhausted' ? 'proxy' : ending
     if (kind === 'deliberate' && ending === 'limited') continue
     // A deliberate error only counts for a lost page.
@@ -251,7 +257,7 @@ async function followLogs(
     probes,
     deadline,
   )
-  const isIdle: boolean = requests.every(({ time }) => now - time > courseSeconds * 1000)
+  const isIdle: boolean = requests.every(({ time }) => now - time > bucketRangeSeconds * 1000)
   return isIdle && !all.values().some(({ past }) => past?.some(hasHarm)) ? new Map() : all
 }
 
@@ -292,7 +298,10 @@ function listEntries(
   return entries
 }
 
-function isLimitTight(entries: readonly Entry[], endings: readonly (Ending | undefined)[]): boolean {
+function isLimitTight(
+  entries: readonly Entry[],
+  endings: readonly (RequestErrorCause | undefined)[],
+): boolean {
   const countClients = (some: readonly Entry[]): number => new Set(some.map(({ line }) => line.client)).size
   const limited: number = countClients(entries.filter((_, at) => endings[at] === 'limited'))
   return limited > maxLimited && limited > countClients(entries) / 2

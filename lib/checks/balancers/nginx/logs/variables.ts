@@ -28,7 +28,7 @@ export function needsProof(name: string): boolean {
  * The patterns for the values of a variable. They must admit each value that nginx can write.
  * Otherwise a forged split of a line could be the only one.
  */
-export interface Shape {
+export interface VariableShape {
   /** Matches one of its characters. undefined if all values have the same length. */
   readonly letter: RegExp | undefined
   readonly longest: RegExp
@@ -39,26 +39,29 @@ export interface Shape {
 
 export interface Variable {
   /** The patterns for its values. undefined if a client may choose any text. */
-  readonly shape?: Shape
+  readonly shape?: VariableShape
   /** An ordinary text of a client is at least as long as this match. */
   readonly usual?: RegExp
   readonly example: string
 }
 
-function makeShape({ source }: RegExp, letter?: RegExp): Shape {
+function makeShape({ source }: RegExp, letter?: RegExp): VariableShape {
   return { letter, longest: new RegExp(source, 'y'), whole: new RegExp(`^(?:${source})$`) }
 }
 
-function makeList({ source }: RegExp, letter: RegExp): Shape {
+function makeList({ source }: RegExp, letter: RegExp): VariableShape {
   return { ...makeShape(new RegExp(`(?:${source})?(?:(?:, | : )(?:${source})?)*`), letter), isList: true }
 }
 
-const number: Shape = makeShape(/\d+/, /\d/)
-const seconds: Shape = makeShape(/\d+\.\d+/, /[\d.]/)
-const word: Shape = makeShape(/[\w.-]*/, /[\w.-]/)
-const capitals: Shape = makeShape(/[A-Z_-]*/, /[A-Z_-]/)
-const address: Shape = makeShape(/\d+\.\d+\.\d+\.\d+|[\da-f]*:[\da-f.]*:[\da-f.:]*|unix:[\w./-]*/, /[\w.:/-]/)
-const servers: Shape = makeList(/[\w[-][\w.:/@~+[\]-]*/, /[\w.:/@~+[\], -]/)
+const number: VariableShape = makeShape(/\d+/, /\d/)
+const seconds: VariableShape = makeShape(/\d+\.\d+/, /[\d.]/)
+const word: VariableShape = makeShape(/[\w.-]*/, /[\w.-]/)
+const capitals: VariableShape = makeShape(/[A-Z_-]*/, /[A-Z_-]/)
+const address: VariableShape = makeShape(
+  /\d+\.\d+\.\d+\.\d+|[\da-f]*:[\da-f.]*:[\da-f.:]*|unix:[\w./-]*/,
+  /[\w.:/-]/,
+)
+const servers: VariableShape = makeList(/[\w[-][\w.:/@~+[\]-]*/, /[\w.:/@~+[\], -]/)
 
 /** The known variables. nginx before 1.21.1 accepts spaces in a host and in a URI, so these have no shape. */
 const variables: readonly (readonly [names: RegExp, variable: Variable])[] = [

@@ -13,19 +13,19 @@ import {
   findFirstSuccess,
   findLastSuccess,
   minClients,
-  minIfBusy,
+  minRequestsOfBusyPage,
   type Page,
   scopeOf,
 } from './page.ts'
 
 /** A request that a page has rejected since its last success. */
-interface Loss {
+interface LostPageRequest {
   readonly page: Page
   readonly request: LoggedRequest
 }
 
 /** A rejected request, with the evidence for whether its page is lost. */
-interface Denial extends Loss {
+interface Denial extends LostPageRequest {
   /** True if another server gives the same page to the same client. */
   readonly worksElsewhere: boolean
   /** True if the usual clients of this page would have got it by now. */
@@ -39,27 +39,27 @@ interface Denial extends Loss {
 /** A client is in a redirect loop if it requests the same path so often within so many milliseconds. */
 const loop = { requests: 3, ms: 2_000 }
 /** Milliseconds by which the lines of a log may be out of order. */
-const blur: number = 2_000
+const logDisorderMs: number = 2_000
 /** The paths that browsers and bots request from each website. Their success on one website means nothing for another. */
-const universal: RegExp = /^\/(?:favicon\.|apple-touch-icon|robots\.txt|sitemap|\.well-known\/)|^$/
+const universalPaths: RegExp = /^\/(?:favicon\.|apple-touch-icon|robots\.txt|sitemap|\.well-known\/)|^$/
 
 function findDenials(pages: readonly Page[], served: readonly LoggedRequest[], now: number): Denial[] {
   const looping: ReadonlySet<LoggedRequest> = findLooping(pages, served)
   const regulars = collectClients([...served, ...looping])
   return pages.flatMap(page => {
     const own: LoggedRequest[] = page.unserved.filter(each => isRejected(each) || looping.has(each))
-    if (own.length === 0 || universal.test(page.name)) return []
+    if (own.length === 0 || universalPaths.test(page.name)) return []
     return groupAlike(own, placeOf).flatMap(each => listDenials(page, each, regulars, now))
   })
 }
 
 /** Returns the scope in which the page has worked, if the request has not reached it. */
-function findHome({ page: { scopes }, request }: Loss): string | undefined {
-  return scopes.includes(scopeOf(request)) || !mayBeMisled(request) ? undefined : scopes[0]
+function findMissedScope({ page: { scopes }, request }: LostPageRequest): string | undefined {
+  return scopes.includes(scopeOf(request)) || !mayBeMisrouted(request) ? undefined : scopes[0]
 }
 
 /** True if the proxy may have lost the route to the page. Another website may have the same path, and want a password. */
-function mayBeMisled({ keys, status = 0, isOfProxy }: LoggedRequest): boolean {
+function mayBeMisrouted({ keys, status = 0, isOfProxy }: LoggedRequest): boolean {
   const isOfRule: boolean = isOfProxy === true && status !== 401 && status !== 429 && !tooLarge.has(status)
   return keys.length === 0 || isOfRule || status === 404 || status < 400
 }
@@ -109,11 +109,11 @@ function listDenials(
   const scope: string = scopeOf(newest)
   const isAtHome: boolean = scopes.includes(scope)
   // A size limit needs no history. A standby has none when it takes over.
-  if (!isAtHome && findHome({ page, request: newest }) === undefined && !tooLarge.has(newest.status))
+  if (!isAtHome && findMissedScope({ page, request: newest }) === undefined && !tooLarge.has(newest.status))
     return []
   const here = isAtHome ? served.filter(each => placeOf(each) === placeOf(newest)) : served
   const last: number = here.at(-1)?.time ?? 0
-  const isOverdue: boolean = isMissed(page, here, now)
+  const isOverdue: boolean = isSuccessOverdue(page, here, now)
   const isSudden: boolean = beganAfter(rejected, last)
   // Some pages reject a part of their requests all the time.
   if (
@@ -126,7 +126,7 @@ function listDenials(
   )
     return []
   const since: LoggedRequest[] = rejected.filter(({ time }) => time > last)
-  const begin: number = (since[0]?.time ?? 0) + blur
+  const begin: number = (since[0]?.time ?? 0) + logDisorderMs
   const lucky = collectClients(served.filter(each => each.time > begin && scopeOf(each) === scope))
   return since.map(request => ({
     page,
@@ -139,7 +139,7 @@ function listDenials(
 }
 
 function beganAfter(rejected: readonly LoggedRequest[], success: number): boolean {
-  const before: number = rejected.filter(({ time }) => time < success - blur).length
+  const before: number = rejected.filter(({ time }) => time < success - logDisorderMs).length
   return before <= rejected.filter(({ time }) => time > success).length / 5
 }
 
@@ -147,14 +147,16 @@ function beganAfter(rejected: readonly LoggedRequest[], success: number): boolea
  * True if a page was busy enough that it should have been served again by now.
  * @param served its successful requests in one place
  */
-function isMissed({ known }: Page, served: readonly LoggedRequest[], now: number): boolean {
+function isSuccessOverdue({ known }: Page, served: readonly LoggedRequest[], now: number): boolean {
   const [first, last] = [served[0]?.time ?? 0, served.at(-1)?.time ?? 0]
-  const begin: number = last - (now - blur - last)
+  const begin: number = last - (now - logDisorderMs - last)
   const wasBusy: boolean = now - (known?.busy ?? 0) < maxRunIntervalSeconds * 1000
-  return (wasBusy && first > begin) || served.filter(({ time }) => time > begin).length >= minIfBusy
+  return (
+    (wasBusy && first > begin) || served.filter(({ time }) => time > begin).length >= minRequestsOfBusyPage
+  )
 }
 
-export type { Loss }
+export type { LostPageRequest }
 
 /** The number of lost paths that is more than a removed article, or a ban of bots. */
 const minPaths: number = 5
@@ -165,10 +167,13 @@ const script: RegExp = /\.(?:m?js|css)$/
 const asset: RegExp = /\.(?:m?js|css|png|jpe?g|gif|svg|webp|avif|woff2?|ttf)$/
 
 /** Returns the rejected requests that count as failures, because their page is lost or a rate limit is too tight. */
-export function findLosses(pages: readonly Page[], now: number): Loss[] {
+export function findLostPageRequests(pages: readonly Page[], now: number): LostPageRequest[] {
   const served: LoggedRequest[] = pages.flatMap(page => page.served)
   const denials: Denial[] = findDenials(pages, served, now)
-  const byHome = Map.groupBy(withoutRenamed(denials, pages), each => findHome(each) ?? placeOf(each.request))
+  const byHome = Map.groupBy(
+    withoutRenamed(denials, pages),
+    each => findMissedScope(each) ?? placeOf(each.request),
+  )
   const servedByHome = new Map([...byHome.keys()].map(home => [home, [] as LoggedRequest[]]))
   for (const each of served) for (const key of each.keys) servedByHome.get(key)?.push(each)
   const proven = [...byHome].flatMap(([home, own]) => selectProven(own, servedByHome.get(home) ?? []))
@@ -179,9 +184,9 @@ export function findLosses(pages: readonly Page[], now: number): Loss[] {
  * Returns the request of a lost page as a failed one.
  * A request that has missed its pool counts for that pool, because the repair will show there.
  */
-export function markFailed(loss: Loss): LoggedRequest {
+export function markFailed(loss: LostPageRequest): LoggedRequest {
   const { request, page } = loss
-  const home: string | undefined = findHome(loss)
+  const home: string | undefined = findMissedScope(loss)
   const failure: RequestFailure = describeLoss(request)
   if (home === undefined || (request.keys.length === 0 && page.scopes.length > 1))
     return { ...request, failure }
@@ -205,7 +210,10 @@ function describeLoss({ status, isOfProxy }: LoggedRequest): RequestFailure {
  */
 function withoutRenamed(all: readonly Denial[], pages: readonly Page[]): readonly Denial[] {
   const { missing = [], others = [] } = Object.groupBy(all, each =>
-    each.request.status === 404 && asset.test(each.page.name) && !each.worksElsewhere && !findHome(each)
+    each.request.status === 404 &&
+    asset.test(each.page.name) &&
+    !each.worksElsewhere &&
+    !findMissedScope(each)
       ? 'missing'
       : 'others',
   )
@@ -230,7 +238,9 @@ function withoutRenamed(all: readonly Denial[], pages: readonly Page[]): readonl
 function selectProven(denials: readonly Denial[], served: readonly LoggedRequest[]): readonly Denial[] {
   if (isOutage(denials, served) || lacksManyPages(denials, served)) return denials
   // Another website may never have had a rare page.
-  const suspects = denials.filter(each => each.isOverdue || each.request.keys.length === 0 || !findHome(each))
+  const suspects = denials.filter(
+    each => each.isOverdue || each.request.keys.length === 0 || !findMissedScope(each),
+  )
   const isMany: boolean = countPaths(suspects.filter(({ isOverdue }) => isOverdue)) >= minPaths
   const all = groupAlike(suspects, ({ page }) => page).flatMap(own => {
     const isBusy: boolean = own.some(({ isOverdue }) => isOverdue)
@@ -248,15 +258,16 @@ function selectProven(denials: readonly Denial[], served: readonly LoggedRequest
 function isOutage(denials: readonly Denial[], served: readonly LoggedRequest[]): boolean {
   const isMost: boolean = denials.length > 2 * countSince(denials, served)
   // A proven outage needs no new proof when the traffic becomes thin.
-  if (denials.some(each => wasLost(each) && (isMost || findHome(each)))) return true
+  if (denials.some(each => wasLost(each) && (isMost || findMissedScope(each)))) return true
   const sudden: Denial[] = denials.filter(({ isSudden }) => isSudden)
-  const isAway: boolean = sudden.every(findHome)
+  const isAway: boolean = sudden.every(findMissedScope)
   // Test requests may still reach a pool that has lost its route.
   const factor: number = isAway ? 2 : 10
-  if (sudden.length < minIfBusy || sudden.length <= factor * countSince(sudden, served)) return false
+  if (sudden.length < minRequestsOfBusyPage || sudden.length <= factor * countSince(sudden, served))
+    return false
   const overdue: Denial[] = sudden.filter(({ isOverdue }) => isOverdue)
   // Behind a CDN, one address is everybody.
-  if (isAway && withoutScanners(overdue).length >= minIfBusy) return true
+  if (isAway && withoutScanners(overdue).length >= minRequestsOfBusyPage) return true
   return countClients([...overdue, ...withoutScanners(sudden)]) >= minClients || isSpread(sudden)
 }
 
@@ -281,7 +292,7 @@ function isSpread(denials: readonly Denial[]): boolean {
   return clients.length >= minClients && countPaths(others) >= minPaths
 }
 
-function wasLost({ page }: Loss): boolean {
+function wasLost({ page }: LostPageRequest): boolean {
   return page.known?.isLost === true && findLastSuccess(page) <= page.known.time
 }
 
@@ -303,20 +314,20 @@ function withoutScanners(all: readonly Denial[]): readonly Denial[] {
 }
 
 /** Counts the successful requests since the first of these rejections. */
-function countSince(some: readonly Loss[], served: readonly LoggedRequest[]): number {
+function countSince(some: readonly LostPageRequest[], served: readonly LoggedRequest[]): number {
   const first: number = findFirst(some)
   return served.filter(({ time }) => time >= first).length
 }
 
-function countClients(some: readonly Loss[]): number {
+function countClients(some: readonly LostPageRequest[]): number {
   return collectClients(some.map(({ request }) => request)).size
 }
 
-function countPaths(some: readonly Loss[]): number {
+function countPaths(some: readonly LostPageRequest[]): number {
   return new Set(some.map(({ request }) => request.path)).size
 }
 
-function findFirst(some: readonly Loss[]): number {
+function findFirst(some: readonly LostPageRequest[]): number {
   return some.reduce((least, { request }) => Math.min(least, request.time), Number.POSITIVE_INFINITY)
 }
 
@@ -324,12 +335,12 @@ function findFirst(some: readonly Loss[]): number {
  * Returns the 429s of a rate limit that is too tight: it hits most of the clients that get pages, or hardly anybody else
  * gets one.
  */
-function listThrottled(pages: readonly Page[], served: readonly LoggedRequest[]): Loss[] {
-  const throttled: Loss[] = pages.flatMap(page =>
+function listThrottled(pages: readonly Page[], served: readonly LoggedRequest[]): LostPageRequest[] {
+  const throttled: LostPageRequest[] = pages.flatMap(page =>
     page.unserved.flatMap(request => (request.status === 429 ? { page, request } : [])),
   )
   if (throttled.length === 0) return []
-  const since: number = findFirst(throttled) + blur
+  const since: number = findFirst(throttled) + logDisorderMs
   const met = collectClients(throttled.map(({ request }) => request))
   const others: number = collectClients(served.filter(({ time }) => time > since)).difference(met).size
   // One of them may be the monitoring host.

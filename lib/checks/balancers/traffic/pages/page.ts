@@ -10,7 +10,7 @@ import { poolOf } from '../memory.ts'
 import { presentSeconds } from '../traffic.ts'
 
 /** What a host saves about a page that has worked. Its times are milliseconds since the epoch. */
-export interface KnownPage {
+export interface SavedPage {
   /** The checksum of the path. */
   readonly checksum: number
   readonly scopes: readonly string[]
@@ -39,18 +39,18 @@ export interface Page {
   readonly unserved: readonly LoggedRequest[]
   /** The scopes (see `scopeOf`) in which the page has worked. */
   readonly scopes: readonly string[]
-  readonly known: KnownPage | undefined
+  readonly known: SavedPage | undefined
 }
 
 /** The minimum number of clients that proves anything. Fewer may have habits of their own, or be banned. */
 export const minClients: number = 3
 /** A busy page has so many requests in a minute. */
-export const minIfBusy: number = 10
+export const minRequestsOfBusyPage: number = 10
 const max = { pages: 300, scopes: 20 }
 /** How long a page is saved. After that, it counts as changed on purpose. */
 const keptMs: number = 86_400_000
 
-export function selectKnown(stored: readonly KnownPage[] | undefined, now: number): KnownPage[] {
+export function selectValidSavedPages(stored: readonly SavedPage[] | undefined, now: number): SavedPage[] {
   return (Array.isArray(stored) ? stored : []).filter(
     each => Array.isArray(each?.scopes) && Math.abs(now - each.time) < keptMs,
   )
@@ -58,17 +58,17 @@ export function selectKnown(stored: readonly KnownPage[] | undefined, now: numbe
 
 export function listPages(
   requests: readonly LoggedRequest[],
-  known: readonly KnownPage[],
+  known: readonly SavedPage[],
   config?: LoadedConfig,
 ): Page[] {
   const byChecksum = new Map(known.map(each => [each.checksum, each]))
-  const hasFewer = (part: keyof LoadedConfig['size'], page: KnownPage | undefined): boolean =>
+  const hasFewer = (part: keyof LoadedConfig['size'], page: SavedPage | undefined): boolean =>
     Number(config?.size[part]) < Number(page?.size?.[part])
   const hasShrunk: boolean = known.some(each => hasFewer('pools', each) || hasFewer('websites', each))
   const usable = requests.filter(({ failure }) => !failure).sort((one, other) => one.time - other.time)
   return [...Map.groupBy(usable, namePage)].map(([name, own]) => {
     const served: LoggedRequest[] = own.filter(isServed)
-    const earlier: KnownPage | undefined = byChecksum.get(checksum(name))
+    const earlier: SavedPage | undefined = byChecksum.get(checksum(name))
     // A typo removes nothing. After a 503, a pool that has only lost its website is more likely a mistake.
     const isRemoved: boolean =
       hasFewer('pools', earlier) || (hasFewer('websites', earlier) && own.at(-1)?.status !== 503)
@@ -114,11 +114,11 @@ export function selectPagesToSave(
   pages: readonly Page[],
   harmed: ReadonlySet<Page>,
   isQuick: ReadonlyMap<Page, boolean>,
-  known: readonly KnownPage[],
+  known: readonly SavedPage[],
   now: number,
   config?: LoadedConfig,
-): KnownPage[] {
-  const describe = (page: Page): KnownPage => {
+): SavedPage[] {
+  const describe = (page: Page): SavedPage => {
     const { name, served, known: earlier } = page
     const present: number = served.filter(({ time }) => now - time < presentSeconds * 1000).length
     const isLost: boolean = harmed.has(page) && Number(page.unserved.at(-1)?.time) > findLastSuccess(page)
@@ -129,7 +129,7 @@ export function selectPagesToSave(
       first: findFirstSuccess(page),
       isLost: isLost || undefined,
       size: config?.size,
-      busy: harmed.has(page) || present >= minIfBusy ? now : earlier?.busy,
+      busy: harmed.has(page) || present >= minRequestsOfBusyPage ? now : earlier?.busy,
       isQuick: isQuick.get(page),
       isSlowByDesign: isQuick.get(page) === false || undefined,
     }
@@ -139,7 +139,7 @@ export function selectPagesToSave(
     return name !== '' && scopes.length > 0 && served.length > 10 * rejected
   }
   const working: Page[] = pages.filter(works).sort((one, other) => other.served.length - one.served.length)
-  const all: KnownPage[] = [...[...harmed, ...working].slice(0, max.pages / 2).map(describe), ...known]
+  const all: SavedPage[] = [...[...harmed, ...working].slice(0, max.pages / 2).map(describe), ...known]
   return groupAlike(all, each => each.checksum)
     .map(([first]) => first)
     .slice(0, max.pages)

@@ -5,9 +5,9 @@
 
 import type { LoggedRequest } from '../logged-request.ts'
 import { slowMs } from '../traffic.ts'
-import { collectClients, minIfBusy, type Page } from './page.ts'
+import { collectClients, minRequestsOfBusyPage, type Page } from './page.ts'
 
-export interface Waits {
+export interface SlowResponses {
   readonly slow: ReadonlySet<LoggedRequest>
   /** The requests of `slow` whose page was fast before. */
   readonly slowed: ReadonlySet<LoggedRequest>
@@ -40,7 +40,7 @@ const maxWorkerPause: number = 1_500
  * Returns the responses that are slow, and not by design.
  * @param hasQuickPast other pages of this log were fast in earlier runs
  */
-export function rateWaits(pages: readonly Page[], hasQuickPast: boolean): Waits {
+export function findSlowResponses(pages: readonly Page[], hasQuickPast: boolean): SlowResponses {
   if (!pages.some(({ served, unserved }) => served.some(isLate) || unserved.some(isLate)))
     return rateQuick(pages)
   const all: Series[] = pages.flatMap(listSeries)
@@ -53,7 +53,7 @@ export function rateWaits(pages: readonly Page[], hasQuickPast: boolean): Waits 
   const slowed = new Set<LoggedRequest>()
   const isQuick = new Map<Page, boolean>()
   for (const [page, own] of Map.groupBy(all, each => each.page)) {
-    const wasQuick: boolean | undefined = recallSpeed(page, own)
+    const wasQuick: boolean | undefined = wasPageFast(page, own)
     const before: number = slow.size
     for (const series of isPolled(page, workers) ? [] : own) {
       const { late = 0, quick = 0 } = places.get(series.place) ?? {}
@@ -72,10 +72,10 @@ export function rateWaits(pages: readonly Page[], hasQuickPast: boolean): Waits 
 }
 
 /** The fast path for a log without slow responses. Most logs have none, and a busy one must stay cheap. */
-function rateQuick(pages: readonly Page[]): Waits {
+function rateQuick(pages: readonly Page[]): SlowResponses {
   const timed: Page[] = pages.filter(({ served }) => served.some(({ ms }) => ms !== undefined))
   const isQuick = new Map(
-    timed.map(page => [page, !page.known?.isSlowByDesign || page.served.length >= minIfBusy]),
+    timed.map(page => [page, !page.known?.isSlowByDesign || page.served.length >= minRequestsOfBusyPage]),
   )
   return { slow: new Set(), slowed: new Set(), isQuick }
 }
@@ -129,11 +129,11 @@ function selectLate(answers: readonly LoggedRequest[]): LoggedRequest[] {
  * True if a page was fast before its slow responses, or is fast on another server. undefined if that is unclear: a long poll
  * has fast responses between slow ones.
  */
-function recallSpeed({ known }: Page, own: readonly Series[]): boolean | undefined {
+function wasPageFast({ known }: Page, own: readonly Series[]): boolean | undefined {
   const earlier: LoggedRequest[] = own.flatMap(({ answers, late: [first] }) =>
     first ? answers.slice(0, answers.indexOf(first)) : answers,
   )
-  const isClear: boolean = earlier.length >= minIfBusy
+  const isClear: boolean = earlier.length >= minRequestsOfBusyPage
   const isQuick: boolean = earlier.filter(isLate).length <= earlier.length / 10
   // A lasting fault must not become normal.
   if (known?.isQuick || (known?.isSlowByDesign && !isClear)) return known.isQuick === true

@@ -7,38 +7,38 @@ import { checksum } from '#core/checksum.ts'
 import type { LoggedRequest } from '../logged-request.ts'
 import { keyOfAll, poolOf } from '../memory.ts'
 import { countHarms, findLastBreak, type HarmedPage, matchBroken } from '../pages/broken.ts'
-import { type KnownPage, namePage, type Page } from '../pages/page.ts'
-import { shareResults } from '../share-results.ts'
+import { namePage, type Page, type SavedPage } from '../pages/page.ts'
+import { memoizeByItems } from '../share-results.ts'
 import {
-  borders,
-  courseSeconds,
-  findFrequent,
+  bucketBorders,
+  bucketRangeSeconds,
+  defaultFailureThreshold,
+  findMostFrequentFailure,
+  type HistoryBucket,
   maxHarmAge,
-  type PastBucket,
+  type RequestSample,
   roundSeconds,
-  type Sample,
   slowMs,
-  usualLimit,
-  type Visitors,
+  type VisitorCounts,
 } from '../traffic.ts'
 import {
   addMinutes,
   type FreshVisit,
-  findMain,
-  findStrangers,
-  type MainShares,
+  findMainAddresses,
+  findSuspectedCrawlers,
+  type MainAddressShares,
   minMainShare,
-  type Strangers,
+  type SuspectedCrawlers,
 } from './main.ts'
 import {
   countRequests,
   type EarlierVisits,
   identifyVisitor,
   isHarmed,
-  type Outcome,
   saveVisits,
   splitIntoSlots,
   type Visit,
+  type VisitOutcome,
 } from './visits.ts'
 
 export interface RatedLog {
@@ -46,14 +46,14 @@ export interface RatedLog {
   /** The requests, in which those for lost pages are marked as failed. */
   readonly requests: readonly LoggedRequest[]
   readonly pages: readonly Page[]
-  readonly known: readonly KnownPage[]
+  readonly known: readonly SavedPage[]
   readonly slow: ReadonlySet<LoggedRequest>
   readonly since: ReadonlyMap<string, number>
   readonly hasOwn: boolean
 }
 
 /** Returns the history of each subject in `since`, and saves the visits for the next run. */
-export async function followVisitors(log: RatedLog, now: number): Promise<Map<string, PastBucket[]>> {
+export async function followVisitors(log: RatedLog, now: number): Promise<Map<string, HistoryBucket[]>> {
   const { earlier, requests, slow, since, hasOwn } = log
   // The lines replace the visits of their time, because a later line may change what they mean.
   const older: Visit[] = earlier.visits.filter(
@@ -69,10 +69,10 @@ export async function followVisitors(log: RatedLog, now: number): Promise<Map<st
   const byKey = new Map<string, Visit[]>(since.keys().map(key => [key, []]))
   for (const visit of all) for (const key of visit.keys) byKey.get(key)?.push(visit)
   if (byKey.has(keyOfAll)) byKey.set(keyOfAll, all)
-  const strangers: Strangers = findStrangers(fresh)
+  const strangers: SuspectedCrawlers = findSuspectedCrawlers(fresh)
   const hasBrokenPages: boolean = now - findLastBreak(pages) < maxHarmAge * 1000
-  const findShares = shareResults((own: readonly Visit[]) => findMain(own, strangers, hasOwn))
-  const count = shareResults((own: readonly Visit[], main: MainShares | undefined) =>
+  const findShares = memoizeByItems((own: readonly Visit[]) => findMainAddresses(own, strangers, hasOwn))
+  const count = memoizeByItems((own: readonly Visit[], main: MainAddressShares | undefined) =>
     countVisits(own, { main: main ?? new Map(), hasBrokenPages }, now),
   )
   return new Map(
@@ -96,7 +96,7 @@ function listVisits(
   const ofWorking = new Set(pages.flatMap(({ scopes, unserved }) => (scopes.length > 0 ? unserved : [])))
   const working = new Set(pages.flatMap(({ name, served }) => (served.length > 0 ? name : [])))
   const old = new Set(
-    known.flatMap(each => (now - (each.first ?? 0) > 2 * courseSeconds * 1000 ? each.checksum : [])),
+    known.flatMap(each => (now - (each.first ?? 0) > 2 * bucketRangeSeconds * 1000 ? each.checksum : [])),
   )
   const visitors = new Map<string | undefined, number>()
   const visits: FreshVisit[] = []
@@ -106,7 +106,7 @@ function listVisits(
       (own.length > 1 && working.has(page)) || (old.size > 0 && old.has(checksum(page)))
     for (const request of own) {
       const { keys, time, failure, client, status, ms = 0 } = request
-      const outcome: Outcome = failure ? 'failed' : slow.has(request) ? 'slow' : rateAnswer(request)
+      const outcome: VisitOutcome = failure ? 'failed' : slow.has(request) ? 'slow' : rateAnswer(request)
       if (outcome === 'rejected' && (status === 499 || ofWorking.has(request))) continue
       const visitor: number = visitors.getOrInsertComputed(client, identifyVisitor)
       visits.push({
@@ -127,7 +127,7 @@ function listVisits(
   return visits
 }
 
-function rateAnswer({ status = 0, ms = slowMs }: LoggedRequest): Outcome {
+function rateAnswer({ status = 0, ms = slowMs }: LoggedRequest): VisitOutcome {
   // 410 is the answer for a page that was removed on purpose.
   if (status >= 400 && status !== 410) return 'rejected'
   return ms < slowMs ? 'quick' : 'served'
@@ -135,7 +135,7 @@ function rateAnswer({ status = 0, ms = slowMs }: LoggedRequest): Outcome {
 
 /** What `countVisits` needs besides the visits of a subject. */
 interface CountContext {
-  readonly main: MainShares
+  readonly main: MainAddressShares
   /** True if the host still knows broken pages, although their visits may have dropped out of a busy history. */
   readonly hasBrokenPages: boolean
 }
@@ -154,8 +154,8 @@ const maxLone: number = 2
 const lastHarms: number = 40
 
 /** Counts the visitors with one kind of impact, from the newest visit backwards. */
-class Tally {
-  readonly #harm: Outcome
+class VisitorTally {
+  readonly #harm: VisitOutcome
   readonly #context: CountContext
   readonly #votes = new Map<number, Vote>()
   readonly #hurt: Vote[] = []
@@ -169,7 +169,7 @@ class Tally {
   /** The sum of 1 / requests of all votes. */
   #variance: number = 0
 
-  constructor(harm: Outcome, slots: readonly (readonly Visit[])[], context: CountContext) {
+  constructor(harm: VisitOutcome, slots: readonly (readonly Visit[])[], context: CountContext) {
     this.#harm = harm
     this.#context = context
     for (const slot of slots) {
@@ -209,7 +209,7 @@ class Tally {
     this.#variance += sign / requests
   }
 
-  summarize(): Visitors {
+  summarize(): VisitorCounts {
     const count: number = this.#count
     const hurt: number = this.#hurt.length
     if (this.#allHarms === 0)
@@ -230,7 +230,7 @@ class Tally {
     }
   }
 
-  #rateEqually(): Visitors['equal'] {
+  #rateEqually(): VisitorCounts['equal'] {
     const shares: number[] = this.#hurt.map(each => each.harmed / each.requests)
     const highest: number | undefined = new Float64Array(shares).sort().at(-1 - maxLone)
     if (highest === undefined) return undefined
@@ -238,7 +238,7 @@ class Tally {
     return toSample(sum, this.#count, this.#variance)
   }
 
-  #rateMain(): Visitors['main'] {
+  #rateMain(): VisitorCounts['main'] {
     const sums = { ofHurt: 0, weight: 0, harm: 0, variance: 0 }
     for (const [visitor, weight] of this.#context.main) {
       const vote: Vote | undefined = this.#votes.get(visitor)
@@ -255,7 +255,7 @@ class Tally {
 }
 
 /** Converts a weighted mean to the number of independent requests that proves as much (Kish's effective sample size). */
-function toSample(harm: number, weight: number, variance: number): Sample {
+function toSample(harm: number, weight: number, variance: number): RequestSample {
   const requests: number = Math.max(1, Math.round(weight ** 2 / variance))
   return { requests, failed: Math.round((100 * requests * harm) / weight) / 100 }
 }
@@ -264,10 +264,10 @@ function toSample(harm: number, weight: number, variance: number): Sample {
  * Converts the visits of one subject to its history buckets.
  * @param visits the newest first
  */
-function countVisits(visits: readonly Visit[], context: CountContext, now: number): PastBucket[] {
+function countVisits(visits: readonly Visit[], context: CountContext, now: number): HistoryBucket[] {
   const slots: Visit[][] = [...splitIntoSlots(visits, now, time => findBorder(time, now))]
-  const ofFailures = new Tally('failed', slots, context)
-  const ofWaits = new Tally('slow', slots, context)
+  const ofFailures = new VisitorTally('failed', slots, context)
+  const ofWaits = new VisitorTally('slow', slots, context)
   const hasTimes: boolean = visits.some(isTimed)
   return slots.map(own => {
     for (const visit of own) {
@@ -291,11 +291,11 @@ function isTimed({ outcome }: Visit): boolean {
  * These have shorter buckets than the state file, so that a change shows soon.
  */
 function findBorder(time: number, now: number): number | undefined {
-  const age: number | undefined = borders.find(each => each > Math.max(0, now - time) / 1000)
+  const age: number | undefined = bucketBorders.find(each => each > Math.max(0, now - time) / 1000)
   return age && now - 1000 * age + 1
 }
 
-function sumVisits(own: readonly Visit[], now: number): PastBucket {
+function sumVisits(own: readonly Visit[], now: number): HistoryBucket {
   const newest: number = Math.min(now, own[0]?.time ?? now)
   const timed: Visit[] = own.filter(isTimed).sort((one, other) => other.ms - one.ms)
   const late: number = countRequests(timed.filter(({ outcome }) => outcome === 'slow'))
@@ -306,11 +306,13 @@ function sumVisits(own: readonly Visit[], now: number): PastBucket {
     seconds: roundSeconds(Math.max(0, newest - Number(own.at(-1)?.time)) / 1000),
     requests: countRequests(own),
     failed: countRequests(failures),
-    failure: findFrequent(failures.map(({ failure, requests }) => ({ failure, failed: requests }))),
+    failure: findMostFrequentFailure(
+      failures.map(({ failure, requests }) => ({ failure, failed: requests })),
+    ),
     timed: count || undefined,
     ms: findTime(timed, count / 2),
     late: late || undefined,
-    lateMs: late > 0 ? findTime(timed, Math.min(late, usualLimit * count)) : undefined,
+    lateMs: late > 0 ? findTime(timed, Math.min(late, defaultFailureThreshold * count)) : undefined,
   }
 }
 

@@ -5,14 +5,20 @@
 
 import { groupAlike } from '#core/group-alike.ts'
 import { scopeOf } from '../pages/page.ts'
-import { courseSeconds, minFailures, ownRequests, presentSeconds, usualLimit } from '../traffic.ts'
-import { anybody, countRequests, isHarmed, minSlotMs, type Visit } from './visits.ts'
+import {
+  bucketRangeSeconds,
+  defaultFailureThreshold,
+  minFailures,
+  presentSeconds,
+  testRequestsPerRun,
+} from '../traffic.ts'
+import { countRequests, isHarmed, minSlotMs, unknownVisitor, type Visit } from './visits.ts'
 
 /** The shares of the main addresses in the usual traffic. */
-export type MainShares = ReadonlyMap<number, number>
+export type MainAddressShares = ReadonlyMap<number, number>
 
 /** The affected visitors that behave like a crawler, or that only repeat a request that has never worked. */
-export type Strangers = ReadonlySet<number>
+export type SuspectedCrawlers = ReadonlySet<number>
 
 /** A visit from one log line of this run. */
 export interface FreshVisit extends Visit {
@@ -39,7 +45,7 @@ const established = { minShare: 0.9, minMinutes: 30 }
 /** A move behind a proxy has at least so many visitors before it, and at most so many afterwards. */
 const move = { minBefore: 18, maxAfter: 3, minMs: 10_000 }
 /** The bounds for visitors that may be monitoring systems. They are few, and send requests rarely. */
-const monitors = { maxCount: 5, maxPerMinute: 3 * ownRequests, maxShare: 0.15 }
+const monitors = { maxCount: 5, maxPerMinute: 3 * testRequestsPerRun, maxShare: 0.15 }
 
 function isServed({ outcome }: Visit): boolean {
   return outcome === 'quick' || outcome === 'served'
@@ -55,7 +61,7 @@ export function addMinutes(visits: readonly FreshVisit[]): Visit[] {
   const ofHurt: Visit[] = visits.filter(({ visitor }) => hurt.has(visitor))
   for (const [visitor, own] of Map.groupBy(ofHurt, each => each.visitor)) {
     const harms: Visit[] = own.filter(isHarmed)
-    if (harms.length < usualLimit * own.length) continue
+    if (harms.length < defaultFailureThreshold * own.length) continue
     const first: number = harms.reduce((least, { time }) => Math.min(least, time), Number.POSITIVE_INFINITY)
     const hadPast: boolean = own.filter(({ time }) => time < first).length >= minFailures
     hurtSince.set(visitor, hadPast ? first : 0)
@@ -72,7 +78,7 @@ export function addMinutes(visits: readonly FreshVisit[]): Visit[] {
     })
 }
 
-export function findStrangers(visits: readonly FreshVisit[]): Strangers {
+export function findSuspectedCrawlers(visits: readonly FreshVisit[]): SuspectedCrawlers {
   const hurt = collectHarmed(visits)
   const strangers = new Set<number>()
   if (hurt.size > maxJudged) return strangers
@@ -92,7 +98,11 @@ export function findStrangers(visits: readonly FreshVisit[]): Strangers {
  * Returns the main addresses with their shares of the usual traffic.
  * @param all the visits of one subject, the newest first
  */
-export function findMain(all: readonly Visit[], strangers: Strangers, hasOwn: boolean): MainShares {
+export function findMainAddresses(
+  all: readonly Visit[],
+  strangers: SuspectedCrawlers,
+  hasOwn: boolean,
+): MainAddressShares {
   const visits: readonly Visit[] = selectSinceMove(all)
   const weights = new Map<number, number>()
   const hurt = new Set<number>()
@@ -110,14 +120,14 @@ export function findMain(all: readonly Visit[], strangers: Strangers, hasOwn: bo
   const bonus: number = isEstablished(weights, earned) ? 0 : minutesOfVisitor
   const total: number = earned + (weights.size + others) * bonus
   const isFew: boolean = weights.size + others <= maxRegulars + Number(hasOwn)
-  const shares = new Map<number, number>([[anybody, 1]])
+  const shares = new Map<number, number>([[unknownVisitor, 1]])
   for (const [visitor, minutes] of weights) {
     const weight: number = minutes + bonus
     const least: number = isFew && !strangers.has(visitor) ? minMainShare : 0
-    if (weight >= minShare * total && visitor !== anybody)
+    if (weight >= minShare * total && visitor !== unknownVisitor)
       shares.set(visitor, Math.max(least, weight / total))
   }
-  for (const [visitor, share] of findSole(visits, strangers, hasOwn))
+  for (const [visitor, share] of findSoleVisitors(visits, strangers, hasOwn))
     if (share >= minShare) shares.set(visitor, Math.max(share, shares.get(visitor) ?? 0))
   return shares
 }
@@ -138,7 +148,7 @@ function selectSinceMove(visits: readonly Visit[]): readonly Visit[] {
   const newest = new Set<number>()
   const end: number = visits.findIndex(({ visitor }) => newest.add(visitor).size > move.maxAfter)
   const time: number = visits[end]?.time ?? 0
-  const span: number = Math.min(Number(visits[0]?.time) - time, courseSeconds * 1000)
+  const span: number = Math.min(Number(visits[0]?.time) - time, bucketRangeSeconds * 1000)
   const before = new Set(
     visits
       .slice(end)
@@ -153,13 +163,13 @@ function selectSinceMove(visits: readonly Visit[]): readonly Visit[] {
  * Returns the shares of the affected visitors in the last minutes, if all others may be monitoring systems.
  * They need no healthy history.
  */
-function findSole(
+function findSoleVisitors(
   visits: readonly Visit[],
-  strangers: Strangers,
+  strangers: SuspectedCrawlers,
   hasOwn: boolean,
 ): [visitor: number, share: number][] {
   const newest: number = visits[0]?.time ?? 0
-  const recent: Visit[] = visits.filter(({ time }) => newest - time < courseSeconds * 1000)
+  const recent: Visit[] = visits.filter(({ time }) => newest - time < bucketRangeSeconds * 1000)
   const hurt = collectHarmed(recent)
   const others: Visit[] = recent.filter(each => isServed(each) && !hurt.has(each.visitor))
   const ofHurt: Visit[] = recent.filter(({ visitor }) => hurt.has(visitor))
@@ -173,7 +183,7 @@ function findSole(
     hurt.size <= monitors.maxCount + maxRegulars &&
     countRequests(others.filter(({ time }) => newest - time < presentSeconds * 1000)) <=
       monitors.maxPerMinute &&
-    countRequests(others) <= monitors.maxShare * requests + (hasOwn ? ownRequests : 0)
+    countRequests(others) <= monitors.maxShare * requests + (hasOwn ? testRequestsPerRun : 0)
   if (!isSole) return []
   // A CDN only requests the pages that its cache lacks, and an API may have one path. So both may look like crawlers.
   return [...Map.groupBy(ofHurt, each => each.visitor)]

@@ -11,9 +11,9 @@ import type { Probes } from '#probe/probes.ts'
 import { openOfNamespace } from '../memory.ts'
 import type { HarmedPage } from '../pages/broken.ts'
 import { scopeOf } from '../pages/page.ts'
-import { courseSeconds, maxPastSeconds, type RequestFailure } from '../traffic.ts'
+import { bucketRangeSeconds, maxPastSeconds, type RequestFailure } from '../traffic.ts'
 
-export type Outcome =
+export type VisitOutcome =
   | 'failed'
   | 'slow'
   | 'quick'
@@ -23,7 +23,7 @@ export type Outcome =
 /** The requests of one visitor that have the same outcome. */
 export interface Visit {
   readonly keys: readonly string[]
-  readonly outcome: Outcome
+  readonly outcome: VisitOutcome
   readonly failure?: RequestFailure | undefined
   /** True if the page has failed or was slow repeatedly. */
   readonly isOfBrokenPage?: boolean | undefined
@@ -45,14 +45,14 @@ interface Group extends Kind {
   readonly rows: Row[]
 }
 
-interface Saved {
+interface VisitsFileContent {
   readonly time: number
   readonly groups: readonly Group[]
   readonly pages: readonly HarmedPage[]
 }
 
 export interface EarlierVisits {
-  readonly file: StoredFile<Saved> | undefined
+  readonly file: StoredFile<VisitsFileContent> | undefined
   readonly visits: readonly Visit[]
   readonly pages: readonly HarmedPage[]
   /** The time from which this run needs the log lines, in milliseconds since the epoch. */
@@ -60,7 +60,7 @@ export interface EarlierVisits {
 }
 
 /** The visitor id for a log line without an address. */
-export const anybody: number = 0
+export const unknownVisitor: number = 0
 export const minSlotMs: number = 30_000
 
 const dayMs: number = 86_400_000
@@ -70,7 +70,7 @@ const weightOfHarm: number = 10
 
 /** Returns a visitor id: 20 bits of the FNV-1a hash of the address. Thousands of addresses have the same id. */
 export function identifyVisitor(address: string | undefined): number {
-  if (address === undefined) return anybody
+  if (address === undefined) return unknownVisitor
   let hash: number = 0x811c9dc5
   for (let at = 0; at < address.length; at++) hash = Math.imul(hash ^ address.charCodeAt(at), 0x01000193)
   return 1 + ((hash ^ (hash >>> 20)) & 0xfffff)
@@ -88,7 +88,7 @@ export function isHarmed({ outcome }: Pick<Visit, 'outcome'>): boolean {
 function findSlot(time: number, now: number): number {
   const findBegin = (size: number): number => Math.floor(time / size) * size
   const isOld = (size: number): boolean =>
-    now - findBegin(size) - size >= Math.max(size, courseSeconds * 1000 + minSlotMs)
+    now - findBegin(size) - size >= Math.max(size, bucketRangeSeconds * 1000 + minSlotMs)
   let size: number = minSlotMs
   while (isOld(2 * size)) size *= 2
   return findBegin(size)
@@ -125,8 +125,8 @@ export async function loadVisits(
   deadline: Deadline,
 ): Promise<EarlierVisits> {
   const now: number = deadline.today()
-  const file = await openOfNamespace<Saved>(storedFiles.visitors, name, probes)
-  const saved: Saved | undefined = await file?.load()
+  const file = await openOfNamespace<VisitsFileContent>(storedFiles.visitors, name, probes)
+  const saved: VisitsFileContent | undefined = await file?.load()
   const visits: Visit[] = (saved?.groups ?? [])
     .flatMap(({ keys, outcome, failure, isOfBrokenPage, rows }) =>
       rows.map(
@@ -145,7 +145,7 @@ export async function loadVisits(
     )
     .filter(({ time }) => time <= now && now - time < maxPastSeconds * 1000)
   const lastRun: number = Math.max(now - dayMs, isDelayed ? 0 : (saved?.time ?? 0))
-  const start: number = Math.min(lastRun, now - courseSeconds * 1000)
+  const start: number = Math.min(lastRun, now - bucketRangeSeconds * 1000)
   return { file, visits, pages: saved?.pages ?? [], start: Math.floor(start / minSlotMs) * minSlotMs }
 }
 

@@ -7,7 +7,7 @@ import type { Difference } from '../../compare/differences.ts'
 import { adviseDown } from '../../health/judge/actions.ts'
 import { blameCheck } from '../../health/judge/blame.ts'
 import { describeReason, findCommonReason, isPassing, valuesOf } from '../../health/judge/reasons.ts'
-import { shareOf, type Thresholds } from '../../metrics.ts'
+import { measureHealthyShare, type Thresholds } from '../../metrics.ts'
 import { aboutServers, describeUp, hostOf, nameServers, nameServices, serversWithVerb } from '../../names.ts'
 import { report } from '../../rules.ts'
 import { adviseUndo, restoreServer } from '../../undo.ts'
@@ -74,7 +74,7 @@ function reportServers(
     ? {}
     : { up: countUp(first.drift), configured: first.drift.expected.servers.length }
   const facts = { about, values: { ...valuesOf(pairs), ...share }, actions: adviseDown(problems, canRepair) }
-  const state = worst(problems.map(({ drift }) => judgeMetric(shareOf(drift, thresholds))))
+  const state = worst(problems.map(({ drift }) => judgeMetric(measureHealthyShare(drift, thresholds))))
   if (rule === 'real-server-missing' || rule === 'real-server-inhibited')
     return report(rule, text, { ...facts, state })
   const name = state === 'CRITICAL' ? 'if weight 0 leaves fewer real servers than -c expects' : undefined
@@ -96,6 +96,6 @@ function isDown({ difference }: DifferingServer): boolean {
 
 /** `3 of 4 real servers up (75 %), expected at least 100 %` */
 function describeShare(drift: ServiceDrift, thresholds: Thresholds): Phrase {
-  const share = shareOf(drift, thresholds)
+  const share = measureHealthyShare(drift, thresholds)
   return measure(`${describeUp(drift)} (${formatNumber(share.value ?? 0)} %)`, share).text
 }

@@ -1,12 +1,12 @@
 import { count, joinWords, listSome, plural, say, withVerb } from '@lvs/plugin/text'
 import { daemon, fix, type Hint, inspect, runAfter, splitWarning } from '#core/action.ts'
-import { addressesOf, fullLength } from '#core/address.ts'
+import { addressesOf, hostPrefixLength } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { hostAt } from '#core/phrase.ts'
 import { formatService, type Service } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
 import type { TableService } from '#parsers/ipvs/table.ts'
-import type { OtherOwner } from '#probe/host/ipvs-owners.ts'
+import type { OtherIpvsOwner } from '#probe/host/ipvs-owners.ts'
 import { editService, removeServer, removeService } from '#shared/ipvs-commands.ts'
 import { nameOf, type ServiceDrift } from '../../compare/compare.ts'
 import type { Difference } from '../../compare/differences.ts'
@@ -119,9 +119,9 @@ export function judgeTimeouts(services: readonly Service[], config: string): Fin
 }
 
 /** Removes the virtual servers of another program from those that are not configured. `details` counts them for -v. */
-export function setAside(
+export function removeOwnedByOthers(
   all: readonly TableService[],
-  owner: OtherOwner | undefined,
+  owner: OtherIpvsOwner | undefined,
 ): { readonly strays: readonly TableService[]; readonly details: readonly string[] } {
   const owned = new Set(owner?.services)
   const strays = all.filter(({ service }) => !owned.has(formatService(service)))
@@ -144,14 +144,14 @@ const excluding: Readonly<Record<string, string>> = {
  */
 export function blameOwner(
   finding: Finding,
-  owner: OtherOwner | undefined,
+  owner: OtherIpvsOwner | undefined,
   all: readonly Service[],
 ): Finding {
   const option = excluding[owner?.program ?? '']
   if (finding.rule !== 'virtual-server-missing' || owner === undefined || option === undefined) return finding
   const { program } = owner
   const networks = new Set(
-    all.flatMap(each => (each.kind === 'address' ? `${each.address}/${fullLength(each.address)}` : [])),
+    all.flatMap(each => (each.kind === 'address' ? `${each.address}/${hostPrefixLength(each.address)}` : [])),
   )
   const vips: string =
     networks.size > 0 && networks.size <= maxNamed ? [...networks].join() : 'the networks of all VIPs'

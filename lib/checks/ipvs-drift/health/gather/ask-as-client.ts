@@ -9,7 +9,7 @@ import type { FailedVerdict } from '#probe/host/health/verdict.ts'
 import type { Probes } from '#probe/probes.ts'
 import { type CheckDifference, type ClientFact, hasOtherRole } from '../../facts.ts'
 import { type CheckCandidate, keyOf } from './choose-checks.ts'
-import type { CheckAnswer } from './contradiction.ts'
+import type { RepeatedCheckResult } from './contradiction.ts'
 
 /** Makes a health check more like the request of a client, in one respect. */
 type CheckChange = readonly [difference: CheckDifference, apply: (checker: Checker) => Checker]
@@ -17,7 +17,7 @@ type CheckChange = readonly [difference: CheckDifference, apply: (checker: Check
 /** The maximum number of failed health checks to examine. If more fail, they mostly have the same mistake. */
 const limit = 8
 /** Seconds for a request, unless it tests a longer timeout. */
-const patience = 2
+const requestTimeoutSeconds = 2
 /** Seconds that a client waits beyond connect_timeout. */
 const extraTime = 3
 /** Seconds that remain for the rest of the check. */
@@ -27,8 +27,8 @@ const reserve = 2
  * Finds out whether real servers that keepalived has removed would serve a client. It repeats their failed health checks
  * with one change each, and with all changes. Returns the first request that succeeds, by keyOfClient().
  */
-export async function askAsClient(
-  answers: readonly CheckAnswer[],
+export async function requestAsClient(
+  answers: readonly RepeatedCheckResult[],
   probes: Probes,
   deadline: Deadline,
 ): Promise<ReadonlyMap<string, ClientFact | undefined>> {
@@ -44,7 +44,9 @@ export async function askAsClient(
     const trials = listTrials(answer).map(async changes => {
       const checker = changes.reduce((changed, [, apply]) => apply(changed), answer.candidate.checker)
       const differences = changes.map(([difference]) => difference)
-      const seconds = differences.includes('timeout') ? (checker.timeout ?? patience) : patience
+      const seconds = differences.includes('timeout')
+        ? (checker.timeout ?? requestTimeoutSeconds)
+        : requestTimeoutSeconds
       const verdict = await repeatCheck(checker, Math.min(seconds, left), probes, deadline)
       return verdict.result === 'passed' ? describeClient(checker, differences) : undefined
     })
@@ -61,7 +63,7 @@ export function keyOfClient(candidate: CheckCandidate): string {
  * Lists the combinations of changes to try, fewer changes first.
  * Each request goes to the address and the port that clients use.
  */
-function listTrials({ candidate: { checker, served }, verdict }: CheckAnswer): CheckChange[][] {
+function listTrials({ candidate: { checker, served }, verdict }: RepeatedCheckResult): CheckChange[][] {
   if (verdict.result !== 'failed' || served === undefined) return []
   if (!['TCP_CHECK', 'PING_CHECK', 'HTTP_GET', 'SSL_GET', 'SMTP_CHECK'].includes(checker.type)) return []
   const place = listPlaceChanges(checker, served)
@@ -148,18 +150,18 @@ function describeClient({ type, port = 0 }: Checker, differences: readonly Check
  * dead. A failed connection replaces the result of the health check.
  */
 export async function examineStandby(
-  answer: CheckAnswer,
+  answer: RepeatedCheckResult,
   probes: Probes,
   deadline: Deadline,
-): Promise<CheckAnswer> {
+): Promise<RepeatedCheckResult> {
   const { candidate, verdict } = answer
   const { served, isUp, port, elsewhere } = candidate
   if (isUp || served === undefined || !hasOtherRole({ ...candidate, verdict })) return answer
   if (port === undefined && elsewhere === undefined) return answer
-  if (remaining(deadline) / 1000 < patience + reserve) return answer
+  if (remaining(deadline) / 1000 < requestTimeoutSeconds + reserve) return answer
   const { repeatCheck } = await import('#probe/host/health/repeat.ts')
   const checker = { ...candidate.checker, ...served, type: 'TCP_CHECK', question: undefined } as const
-  const connection = await repeatCheck(checker, patience, probes, deadline)
+  const connection = await repeatCheck(checker, requestTimeoutSeconds, probes, deadline)
   if (connection.result !== 'failed') return answer
   return { candidate: { ...candidate, checker, port: undefined, elsewhere: undefined }, verdict: connection }
 }

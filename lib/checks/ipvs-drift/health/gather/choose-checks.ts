@@ -38,11 +38,13 @@ export function chooseChecks(
   now: number,
   runsScripts: boolean,
 ): CheckCandidate[] {
-  const turn = makeTurn(now)
+  const turn = makeRotatingIndex(now)
   const down = services.map(drift => [
     ...listTwinChecks(drift, runsScripts),
     ...drift.pairs.flatMap((pair, at) =>
-      isFailed(pair) && !isInDoubt(drift, pair) ? (pickCheck(drift, pair, at, turn, runsScripts) ?? []) : [],
+      isFailed(pair) && !mayBeSorryEntry(drift, pair)
+        ? (pickCheck(drift, pair, at, turn, runsScripts) ?? [])
+        : [],
     ),
   ])
   // The first of each virtual server, then the second of each, and so on.
@@ -54,7 +56,7 @@ export function chooseChecks(
   const up = [...services.slice(start), ...services.slice(0, start)]
     .slice(0, sampledServices)
     .flatMap(drift => {
-      const own = drift.pairs.filter(pair => pair.status === 'up' && !isInDoubt(drift, pair))
+      const own = drift.pairs.filter(pair => pair.status === 'up' && !mayBeSorryEntry(drift, pair))
       const pair = own[turn(own.length)]
       const candidate = pair && pickCheck(drift, pair, drift.pairs.indexOf(pair), turn, runsScripts)
       return candidate === undefined || !isQuick(candidate.checker) ? [] : [candidate]
@@ -79,13 +81,13 @@ function limitTo(limit: number, candidates: readonly CheckCandidate[]): CheckCan
   })
 }
 
-function isInDoubt({ twin, expected }: ServiceDrift, pair: ServerPair): boolean {
+function mayBeSorryEntry({ twin, expected }: ServiceDrift, pair: ServerPair): boolean {
   return (twin === 'either' || twin === 'sorry server') && pair.expected.name === expected.sorry?.name
 }
 
 /** Returns all checks of a real server whose entry may be that of the sorry server. Each of them can have removed it. */
 function listTwinChecks(drift: ServiceDrift, runsScripts: boolean): CheckCandidate[] {
-  const pair = drift.pairs.find(each => isInDoubt(drift, each))
+  const pair = drift.pairs.find(each => mayBeSorryEntry(drift, each))
   if (pair === undefined) return []
   const all = listChecks(pair)
   const able = all.filter(each => canRepeat(each, runsScripts))
@@ -108,7 +110,7 @@ function pickCheck(
   drift: ServiceDrift,
   pair: ServerPair,
   position: number,
-  turn: Turn,
+  turn: RotatingIndex,
   runsScripts: boolean,
 ): CheckCandidate | undefined {
   const able = listChecks(pair).filter(each => canRepeat(each, runsScripts))
@@ -174,10 +176,10 @@ function isQuick({ type, question }: Checker): boolean {
 }
 
 /** Returns a number below `length` that differs from run to run. */
-type Turn = (length: number) => number
+type RotatingIndex = (length: number) => number
 
 /** Derives a rotating index from the time. Multiplied by the golden ratio, times at any regular interval reach all numbers. */
-function makeTurn(now: number): Turn {
+function makeRotatingIndex(now: number): RotatingIndex {
   const share = (Math.floor(now / 1000) * 0.618_033_988_749_895) % 1
   return length => Math.floor(share * length)
 }

@@ -4,7 +4,7 @@ import type { FailedVerdict, Verdict } from '#probe/host/health/verdict.ts'
 import type { CheckCandidate } from './choose-checks.ts'
 
 /** A repeated health check with its result. */
-export interface CheckAnswer {
+export interface RepeatedCheckResult {
   readonly candidate: CheckCandidate
   readonly verdict: Verdict
 }
@@ -21,7 +21,7 @@ const shortest = 2
  * True if keepalived can have got the same results. A firewall or SELinux may forbid the user of this check what keepalived
  * may do: then not even the real servers that keepalived uses respond.
  */
-export function isTrusted(answers: readonly CheckAnswer[]): boolean {
+export function isTrusted(answers: readonly RepeatedCheckResult[]): boolean {
   const up = answers.filter(({ candidate, verdict }) => candidate.isUp && verdict.result !== 'unknown')
   return (
     up.length === 0 ||
@@ -34,22 +34,22 @@ export function isTrusted(answers: readonly CheckAnswer[]): boolean {
   )
 }
 
-export function failsWith({ verdict }: CheckAnswer, ...kinds: FailedVerdict['kind'][]): boolean {
+export function failsWith({ verdict }: RepeatedCheckResult, ...kinds: FailedVerdict['kind'][]): boolean {
   return verdict.result === 'failed' && kinds.includes(verdict.kind)
 }
 
 /** True if the service has not accepted a connection. */
-export function isUnconnected(answer: CheckAnswer): boolean {
+export function isUnconnected(answer: RepeatedCheckResult): boolean {
   return isUnreached(answer) || failsWith(answer, 'refused', 'unreachable')
 }
 
 /** True if the connection attempt got no reply at all. The network may then be at fault, not the service. */
-export function isUnreached({ verdict }: CheckAnswer): boolean {
+export function isUnreached({ verdict }: RepeatedCheckResult): boolean {
   return verdict.result === 'failed' && verdict.cause === 'silent'
 }
 
 /** True if keepalived uses a real server that fails, or does not use one that passes. */
-export function contradictsTable(answer: CheckAnswer): boolean {
+export function contradictsTable(answer: RepeatedCheckResult): boolean {
   const { isUp, isOnly, isTwin } = answer.candidate
   if (isTwin) return false
   if (answer.verdict.result === 'passed') return !isUp && isOnly
@@ -57,7 +57,7 @@ export function contradictsTable(answer: CheckAnswer): boolean {
   return isUp && !isTlsAlert(answer) && failsWith(answer, 'refused', 'timeout', 'unreachable', 'answer')
 }
 
-function isTlsAlert({ verdict }: CheckAnswer): boolean {
+function isTlsAlert({ verdict }: RepeatedCheckResult): boolean {
   return verdict.result === 'failed' && verdict.kind === 'refused' && verdict.cause !== 'closed-port'
 }
 
@@ -65,7 +65,7 @@ function isTlsAlert({ verdict }: CheckAnswer): boolean {
  * Turns a rejected SSL_GET into an unknown result, for a keepalived with a client certificate.
  * The repeated check has none, so a server may reject only this check.
  */
-export function excuseCertificate(answer: CheckAnswer): CheckAnswer {
+export function ignoreMissingClientCertificate(answer: RepeatedCheckResult): RepeatedCheckResult {
   const { candidate, verdict } = answer
   const status = verdict.result === 'failed' ? verdict.status : undefined
   const isRejected =
@@ -79,7 +79,7 @@ export function excuseCertificate(answer: CheckAnswer): CheckAnswer {
  * keepalived waits for the connection, and then again for the response: only after both does a silent server fail.
  * If it has failed already, one of them is enough.
  */
-export function patienceFor({ checker, isUp }: CheckCandidate): number {
+export function healthCheckTimeoutOf({ checker, isUp }: CheckCandidate): number {
   const { timeout = 5 } = checker
   return Math.max(isUp ? 2 * timeout : timeout, shortest)
 }
@@ -88,7 +88,7 @@ export function patienceFor({ checker, isUp }: CheckCandidate): number {
  * Returns the seconds in which keepalived gets the same result and changes the table: until its next check, and for all
  * retries.
  */
-export function reactionTime(answer: CheckAnswer): number {
+export function reactionTime(answer: RepeatedCheckResult): number {
   const { checker, isUp } = answer.candidate
   const { delayLoop = 60, timeout = 5, retry = 1, delayBeforeRetry = 1 } = checker
   if (!isUp) return delayLoop + margin
@@ -103,7 +103,7 @@ export function reactionTime(answer: CheckAnswer): number {
  * A firewall refuses with ICMP, and the kernel limits the rate of these messages.
  * So each attempt of keepalived may wait in vain, although ours was refused at once.
  */
-export function possibleDelay(answer: CheckAnswer): number {
+export function possibleDelay(answer: RepeatedCheckResult): number {
   const { timeout = 5, retry = 1 } = answer.candidate.checker
   return failsWith(answer, 'refused') ? (retry + 1) * timeout : 0
 }

@@ -7,27 +7,27 @@ import { formatService } from '#core/service.ts'
 import type { Neighbour } from '#parsers/host/neighbour.ts'
 import type { Verdict } from '#probe/host/health/verdict.ts'
 import { readNeighbours } from '#probe/host/neighbours.ts'
-import { readNetwork } from '#probe/host/processes.ts'
+import { compareNetworkNamespace } from '#probe/host/processes.ts'
 import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
 import { compareFacts, listServers } from '../../compare/compare.ts'
 import type { DriftFacts, HealthFact } from '../../facts.ts'
 import { type DriftOptions, isSelected } from '../../options.ts'
-import { askAsClient, examineStandby, keyOfClient } from './ask-as-client.ts'
+import { examineStandby, keyOfClient, requestAsClient } from './ask-as-client.ts'
 import { type CheckCandidate, chooseChecks, keyOf } from './choose-checks.ts'
 import {
-  type CheckAnswer,
   contradictsTable,
-  excuseCertificate,
   failsWith,
+  healthCheckTimeoutOf,
+  ignoreMissingClientCertificate,
   isTrusted,
   isUnconnected,
   isUnreached,
-  patienceFor,
   possibleDelay,
+  type RepeatedCheckResult,
   reactionTime,
 } from './contradiction.ts'
-import { findReached, readCopies } from './synced-connections.ts'
+import { findReached, readSyncedConnections } from './synced-connections.ts'
 
 /** Milliseconds that remain for everything after the health checks. */
 const reserve = 1_000
@@ -50,31 +50,38 @@ export async function repeatChecks(
   if (!table.ok || table.value.services.length === 0) return facts
   const { pid } = table.value
   // keepalived reaches the real servers from its network namespace, but this check may not.
-  if (pid !== undefined && (await readNetwork(pid, probes)) === 'other') return facts
+  if (pid !== undefined && (await compareNetworkNamespace(pid, probes)) === 'other') return facts
   const services = compareFacts(facts).filter(({ expected }) => isSelected(expected.service, options))
   // The same path on the host is another program.
   const runsScripts = options['run-scripts'] && facts.manager?.isContainer !== true
   const chosen = chooseChecks(services, deadline.today(), runsScripts)
-  const clients = await readCopies(chosen, pid, probes)
+  const clients = await readSyncedConnections(chosen, pid, probes)
   const hasCertificate = facts.expected.ok && facts.expected.value.hasClientCertificate
   const repeat = async (candidates: readonly CheckCandidate[]) =>
-    (await ask(candidates, probes, deadline)).map(each => (hasCertificate ? excuseCertificate(each) : each))
+    (await runHealthChecks(candidates, probes, deadline)).map(each =>
+      hasCertificate ? ignoreMissingClientCertificate(each) : each,
+    )
   const repeated = keepWorst(await repeat(chosen))
   if (!isTrusted(repeated)) return facts
   const answers = await Promise.all(repeated.map(each => examineStandby(each, probes, deadline)))
-  const reached = await findReached(answers, clients, () => readCopies(chosen, pid, probes), deadline)
+  const reached = await findReached(
+    answers,
+    clients,
+    () => readSyncedConnections(chosen, pid, probes),
+    deadline,
+  )
   const [owners, served] = await Promise.all([
     findOwners(answers, probes, deadline),
-    askAsClient(answers, probes, deadline),
+    requestAsClient(answers, probes, deadline),
   ])
-  const toFact = (answer: CheckAnswer): HealthFact => ({
+  const toFact = (answer: RepeatedCheckResult): HealthFact => ({
     ...makeFact(answer, reached, owners),
     client: served.get(keyOfClient(answer.candidate)),
   })
   const doubtful = answers.filter(contradictsTable)
   const seconds = Math.max(0, ...doubtful.map(reactionTime))
   const asking = doubtful.some(isUnreached)
-    ? Math.max(...doubtful.map(each => patienceFor(each.candidate)))
+    ? Math.max(...doubtful.map(each => healthCheckTimeoutOf(each.candidate)))
     : 1
   const needed = (seconds + asking) * 1000 + reserve
   if (doubtful.length === 0 || needed > remaining(deadline)) {
@@ -108,7 +115,7 @@ export async function repeatChecks(
 }
 
 /** Keeps the worst result of each real server, because keepalived removes it if any of its checks fails. */
-function keepWorst(answers: readonly CheckAnswer[]): CheckAnswer[] {
+function keepWorst(answers: readonly RepeatedCheckResult[]): RepeatedCheckResult[] {
   const alike = groupAlike(answers, ({ candidate }) => `${candidate.service} ${candidate.server}`)
   return alike.map(same => {
     const having = (result: Verdict['result']) => same.find(({ verdict }) => verdict.result === result)
@@ -117,7 +124,7 @@ function keepWorst(answers: readonly CheckAnswer[]): CheckAnswer[] {
 }
 
 /** Returns the results whose real servers keepalived has neither added nor removed since. */
-function findIgnored(answers: readonly CheckAnswer[], later: DriftFacts): CheckAnswer[] {
+function findIgnored(answers: readonly RepeatedCheckResult[], later: DriftFacts): RepeatedCheckResult[] {
   const used = listServers(compareFacts(later)).filter(({ pair }) => pair.status === 'up')
   const up = new Set(
     used.map(({ drift, pair }) => `${formatService(drift.expected.service)} ${pair.expected.name}`),
@@ -125,11 +132,11 @@ function findIgnored(answers: readonly CheckAnswer[], later: DriftFacts): CheckA
   return answers.filter(({ candidate: { service, server, isUp } }) => up.has(`${service} ${server}`) === isUp)
 }
 
-async function ask(
+async function runHealthChecks(
   candidates: readonly CheckCandidate[],
   probes: Probes,
   deadline: Deadline,
-): Promise<CheckAnswer[]> {
+): Promise<RepeatedCheckResult[]> {
   const left = (remaining(deadline) - reserve) / 1000
   if (candidates.length === 0 || left <= 0) return []
   const { repeatCheck } = await import('#probe/host/health/repeat.ts')
@@ -146,9 +153,9 @@ async function ask(
   const verdicts = new Map<string, Promise<Verdict>>()
   return Promise.all(
     candidates.map(async candidate => {
-      const seconds = Math.min(patienceFor(candidate), left)
+      const seconds = Math.min(healthCheckTimeoutOf(candidate), left)
       const verdict = await verdicts.getOrInsertComputed(keyOf(candidate), () => repeat(candidate, seconds))
-      const isCutShort = candidate.isUp && seconds < patienceFor(candidate)
+      const isCutShort = candidate.isUp && seconds < healthCheckTimeoutOf(candidate)
       if (isCutShort && verdict.result === 'failed' && verdict.kind === 'timeout') {
         return { candidate, verdict: { result: 'unknown', text: 'the time was too short' } as const }
       }
@@ -157,7 +164,7 @@ async function ask(
   )
 }
 
-function makeFact(answer: CheckAnswer, reached: ReadonlySet<string>, owners: Owners): HealthFact {
+function makeFact(answer: RepeatedCheckResult, reached: ReadonlySet<string>, owners: Owners): HealthFact {
   const { checker, served: _, isUp, isOnly, isTwin: _twin, ...identity } = answer.candidate
   const { address = '' } = checker
   const owner = owners.get(address)
@@ -197,11 +204,11 @@ const needed = 3_000
  * another address, or its cable leads elsewhere. With two, somebody has cloned it.
  */
 export async function findOwners(
-  answers: readonly CheckAnswer[],
+  answers: readonly RepeatedCheckResult[],
   probes: Probes,
   deadline: Deadline,
 ): Promise<Owners> {
-  const listAddresses = (wanted: (answer: CheckAnswer) => boolean) =>
+  const listAddresses = (wanted: (answer: RepeatedCheckResult) => boolean) =>
     new Set(answers.flatMap(answer => (wanted(answer) ? (answer.candidate.checker.address ?? []) : [])))
   const silent = listAddresses(mayBeAbsent)
   const doubtful = listAddresses(
@@ -221,11 +228,11 @@ export async function findOwners(
   // If the address is silent on another interface, a route may lead there.
   const lost = new Set(neighbours.value.flatMap(({ address, mac }) => (mac === undefined ? [address] : [])))
   const known = neighbours.value.filter(({ address }) => doubtful.has(address) && !lost.has(address))
-  const { askWhoAnswers } = await import('#probe/host/first-hop.ts')
+  const { probeNeighbourMacs } = await import('#probe/host/first-hop.ts')
   const canAsk = known.length <= limit && remaining(deadline) > needed
   const asked = (canAsk ? known : []).map(async (neighbour): Promise<[string, AddressOwner][]> => {
     const { address } = neighbour
-    const macs = await askWhoAnswers(neighbour, probes, deadline)
+    const macs = await probeNeighbourMacs(neighbour, probes, deadline)
     if (macs === undefined || (macs.length === 0 && !mayBeGone(neighbour))) return []
     const isDoubtful = macs.length === 1 && silent.has(address) && remaining(deadline) > needed + 1_000
     const [isMisdelivered, ignoresPing] = await Promise.all(
@@ -259,7 +266,7 @@ async function missesPing({ address }: Neighbour, probes: Probes, deadline: Dead
   return answer.ok && answer.value.stdout.includes(' 100% packet loss')
 }
 
-function mayBeAbsent(answer: CheckAnswer): boolean {
+function mayBeAbsent(answer: RepeatedCheckResult): boolean {
   return isUnreached(answer) || failsWith(answer, 'unreachable')
 }
 

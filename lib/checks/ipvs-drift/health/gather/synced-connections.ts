@@ -4,12 +4,12 @@
  */
 
 import { type Deadline, remaining } from '@lvs/plugin'
-import { type Connection, formatPlace, keyOf } from '#parsers/ipvs/connections.ts'
+import { type Connection, formatHexEndpoint, keyOf } from '#parsers/ipvs/connections.ts'
 import { readConnections } from '#probe/host/ipvs.ts'
 import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { CheckCandidate } from './choose-checks.ts'
-import { type CheckAnswer, isUnreached } from './contradiction.ts'
+import { isUnreached, type RepeatedCheckResult } from './contradiction.ts'
 
 /** The minimum number of new connections that proves anything. A single one may be an old one that was idle. */
 const enough = 2
@@ -17,7 +17,7 @@ const enough = 2
 const whole = 5_000
 
 /** Reads the connections of the other director, if real servers are down here. The sync daemons of IPVS copy them. */
-export async function readCopies(
+export async function readSyncedConnections(
   candidates: readonly CheckCandidate[],
   pid: number | undefined,
   probes: Pick<Probes, 'readFileStart'>,
@@ -36,7 +36,7 @@ function findAnswering(before: readonly Connection[], after: readonly Connection
   // The end of a long list may be cut at another place than before: entries there are not new.
   const certain = after.length < whole ? after : after.slice(0, after.length * 0.9)
   const fresh = certain.filter(each => each.state !== 'SYN_RECV' && !known.has(keyOf(each)))
-  return new Set(fresh.length < enough ? [] : fresh.map(({ server }) => formatPlace(server)))
+  return new Set(fresh.length < enough ? [] : fresh.map(({ server }) => formatHexEndpoint(server)))
 }
 
 /** Seconds to wait for a client of the other director, if no real server answers this one. */
@@ -44,7 +44,7 @@ const waitingForClients = 4
 
 /** Returns the real servers that are silent here, but serve clients of the other director. */
 export async function findReached(
-  answers: readonly CheckAnswer[],
+  answers: readonly RepeatedCheckResult[],
   before: readonly Connection[],
   read: () => Promise<readonly Connection[]>,
   deadline: Deadline,

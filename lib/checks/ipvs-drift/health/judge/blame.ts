@@ -34,7 +34,7 @@ function describeClient(
 ): readonly [one: string, several: string, rest: string] {
   const checker = checkers.find(({ type }) => type === health.check)
   const difference = joinWords(differences.map(each => describeDifference(each, health, checker)))
-  const blame = isUnwell(health)
+  const blame = reportsFaultOnHealthPage(health)
     ? `: the health check ${difference}`
     : `, so suspect the health check: it ${difference}`
   if (isConnectionOnly) return ['accepts', 'accept', `connections on port ${port}${blame}`]
@@ -67,7 +67,7 @@ function describeDifference(
 }
 
 /** True if the health page returns a 5xx while `/` works. The server may then report a fault that other pages do not show. */
-function isUnwell({ verdict, client }: HealthFact): boolean {
+function reportsFaultOnHealthPage({ verdict, client }: HealthFact): boolean {
   return (
     verdict.result === 'failed' &&
     (verdict.status ?? 0) >= 500 &&
@@ -82,7 +82,12 @@ function isUnwell({ verdict, client }: HealthFact): boolean {
 export function adviseCorrection(health: HealthFact, place: string): Action | undefined {
   const { check, verdict, client } = health
   const [difference, ...others] = client?.differences ?? []
-  if (verdict.result !== 'failed' || difference === undefined || others.length > 0 || isUnwell(health))
+  if (
+    verdict.result !== 'failed' ||
+    difference === undefined ||
+    others.length > 0 ||
+    reportsFaultOnHealthPage(health)
+  )
     return undefined
   const { text, host, status = 0 } = verdict
   const answer: string = status === 0 ? 'the health check fails' : text

@@ -4,7 +4,7 @@ import { groupAlike } from '#core/group-alike.ts'
 import { hostAt, listPhrases } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import { isFailed, listServers, type ServerInService, type ServiceDrift } from '../../compare/compare.ts'
-import { shareOf, type Thresholds } from '../../metrics.ts'
+import { measureHealthyShare, type Thresholds } from '../../metrics.ts'
 import { aboutServers, hostOf, nameServices, serversWithVerb } from '../../names.ts'
 import { report } from '../../rules.ts'
 import { adviseDown } from './actions.ts'
@@ -69,7 +69,9 @@ export function judgeHosts(
         ? say`${serversWithVerb(names)} down${reason}: ${describeFailures(failures)}`
         : say`${serversWithVerb(names)} down in ${describePlaces(first)}${reason}`
     const verdict = worst(
-      failures.map(({ drift }) => (outages.has(drift) ? 'OK' : judgeMetric(shareOf(drift, thresholds)))),
+      failures.map(({ drift }) =>
+        outages.has(drift) ? 'OK' : judgeMetric(measureHealthyShare(drift, thresholds)),
+      ),
     )
     const isMissing = failures.some(({ pair }) => pair.status === 'missing')
     const rule = isMissing ? 'real-server-missing' : 'real-server-inhibited'

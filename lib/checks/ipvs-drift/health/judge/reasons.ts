@@ -5,7 +5,7 @@ import { parseEndpoint } from '#core/endpoint.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { listPhrases, thisDirector, thisHost } from '#core/phrase.ts'
 import { formatService } from '#core/service.ts'
-import { type FailedVerdict, type FailureCause, isProven } from '#probe/host/health/verdict.ts'
+import { type FailedVerdict, type FailureCause, isNetworkCause } from '#probe/host/health/verdict.ts'
 import { hasQuorum, isFailed, type ServerPair, type ServiceDrift } from '../../compare/compare.ts'
 import { type HealthFact, hasOtherRole } from '../../facts.ts'
 import { nameServers } from '../../names.ts'
@@ -24,7 +24,7 @@ export function attachHealth(
   const running = new Set(
     health.flatMap(each => (each.verdict.result === 'passed' && !each.elsewhere ? addressOf(each) : [])),
   )
-  const facts = new Map(shown.map(each => [`${each.service} ${each.server}`, weigh(each, running)]))
+  const facts = new Map(shown.map(each => [`${each.service} ${each.server}`, refineFailure(each, running)]))
   return services.map(drift => {
     const service = formatService(drift.expected.service)
     const pairs = drift.pairs.map(pair => ({
@@ -52,9 +52,9 @@ function addressOf({ server }: HealthFact): string {
  * Refines a failed health check.
  * A proven cause rules out a mistake in the health check, and another passed check rules out that the host is down.
  */
-function weigh(fact: HealthFact, running: ReadonlySet<string>): HealthFact {
+function refineFailure(fact: HealthFact, running: ReadonlySet<string>): HealthFact {
   if (fact.verdict.result !== 'failed') return fact
-  if (isProven(fact.verdict.cause)) return { ...fact, client: undefined }
+  if (isNetworkCause(fact.verdict.cause)) return { ...fact, client: undefined }
   return running.has(addressOf(fact)) ? { ...fact, passesOthers: true } : fact
 }
 

@@ -1,11 +1,11 @@
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import type { Diagnostic } from '#parsers/keepalived/diagnostic.ts'
 import { conceal } from '#parsers/keepalived/file/conceal.ts'
 import type { VirtualServer } from '#parsers/keepalived/model.ts'
 import { type Config, linesOf } from '#parsers/keepalived/read-config.ts'
 import { syncDaemonOf } from '#parsers/keepalived/services.ts'
 import type { ConfigFiles } from '#parsers/keepalived/sources.ts'
-import type { Process, Statement, Tree } from '#parsers/keepalived/tree.ts'
+import type { KeepalivedProcessRole, Statement, Tree } from '#parsers/keepalived/tree.ts'
 import type { ExpectedFacts } from '../../facts.ts'
 
 /**
@@ -46,7 +46,7 @@ export function concealChecks(server: VirtualServer): VirtualServer {
 }
 
 /** Errors that may hide any virtual server, wherever in the file they are. */
-const everywhere: ReadonlySet<string> = new Set([
+const errorsHidingAnywhere: ReadonlySet<string> = new Set([
   'utf-16',
   'not-text',
   'nul-byte',
@@ -68,7 +68,7 @@ const everywhere: ReadonlySet<string> = new Set([
 ])
 
 /** Errors that hide something only if keepalived's health checker reads their lines: not in a vrrp_instance. */
-const inVirtualServers: ReadonlySet<string> = new Set([
+const errorsHidingInVirtualServers: ReadonlySet<string> = new Set([
   'unknown-block',
   'unmatched-quote',
   'missing-parameter',
@@ -92,7 +92,7 @@ const inVirtualServers: ReadonlySet<string> = new Set([
  */
 function selectHidingErrors(
   diagnostics: readonly Diagnostic[],
-  trees: Readonly<Record<Process, Tree>>,
+  trees: Readonly<Record<KeepalivedProcessRole, Tree>>,
 ): Diagnostic[] {
   // The health checker only counts the braces of these blocks.
   const foreign = [trees.parent, trees.vrrp, trees.bfd]
@@ -100,12 +100,12 @@ function selectHidingErrors(
     .filter(({ keyword }) => !keyword.startsWith('virtual_server'))
   return diagnostics.filter(
     ({ rule, mark }) =>
-      everywhere.has(rule) ||
-      (inVirtualServers.has(rule) && !foreign.some(statement => isInBlock(mark, statement))),
+      errorsHidingAnywhere.has(rule) ||
+      (errorsHidingInVirtualServers.has(rule) && !foreign.some(statement => isInBlock(mark, statement))),
   )
 }
 
-function isInBlock(mark: Mark | undefined, { words: [keyword], block }: Statement): boolean {
+function isInBlock(mark: LineMark | undefined, { words: [keyword], block }: Statement): boolean {
   const [from, to] = [keyword?.mark, block?.close]
   if (mark === undefined || from === undefined || to === undefined) return false
   return from.file === mark.file && to.file === mark.file && from.line < mark.line && mark.line <= to.line

@@ -4,19 +4,19 @@ import { fix, orElse } from '#core/action.ts'
 import { formatService } from '#core/service.ts'
 import { parseDaemons, parseThresholds, parseTimeouts } from '#parsers/ipvs/limits.ts'
 import type { Table, TableService } from '#parsers/ipvs/table.ts'
-import { mayAdminister } from '#probe/host/capabilities.ts'
+import { hasNetAdmin } from '#probe/host/capabilities.ts'
 import {
-  askIpvsadm,
   type FoundTable,
+  readIpvsadmTable,
   readJiffiesRate,
   readProcTable,
   readSavedTable,
 } from '#probe/host/ipvs.ts'
-import { askLimits, type Question } from '#probe/host/ipvs-limits.ts'
+import { type IpvsadmQuery, queryIpvsadm } from '#probe/host/ipvs-limits.ts'
 import { notFound } from '#probe/host/keepalived.ts'
 import { type ConfigLocation, findKeepalivedOf } from '#probe/host/keepalived-config.ts'
 import { processOf } from '#probe/host/keepalived-process.ts'
-import { isInNamespace, readNetwork } from '#probe/host/processes.ts'
+import { compareNetworkNamespace, isInNamespace } from '#probe/host/processes.ts'
 import { netFolder } from '#probe/host/sources.ts'
 import { type Failure, failure, type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
@@ -56,7 +56,7 @@ export async function readLiveTable(
   }
   const isPersistent = expected.virtualServers.some(({ persistence }) => persistence !== undefined)
   const { namespace } = place.value
-  const about = { pid, enter: await findEntrance(namespace, pid, probes) }
+  const about = { pid, enter: await findNamespacePrefix(namespace, pid, probes) }
   const own = toFacts(found, { ...about, hz: isPersistent ? await readJiffiesRate(probes) : undefined })
   if (!mayAsk) return success(own)
   const isApart =
@@ -66,7 +66,7 @@ export async function readLiveTable(
   // No rule of sudo can name a process.
   const enter = options.ipvsadm && namespace === undefined ? [] : about.enter
   // Only now, because ipvsadm loads a missing module, and the outage would be hidden.
-  const saved = await askIpvsadm(enter, probes, limit)
+  const saved = await readIpvsadmTable(enter, probes, limit)
   if (!saved.ok) return isNeeded ? offerProc(saved, isApart) : success({ ...own, unread: saved })
   const isSame = !isApart && saved.value.table.services.size === own.services.length
   const table =
@@ -79,20 +79,20 @@ export async function readLiveTable(
 async function mayRunIpvsadm(probes: Probes): Promise<boolean> {
   const noteGap: Probes['noteGap'] = ({ reason }) =>
     probes.noteGap?.({ subject: hiddenSettings, reason, actions: [fix('Use --ipvsadm')] })
-  return mayAdminister({ ...probes, noteGap })
+  return hasNetAdmin({ ...probes, noteGap })
 }
 
 /** The part of the time that ipvsadm gets, if the check can do without it. */
 const detailShare = 0.2
 
 /** Returns the command prefix that runs ipvsadm in the network namespace of the table. */
-async function findEntrance(
+async function findNamespacePrefix(
   namespace: string | undefined,
   pid: number | undefined,
   probes: Probes,
 ): Promise<readonly string[]> {
   if (namespace !== undefined) return ['ip', 'netns', 'exec', namespace]
-  const isInside = pid !== undefined && (await readNetwork(pid, probes)) === 'other'
+  const isInside = pid !== undefined && (await compareNetworkNamespace(pid, probes)) === 'other'
   return isInside ? ['nsenter', `--net=/proc/${pid}/ns/net`] : []
 }
 
@@ -121,7 +121,8 @@ async function findPlace(
   const pidFile = options['pid-file']
   const { ipvsNamespace } = global
   const netNamespace = location.namespace ?? global.netNamespace
-  if (ipvsNamespace !== undefined && pidFile === undefined) return findApart(ipvsNamespace, mayAsk, probes)
+  if (ipvsNamespace !== undefined && pidFile === undefined)
+    return findTableInIpvsNamespace(ipvsNamespace, mayAsk, probes)
   const reading = await findKeepalivedOf(location, pidFile, global, probes)
   const running = reading.ok ? reading.value.running : undefined
   const namespace = ipvsNamespace ?? netNamespace
@@ -141,7 +142,11 @@ async function findPlace(
  * keepalived itself is not in that namespace, so no process leads there.
  * Either the check runs in it, or ipvsadm enters it as root.
  */
-async function findApart(namespace: string, mayAsk: boolean, probes: Probes): Promise<Outcome<TablePlace>> {
+async function findTableInIpvsNamespace(
+  namespace: string,
+  mayAsk: boolean,
+  probes: Probes,
+): Promise<Outcome<TablePlace>> {
   if (await isInNamespace(namespace, probes)) return success({ isElsewhere: false })
   if (mayAsk) return success({ namespace, isElsewhere: false })
   const text = `cannot read the IPVS table: it is in the network namespace ${namespace}`
@@ -207,8 +212,8 @@ async function addLimits(
   deadline: Deadline,
 ): Promise<TableFacts> {
   let { unread } = table
-  const ask = async (question: Question) => {
-    const output = await askLimits(question, enter, probes, deadline)
+  const ask = async (question: IpvsadmQuery) => {
+    const output = await queryIpvsadm(question, enter, probes, deadline)
     if (!output.ok) unread ??= output
     return output.ok ? output.value : undefined
   }

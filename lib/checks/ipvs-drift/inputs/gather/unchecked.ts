@@ -1,6 +1,6 @@
 import { joinWords } from '@lvs/plugin/text'
 import { daemon, fix, inspect, orElse } from '#core/action.ts'
-import { type Noting, noteGap } from '#probe/gaps.ts'
+import { type GapRecorder, noteGap } from '#probe/gaps.ts'
 import { type Failure, failure } from '#probe/outcome.ts'
 import { compareFacts, type ServiceDrift } from '../../compare/compare.ts'
 import { type DriftFacts, syncDaemonGap, type TableFacts } from '../../facts.ts'
@@ -10,7 +10,7 @@ import { type DriftOptions, isSelected, isWholeTable } from '../../options.ts'
 export const hiddenSettings = 'the settings that only ipvsadm shows'
 
 /** Notes the settings of keepalived.conf that the sources of the table do not show. */
-export function noteUnchecked(facts: DriftFacts, options: DriftOptions, probes: Noting): void {
+export function noteUnchecked(facts: DriftFacts, options: DriftOptions, probes: GapRecorder): void {
   if (!facts.expected.ok || !facts.table.ok || facts.table.value.services.length === 0) return
   const expected = facts.expected.value
   const table = facts.table.value

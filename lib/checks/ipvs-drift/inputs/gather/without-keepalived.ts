@@ -2,7 +2,7 @@
 
 import type { Deadline } from '@lvs/plugin'
 import { fix, orElse } from '#core/action.ts'
-import { isOfLoopback } from '#core/address.ts'
+import { isLoopbackAddress } from '#core/address.ts'
 import { formatService } from '#core/service.ts'
 import type { TableService } from '#parsers/ipvs/table.ts'
 import { toModel, toVirtualServer } from '#parsers/ipvs/virtual-servers.ts'
@@ -17,7 +17,7 @@ import { type Failure, type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { nameTarget } from '#shared/ipvs-commands.ts'
 import { type DirectorSetup, selectUnowned } from '#shared/other-servers/find.ts'
-import { followEntries, type KnownEntry } from '#shared/other-servers/history.ts'
+import { type SavedIpvsEntry, trackIpvsEntries } from '#shared/other-servers/history.ts'
 import { compare } from '../../compare/compare.ts'
 import type { ExpectedFacts, TableFacts } from '../../facts.ts'
 
@@ -62,7 +62,7 @@ export async function expectTable(
 }
 
 /** Expects the rules file that the boot loads, or else the table alone. A file that is not understood must not hide an outage. */
-export async function expectOthers(
+export async function expectWithoutKeepalived(
   table: TableFacts,
   director: DirectorSetup,
   probes: Probes,
@@ -73,7 +73,7 @@ export async function expectOthers(
   if (file?.isComplete && file.virtualServers.length > 0) return expectRules(file)
   const present: TableService[] = await selectUnowned(table.services, director, probes, deadline)
   const now: number = deadline.today()
-  const known: KnownEntry[] = await followEntries(present, { now }, probes)
+  const known: SavedIpvsEntry[] = await trackIpvsEntries(present, { now }, probes)
   const entries = table.services.length === 0 ? await selectLost(known, probes) : selectPresent(known, now)
   const expected: ExpectedFacts = expectEntries(entries, table)
   if (file?.problems.length) return expectRules(file, expected.virtualServers)
@@ -86,12 +86,14 @@ export async function expectOthers(
  * Returns the entries that are in the table at this moment.
  * Somebody may remove a real server on purpose, so those that have left only count if no other one remains.
  */
-function selectPresent(known: readonly KnownEntry[], now: number): KnownEntry[] {
+function selectPresent(known: readonly SavedIpvsEntry[], now: number): SavedIpvsEntry[] {
   return known
     .filter(({ seen }) => seen === now)
     .map(entry => {
       const present = entry.servers.filter(({ seen }) => seen === now)
-      return present.every(({ address }) => isOfLoopback(address)) ? entry : { ...entry, servers: present }
+      return present.every(({ address }) => isLoopbackAddress(address))
+        ? entry
+        : { ...entry, servers: present }
     })
 }
 
@@ -99,9 +101,9 @@ function selectPresent(known: readonly KnownEntry[], now: number): KnownEntry[] 
  * Returns the used entries that an empty table has lost, if their VIPs are still on this host.
  * A standby of Pacemaker has neither the table nor the VIPs.
  */
-async function selectLost(known: readonly KnownEntry[], probes: Probes): Promise<KnownEntry[]> {
-  const vipOf = ({ service }: KnownEntry): string => (service.kind === 'address' ? service.address : '')
-  const used: KnownEntry[] = known.filter(each => each.isUsed && vipOf(each) !== '')
+async function selectLost(known: readonly SavedIpvsEntry[], probes: Probes): Promise<SavedIpvsEntry[]> {
+  const vipOf = ({ service }: SavedIpvsEntry): string => (service.kind === 'address' ? service.address : '')
+  const used: SavedIpvsEntry[] = known.filter(each => each.isUsed && vipOf(each) !== '')
   const held = new Set(await selectLocal(used.map(vipOf), probes))
   return used.filter(each => held.has(vipOf(each)))
 }

@@ -3,9 +3,9 @@
  * blocks around its line.
  */
 
-import type { About } from '#core/finding.ts'
+import type { ProblemSubjects } from '#core/finding.ts'
 import { listLimit } from '#core/finding.ts'
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import { formatService } from '#core/service.ts'
 import type { Values } from '#core/values.ts'
 import type { Model, VirtualServer, VrrpInstance } from '#parsers/keepalived/model.ts'
@@ -20,7 +20,7 @@ import type { ConfigDiagnostic } from '../facts.ts'
 const totalLimit = 16 * listLimit
 
 /** The things that a block or a line defines. */
-interface Defined {
+interface DefinedObjects {
   readonly instances?: readonly VrrpInstance[]
   readonly vips?: readonly { readonly address: string }[]
   readonly servers?: readonly Pick<VirtualServer, 'targets' | 'protocol'>[]
@@ -36,7 +36,7 @@ export function addAbout(
   if (diagnostics.length === 0) return []
   const marks = diagnostics.flatMap(each => [each.mark ?? [], listAffected(each)].flat())
   const find = indexNestings(configs, marks, listLimit + 1)
-  const known = new Map<Mark, Defined>()
+  const known = new Map<LineMark, DefinedObjects>()
   for (const { read } of configs) indexModel(read.model, known)
   const budget = { names: totalLimit }
   return diagnostics.map(diagnostic => {
@@ -59,16 +59,19 @@ export function addAbout(
 }
 
 /** Returns the position of a diagnostic and its related positions. */
-export function listMarks({ mark, related = [] }: ConfigDiagnostic): Mark[] {
+export function listMarks({ mark, related = [] }: ConfigDiagnostic): LineMark[] {
   return [mark ?? [], related.map(each => each.mark)].flat()
 }
 
-function listAffected(diagnostic: ConfigDiagnostic): readonly Mark[] {
+function listAffected(diagnostic: ConfigDiagnostic): readonly LineMark[] {
   return 'leavesBlock' in rules[diagnostic.rule] ? [] : (diagnostic.affected ?? listMarks(diagnostic))
 }
 
 /** Indexes the objects of the model by their marks. These are the same marks as those of the words in the syntax trees. */
-function indexModel({ instances, syncGroups, virtualServers }: Model, known: Map<Mark, Defined>): void {
+function indexModel(
+  { instances, syncGroups, virtualServers }: Model,
+  known: Map<LineMark, DefinedObjects>,
+): void {
   const define = (members: readonly VrrpInstance[]) => ({
     instances: members,
     vips: members.flatMap(each => each.vips),
@@ -96,7 +99,7 @@ function indexModel({ instances, syncGroups, virtualServers }: Model, known: Map
 
 const trackerBlocks = ['vrrp_script', 'vrrp_track_process', 'track_file', 'vrrp_track_file']
 
-function findDefined(nesting: Nesting, known: ReadonlyMap<Mark, Defined>): Defined {
+function findDefined(nesting: Nesting, known: ReadonlyMap<LineMark, DefinedObjects>): DefinedObjects {
   const found = nesting.map(({ words }) => known.get(words[0].mark)).findLast(each => each !== undefined)
   const [outermost] = nesting
   if (found !== undefined || outermost === undefined) return found ?? {}
@@ -105,7 +108,7 @@ function findDefined(nesting: Nesting, known: ReadonlyMap<Mark, Defined>): Defin
 }
 
 /** Reads a virtual server that keepalived ignores from its statement, because the model lacks it. */
-function readIgnoredServer({ words: [{ mark }, address, port], block }: Statement): Defined {
+function readIgnoredServer({ words: [{ mark }, address, port], block }: Statement): DefinedObjects {
   const place = address && readSocketAddress(address, port)
   if (place === undefined || 'refused' in place) return {}
   const written = block?.statements
@@ -116,11 +119,11 @@ function readIgnoredServer({ words: [{ mark }, address, port], block }: Statemen
   return { servers: [{ targets: [target], protocol }] }
 }
 
-function listNames(all: readonly Defined[], budget: { names: number }): About {
+function listNames(all: readonly DefinedObjects[], budget: { names: number }): ProblemSubjects {
   /** Lists the names of one kind. If a block has none, it concerns all of that kind, and so does the whole problem. */
-  const list = <Key extends keyof Defined>(
+  const list = <Key extends keyof DefinedObjects>(
     key: Key,
-    name: (things: NonNullable<Defined[Key]>) => IteratorObject<string>,
+    name: (things: NonNullable<DefinedObjects[Key]>) => IteratorObject<string>,
   ) => {
     const things = all.map(each => each[key]).filter(each => each !== undefined)
     if (things.length < all.length) return undefined
@@ -143,7 +146,7 @@ function listNames(all: readonly Defined[], budget: { names: number }): About {
 }
 
 /** Returns the keyword at a position. The trees contain only keywords that keepalived knows, so none of them is a secret. */
-function findKeyword({ line, column }: Mark, nestings: readonly Nesting[]): Values | undefined {
+function findKeyword({ line, column }: LineMark, nestings: readonly Nesting[]): Values | undefined {
   const found = nestings.find(each =>
     each.at(-1)?.words.some(({ mark }) => mark.line === line && mark.column === column),
   )
@@ -161,9 +164,9 @@ type Nesting = readonly Statement[]
  */
 export function indexNestings(
   configs: readonly Pick<Config, 'read'>[],
-  marks: readonly Mark[],
+  marks: readonly LineMark[],
   limit: number,
-): (mark: Mark) => readonly Nesting[] {
+): (mark: LineMark) => readonly Nesting[] {
   const files = new Map<string, Map<number, Nesting[]>>()
   for (const { file, line } of marks) files.getOrInsertComputed(file, () => new Map()).set(line, [])
   const open: Statement[] = []

@@ -5,13 +5,13 @@ import { addPlace, blameLookalike, count, formatPhrase, nearest, toAscii } from 
 import { fix, rollOut } from '#core/action.ts'
 import { decodeBytes } from '#core/bytes.ts'
 import { sumOf } from '#core/lists.ts'
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import { conceal } from '#parsers/keepalived/file/conceal.ts'
 import { type Lines, showLine } from '#parsers/keepalived/file/lines.ts'
 import { type Config, filesOf, linesOf } from '#parsers/keepalived/read-config.ts'
 import { parserRules } from '#parsers/keepalived/rules.ts'
 import { type ConfigRuleId, stateOf } from '../../rules.ts'
-import type { ConfigDiagnostic, ConfigReading, Remark } from '../facts.ts'
+import type { ConfigAnalysis, ConfigDiagnostic, ConfigRemark } from '../facts.ts'
 import { addAbout, indexNestings, listMarks } from './about.ts'
 import type { CheckedConfig } from './unknown-files.ts'
 import { isVersionUnknown } from './version.ts'
@@ -27,7 +27,7 @@ const ofMissingFile = /^(?:script-(?:user-)?missing|include-(?:missing|no))/
 export function toReading(
   { files, read, diagnostics }: CheckedConfig,
   more: readonly ConfigDiagnostic[],
-): ConfigReading {
+): ConfigAnalysis {
   const { model, parsed } = read
   return {
     configId: files.configId,
@@ -46,7 +46,7 @@ export function toReading(
 export function toRemarks(
   diagnostics: readonly ConfigDiagnostic[],
   configs: readonly Pick<Config, 'files' | 'read'>[],
-): Pick<ConfigReading, 'remarks' | 'omitted'> {
+): Pick<ConfigAnalysis, 'remarks' | 'omitted'> {
   const ordered = diagnostics.toSorted((a, b) => severity(stateOf(a.rule)) - severity(stateOf(b.rule)))
   const omitted: Partial<Record<ConfigRuleId, number>> = {}
   for (const { rule } of ordered.slice(remarkLimit)) omitted[rule] = (omitted[rule] ?? 0) + 1
@@ -58,7 +58,7 @@ export function toRemarks(
   }
 }
 
-function toRemark(diagnostic: ConfigDiagnostic, lines: Lines): Remark {
+function toRemark(diagnostic: ConfigDiagnostic, lines: Lines): ConfigRemark {
   const { rule, text, mark, hint, about, values, related = [] } = conceal(diagnostic, lines)
   const more = related.length - placeLimit
   const details = [
@@ -105,7 +105,7 @@ function addRollout(
   lines: Lines,
 ): ConfigDiagnostic[] {
   const findNestings = indexNestings(configs, diagnostics.flatMap(listPlaces), 1)
-  const isAgreed = (mark: Mark, rule: ConfigRuleId): boolean => {
+  const isAgreed = (mark: LineMark, rule: ConfigRuleId): boolean => {
     const text = toAscii(decodeBytes(lines.find(mark)?.text.slice(0, maxLineBytes) ?? '')).toLowerCase()
     const [, word = ''] = /^\s*(?:@\S+\s+)?(\$\w+\s*=|[\w-]*)/.exec(text) ?? []
     const meant = rule.startsWith('unknown-') ? nearest(word, agreedKeywords) : word
@@ -124,6 +124,6 @@ function addRollout(
 }
 
 /** Returns the first places of a diagnostic. A lost brace may have thousands. */
-function listPlaces(diagnostic: ConfigDiagnostic): Mark[] {
+function listPlaces(diagnostic: ConfigDiagnostic): LineMark[] {
   return listMarks(diagnostic).slice(0, 50)
 }

@@ -10,7 +10,7 @@ import {
   oldestVersion,
   unknownVersion,
 } from '#parsers/keepalived/version.ts'
-import { type Noting, noteGap } from '#probe/gaps.ts'
+import { type GapRecorder, noteGap } from '#probe/gaps.ts'
 import { failure } from '#probe/outcome.ts'
 import { stateOf } from '../../rules.ts'
 import { allowForUnknownFiles, type CheckedConfig } from './unknown-files.ts'
@@ -19,7 +19,7 @@ import { allowForUnknownFiles, type CheckedConfig } from './unknown-files.ts'
  * Notes a gap if the check does not know the version of keepalived.
  * Only this check does so, so that `lvs-checks status` shows it once.
  */
-export function noteUnknownVersion(files: ConfigFiles, isContained: boolean, probes: Noting): void {
+export function noteUnknownVersion(files: ConfigFiles, isContained: boolean, probes: GapRecorder): void {
   if (!isVersionUnknown(files)) return
   const { version } = files
   if (version === unknownVersion) {

@@ -5,9 +5,9 @@ import { fix, inspect, orElse } from '#core/action.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import type { HmacKey, Model, Script } from '#parsers/keepalived/model.ts'
 import { nameOf } from '#parsers/keepalived/report.ts'
-import type { Changeable, FileFacts } from '#probe/files/file-facts.ts'
+import type { FileFacts, NonRootWritablePath } from '#probe/files/file-facts.ts'
 import { noteGap } from '#probe/gaps.ts'
-import { seenFrom } from '#probe/host/container.ts'
+import { withProcessRoot } from '#probe/host/container.ts'
 import { type DescribeFile, searchProgram } from '#probe/host/script-start.ts'
 import { failure, type Outcome } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
@@ -36,7 +36,7 @@ export async function lintFiles(
   }
   // getent would answer for the host.
   const command = async () => failure('missing', 'the check runs no program in a container')
-  const found = await lintWith(model, { ...seenFrom(place, probes), command }, deadline)
+  const found = await lintWith(model, { ...withProcessRoot(place, probes), command }, deadline)
   const seen = found.filter(({ rule }) => rule !== 'script-unseen' && rule !== 'script-user-unseen')
   if (seen.length < found.length) {
     const hint = [
@@ -141,7 +141,7 @@ async function lintKeyFile(
 }
 
 /** What decides who can become root through a script. */
-interface Powers {
+interface PrivilegeQueries {
   readonly runsAsRoot: (script: Script) => Promise<boolean>
   /** Whether a user other than root is in a group. */
   readonly hasMembers: (group: number) => Promise<boolean>
@@ -154,10 +154,10 @@ interface Powers {
 export async function lintSecurity(
   model: Model,
   describeFile: DescribeFile,
-  powers: Powers,
+  powers: PrivilegeQueries,
 ): Promise<HostDiagnostic[]> {
   if (model.global.scriptSecurity) return []
-  const uses: { path: string; script: Script; changeable: Changeable }[] = []
+  const uses: { path: string; script: Script; changeable: NonRootWritablePath }[] = []
   for (const script of model.scripts) {
     for (const path of await findPrograms(script, describeFile)) {
       const changeable = await findReallyChangeable(path, describeFile, powers)
@@ -184,8 +184,8 @@ export async function lintSecurity(
 async function findReallyChangeable(
   path: string,
   describeFile: DescribeFile,
-  { hasMembers }: Powers,
-): Promise<Changeable | undefined> {
+  { hasMembers }: PrivilegeQueries,
+): Promise<NonRootWritablePath | undefined> {
   const found = await describeFile(path)
   for (const each of found.ok ? found.value.changeable : []) {
     if (each.group === undefined || (await hasMembers(each.group))) return each

@@ -4,7 +4,7 @@ import { fix } from '#core/action.ts'
 import { vipsOf } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { thisHost } from '#core/phrase.ts'
-import { holdingsOf, type Interface } from '#parsers/host/interface.ts'
+import { findAddressAssignments, type Interface } from '#parsers/host/interface.ts'
 import type { Checker, Model, VrrpInstance } from '#parsers/keepalived/model.ts'
 import { readDevices } from '#probe/host/devices.ts'
 import { readInterfaces } from '#probe/host/iproute.ts'
@@ -64,7 +64,7 @@ function lintInstance(
   { name, unicastSource, unicastPeers }: VrrpInstance,
   here: readonly Interface[],
 ): HostDiagnostic[] {
-  const isHere = (address: string) => holdingsOf(address, here).length > 0
+  const isHere = (address: string) => findAddressAssignments(address, here).length > 0
   const found: HostDiagnostic[] = []
   const hint = [
     fix(
@@ -110,7 +110,9 @@ function listForeignSources({ instances, virtualServers, global }: Model): reado
 
 function lintSources(checkers: readonly Checker[], here: Outcome<readonly Interface[]>): HostDiagnostic[] {
   if (!here.ok) return []
-  const strange = checkers.filter(({ source }) => holdingsOf(source?.address ?? '', here.value).length === 0)
+  const strange = checkers.filter(
+    ({ source }) => findAddressAssignments(source?.address ?? '', here.value).length === 0,
+  )
   return groupAlike(strange, ({ source }) => source?.address).map(same => {
     const address = same[0].source?.address ?? ''
     return {

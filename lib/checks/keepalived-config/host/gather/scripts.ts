@@ -2,7 +2,7 @@ import { quote, quoteWord } from '@lvs/plugin/text'
 import { type Action, fix, inspect, runCommand } from '#core/action.ts'
 import type { GlobalModel, Model, Script } from '#parsers/keepalived/model.ts'
 import { changesOf } from '#parsers/keepalived/version.ts'
-import type { Changeable, FileFacts } from '#probe/files/file-facts.ts'
+import type { FileFacts, NonRootWritablePath } from '#probe/files/file-facts.ts'
 import { type DescribeFile, searchProgram } from '#probe/host/script-start.ts'
 import type { Failure } from '#probe/outcome.ts'
 import type { HostDiagnostic } from '../rules.ts'
@@ -106,7 +106,7 @@ async function lintProgram(
 }
 
 /** Returns the fix that lets only root change a program. Directories such as /home/alice must keep their owner. */
-export function restrictToRoot(program: string, { path }: Changeable): Action {
+export function restrictToRoot(program: string, { path }: NonRootWritablePath): Action {
   const mayBelongToRoot = path === program || /^\/(?:etc|opt|usr)\//.test(path)
   return mayBelongToRoot
     ? runCommand(`chown root:root ${quoteWord(path)} && chmod go-w ${quoteWord(path)}`)

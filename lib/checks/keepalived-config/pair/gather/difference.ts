@@ -1,6 +1,6 @@
 import { formatPhrase, type Phrase, say } from '@lvs/plugin/text'
 import { elsewhere, fix } from '#core/action.ts'
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import type { Values } from '#core/values.ts'
 import type { DescribedInstance } from '#parsers/keepalived/configuration.ts'
 import type { Diagnostic } from '#parsers/keepalived/diagnostic.ts'
@@ -38,7 +38,7 @@ export function difference(
   rule: DifferenceRule,
   text: Phrase,
   fixes: Phrase | readonly Phrase[],
-  [own, peer]: readonly (Mark | undefined)[],
+  [own, peer]: readonly (LineMark | undefined)[],
   values: Values = {},
 ): Difference {
   return {
@@ -55,9 +55,9 @@ export function difference(
 /** Something that only one director has. */
 interface Surplus {
   readonly has: Side
-  readonly mark: Mark | undefined
+  readonly mark: LineMark | undefined
   /** The block of each director that should contain it. */
-  readonly within?: Readonly<Record<Side, { readonly mark: Mark }>>
+  readonly within?: Readonly<Record<Side, { readonly mark: LineMark }>>
   readonly values?: Values
 }
 

@@ -15,7 +15,13 @@ import { stateOf } from '../../rules.ts'
 import { directors } from '../directors.ts'
 import { compareModels } from './compare.ts'
 import { type Difference, type DifferenceRule, difference } from './difference.ts'
-import { explainTrial, type Models, maxWork, playFailures, type Trial } from './trials.ts'
+import {
+  explainTrial,
+  type Models,
+  maxWork,
+  type SimulatedFailure,
+  simulateSingleFailures,
+} from './trials.ts'
 
 /** Reads the configuration of the other director, and compares it with that of this one. */
 export async function gatherPeer(
@@ -45,7 +51,8 @@ export async function gatherPeer(
   if (!own.readable || !peer.readable) return { path, reading }
   const all = comparePair(own, peer, preference, probes)
   // A file that the check does not know may contain what only the other director seems to have.
-  const differences = isPartial(own) || isPartial(peer) ? all.filter(({ rule }) => !ofOneSide.has(rule)) : all
+  const differences =
+    isPartial(own) || isPartial(peer) ? all.filter(({ rule }) => !oneSidedRules.has(rule)) : all
   return { path, reading, differences: toRemarks(differences, [own, peer]).remarks }
 }
 
@@ -57,13 +64,13 @@ function comparePair(
 ): Difference[] {
   const models = { own: own.read.model, peer: peer.read.model }
   const differences = compareModels(models.own, models.peer)
-  const played = playFailures(models)
+  const played = simulateSingleFailures(models)
   if (played === undefined) {
     const text = `the files have too many instances and trackers: the limit is about ${formatCount(maxWork)} combinations`
     noteGap('the failover', failure('malformed', text), probes)
     return differences
   }
-  const isPreferred = ({ failure, course }: Trial) =>
+  const isPreferred = ({ failure, course }: SimulatedFailure) =>
     course.after.length === 1 && !course.isRestless && preferences.includes(failure?.tracker?.name ?? '')
   const trials = played.filter(each => !isPreferred(each))
   const isBroken = (config: CheckedConfig) =>
@@ -71,11 +78,12 @@ function comparePair(
   const flaws = compareFailovers(trials, models)
   // A failover would only show these differences and mistakes again.
   const isRepeated =
-    flaws.length > 0 && (differences.some(({ rule }) => ofElection.has(rule)) || [own, peer].some(isBroken))
+    flaws.length > 0 &&
+    (differences.some(({ rule }) => electionRules.has(rule)) || [own, peer].some(isBroken))
   return [...differences, ...compareWeights(trials, models), ...(isRepeated ? [] : flaws)]
 }
 
-const ofElection: ReadonlySet<DifferenceRule> = new Set([
+const electionRules: ReadonlySet<DifferenceRule> = new Set([
   'pair-instance',
   'pair-vrid',
   'pair-vips',
@@ -87,7 +95,7 @@ const ofElection: ReadonlySet<DifferenceRule> = new Set([
   'pair-sync-group',
 ])
 
-const ofOneSide: ReadonlySet<DifferenceRule> = new Set([
+const oneSidedRules: ReadonlySet<DifferenceRule> = new Set([
   'pair-instance',
   'pair-vips',
   'pair-sync-group',
@@ -116,7 +124,7 @@ interface FailoverFlaw {
  * Reports failures that leave the VIPs with both directors, with none, or too long with the wrong one.
  * Each kind is reported once.
  */
-export function compareFailovers(trials: readonly Trial[], models: Models): Difference[] {
+export function compareFailovers(trials: readonly SimulatedFailure[], models: Models): Difference[] {
   const flawed = trials.flatMap(trial => {
     const flaw = findFlaw(trial)
     return flaw === undefined ? [] : { ...trial, ...flaw }
@@ -129,7 +137,7 @@ export function compareFailovers(trials: readonly Trial[], models: Models): Diff
   })
 }
 
-function describeFailure(failure: Trial['failure']): Phrase {
+function describeFailure(failure: SimulatedFailure['failure']): Phrase {
   if (failure === undefined) return 'after their start'
   const { side, tracker } = failure
   return tracker === undefined
@@ -137,7 +145,7 @@ function describeFailure(failure: Trial['failure']): Phrase {
     : say`if ${tracker.name} fails on ${directors[side]}`
 }
 
-function findFlaw(trial: Trial): FailoverFlaw | undefined {
+function findFlaw(trial: SimulatedFailure): FailoverFlaw | undefined {
   const { failure, course } = trial
   const { instance, after, isRestless, obstacles } = course
   const group = obstacles.find(each => each.kind === 'sync group')
@@ -159,14 +167,14 @@ function findFlaw(trial: Trial): FailoverFlaw | undefined {
 }
 
 /** Reports the trackers whose failure on the MASTER cannot move the VIPs to the other director, each once. */
-export function compareWeights(trials: readonly Trial[], models: Models): Difference[] {
+export function compareWeights(trials: readonly SimulatedFailure[], models: Models): Difference[] {
   return groupAlike(trials, ({ failure }) => failure?.tracker?.name).flatMap(same => {
     const differences = same.values().map(each => report(each, models))
     return differences.find(Boolean) ?? []
   })
 }
 
-function report(trial: Trial, models: Models): Difference | undefined {
+function report(trial: SimulatedFailure, models: Models): Difference | undefined {
   const { failure, course } = trial
   const obstacle = course.obstacles.find(each => 'holder' in each)
   const name = failure?.tracker?.name

@@ -1,5 +1,5 @@
 import { type Phrase, say } from '@lvs/plugin/text'
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import type { DescribedHmac, DescribedInstance, DescribedVip } from '#parsers/keepalived/configuration.ts'
 import { directors } from '../directors.ts'
 import {
@@ -71,19 +71,19 @@ function compareUnicast(own: DescribedInstance, peer: DescribedInstance): Differ
   const [here = '', there = ''] = [own, peer].map(({ unicastPeers, multicastGroup }) =>
     unicastPeers.length > 0 ? 'unicast peers' : `the multicast group ${multicastGroup}`,
   )
-  if (here === there) return [...findStrangeSource(own, peer, true), ...findStrangeSource(peer, own, false)]
+  if (here === there) return [...findUnlistedSource(own, peer, true), ...findUnlistedSource(peer, own, false)]
   const text = contrast(say`${nameOf(own, peer)} sends adverts`, `to ${here}`, `to ${there}`)
   const hint = 'Use unicast_peer on both directors, or the same multicast group'
   const marks = [own, peer].map(placeOfPeers)
   return [difference('pair-unicast', text, hint, marks, { own: here, peer: there })]
 }
 
-function placeOfPeers({ unicastPeers: [first], mark }: DescribedInstance): Mark {
+function placeOfPeers({ unicastPeers: [first], mark }: DescribedInstance): LineMark {
   return first?.mark ?? mark
 }
 
 /** Reports a source address of one director that is not a unicast peer of the other. */
-function findStrangeSource(from: DescribedInstance, to: DescribedInstance, isOwn: boolean): Difference[] {
+function findUnlistedSource(from: DescribedInstance, to: DescribedInstance, isOwn: boolean): Difference[] {
   const source = from.unicastSource
   const isKnown = to.unicastPeers.some(({ value }) => value === source?.value)
   if (source === undefined || to.unicastPeers.length === 0 || isKnown) return []

@@ -2,20 +2,20 @@
 import type { Phrase } from '@lvs/plugin/text'
 import { type Explanation, explainObstacle } from '#advice/explain-obstacle.ts'
 import type { DescribedModel } from '#parsers/keepalived/configuration.ts'
-import type { Event, Situation, Tracked } from '#simulation/situation.ts'
-import type { Obstacle, VipCourse } from '#simulation/vrrp/course.ts'
-import { play } from '#simulation/vrrp/play.ts'
-import { settle } from '#simulation/vrrp/settle.ts'
+import type { Event, SimulatedCluster, TrackerRef } from '#simulation/situation.ts'
+import type { FailoverObstacle, VipFailoverResult } from '#simulation/vrrp/course.ts'
+import { simulateEvent } from '#simulation/vrrp/play.ts'
+import { simulateHealthyStart } from '#simulation/vrrp/settle.ts'
 import { listTracked } from '#simulation/vrrp/trackers.ts'
 import { directors, opposite, type Side } from '../directors.ts'
 
 export type Models = Readonly<Record<Side, DescribedModel>>
 
 /** One simulated failure, and what happens to the VIPs of one instance. */
-export interface Trial {
+export interface SimulatedFailure {
   /** Absent: both directors have started, and nothing has failed. Without a tracker, the director dies. */
-  readonly failure?: { readonly side: Side; readonly tracker?: Tracked }
-  readonly course: VipCourse
+  readonly failure?: { readonly side: Side; readonly tracker?: TrackerRef }
+  readonly course: VipFailoverResult
 }
 
 const sides = ['own', 'peer'] as const
@@ -26,8 +26,8 @@ const sides = ['own', 'peer'] as const
 export const maxWork = 20_000
 
 export function explainTrial(
-  obstacle: Exclude<Obstacle, { kind: 'deaf' }>,
-  { failure, course }: Trial,
+  obstacle: Exclude<FailoverObstacle, { kind: 'deaf' }>,
+  { failure, course }: SimulatedFailure,
 ): Explanation {
   const nameOf = (side: string): Phrase => (side === 'own' ? directors.own : directors.peer)
   return explainObstacle(obstacle, { ...course, trackers: failure?.tracker ? [failure.tracker] : [] }, nameOf)
@@ -37,17 +37,17 @@ export function explainTrial(
  * Simulates the start and each single failure, and returns only the certain results. undefined if the files are too large
  * for this.
  */
-export function playFailures(models: Models): Trial[] | undefined {
+export function simulateSingleFailures(models: Models): SimulatedFailure[] | undefined {
   const isTooLarge = (model: DescribedModel) =>
     model.instances.length * (listTracked({ model }).length + 4) > maxWork
   if (sides.some(side => isTooLarge(models[side]))) return undefined
-  const start = settle(sides.map(name => ({ name, model: models[name], addresses: [] })))
+  const start = simulateHealthyStart(sides.map(name => ({ name, model: models[name], addresses: [] })))
   const trials = sides.flatMap(side => {
     const situation = favour(side, start.after)
-    return [undefined, ...listTracked({ model: models[side] })].flatMap((tracker): Trial[] => {
+    return [undefined, ...listTracked({ model: models[side] })].flatMap((tracker): SimulatedFailure[] => {
       const event: Event =
         tracker === undefined ? { kind: 'dies', director: side } : { kind: 'fails', director: side, tracker }
-      const { vips } = play(situation, event)
+      const { vips } = simulateEvent(situation, event)
       return vips
         .filter(({ before, isTracked }) => `${before}` === side && (tracker === undefined || isTracked))
         .map(course => ({ failure: { side, tracker }, course }))
@@ -62,7 +62,10 @@ export function playFailures(models: Models): Trial[] | undefined {
  * Simulates a restart of the other director, so that `side` gets the VIPs.
  * With nopreempt or equal priorities, it then keeps them.
  */
-function favour(side: Side, situation: Situation): Situation {
+function favour(side: Side, situation: SimulatedCluster): SimulatedCluster {
   const director = opposite(side)
-  return play(play(situation, { kind: 'stops', director }).after, { kind: 'starts', director }).after
+  return simulateEvent(simulateEvent(situation, { kind: 'stops', director }).after, {
+    kind: 'starts',
+    director,
+  }).after
 }

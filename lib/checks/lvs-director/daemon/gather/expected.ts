@@ -7,7 +7,7 @@ import type { ReadConfig } from '#parsers/keepalived/read.ts'
 import { servicesOf, syncDaemonOf } from '#parsers/keepalived/services.ts'
 import { type ConfigFiles, isEmptied } from '#parsers/keepalived/sources.ts'
 import type { JudgedConfig } from '#parsers/log/complaints.ts'
-import { readWhole } from '#probe/host/config-model.ts'
+import { parseCompleteConfig } from '#probe/host/config-model.ts'
 import { type ConfigLocation, readLocated } from '#probe/host/keepalived-config.ts'
 import { findDefaultConfig, resolveConfig } from '#probe/host/keepalived-file.ts'
 import type { Keepalived } from '#probe/host/keepalived-process.ts'
@@ -182,7 +182,7 @@ export async function gatherExpected(
   const { namespace, running } = located.value
   const files = await readLocated(located.value, probes, deadline)
   if (!files.ok) return { expected: files }
-  const read = await readWhole(files.value)
+  const read = await parseCompleteConfig(files.value)
   if (!read.ok) return { expected: read }
   const { model } = read.value
   const others =

@@ -1,5 +1,5 @@
 import { type Keepalived, processOf } from '#probe/host/keepalived-process.ts'
-import { isInNamespace, readNetwork } from '#probe/host/processes.ts'
+import { compareNetworkNamespace, isInNamespace } from '#probe/host/processes.ts'
 import type { Probes } from '#probe/probes.ts'
 
 /**
@@ -13,7 +13,7 @@ export async function findNamespace(
 ): Promise<number | undefined> {
   if (running === undefined) return undefined
   const { pid } = processOf(running, role)
-  const network = pid === running.parent.pid ? running.network : await readNetwork(pid, probes)
+  const network = pid === running.parent.pid ? running.network : await compareNetworkNamespace(pid, probes)
   return network === 'other' ? pid : undefined
 }
 

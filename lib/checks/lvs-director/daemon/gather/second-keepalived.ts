@@ -5,7 +5,7 @@ import { readModel } from '#probe/host/config-model.ts'
 import type { ConfigLocation } from '#probe/host/keepalived-config.ts'
 import type { Keepalived } from '#probe/host/keepalived-process.ts'
 import {
-  findOthers,
+  findOtherKeepaliveds,
   type OtherKeepalived,
   readLaunch,
   readOtherModel,
@@ -21,7 +21,7 @@ export async function findSecondKeepalived(
   probes: Probes,
   deadline: Deadline,
 ): Promise<SecondKeepalivedFacts | undefined> {
-  const others = await findOthers(running, probes)
+  const others = await findOtherKeepaliveds(running, probes)
   if (others.length === 0) return undefined
   const model = await readModel(location.source, location.configId, probes, deadline)
   const readShared = async (other: OtherKeepalived): Promise<Outcome<readonly string[]> | undefined> => {

@@ -7,12 +7,12 @@ import { thisHost } from '#core/phrase.ts'
 import type { Values } from '#core/values.ts'
 import type { Finding } from '#findings.ts'
 import { isStopped } from '#parsers/host/processes.ts'
-import type { KeepalivedReading } from '#probe/host/keepalived.ts'
+import type { KeepalivedSearchResult } from '#probe/host/keepalived.ts'
 import type { Keepalived } from '#probe/host/keepalived-process.ts'
 import { allowForChange, type DirectorView, isWithoutModule } from '../../director-view.ts'
-import { usual } from '../../options.ts'
-import { judgeLeftVips } from '../../roles/judge/vips.ts'
-import { holdingsOf } from '../../roles/vip-locations.ts'
+import { directorDefaults } from '../../options.ts'
+import { judgeLeftoverVips } from '../../roles/judge/vips.ts'
+import { heldVipsOf } from '../../roles/vip-locations.ts'
 import { report } from '../rules.ts'
 
 export function judgeProcesses(view: DirectorView): Finding[] {
@@ -23,12 +23,13 @@ export function judgeProcesses(view: DirectorView): Finding[] {
     const problem = `cannot tell whether keepalived is running: ${text}`
     return [report('keepalived-unknown', problem, { values: { failure: kind }, actions })]
   }
-  if (keepalived === undefined) return [...judgeLeftVips(view), reportAbsence(view, facts.keepalived.value)]
+  if (keepalived === undefined)
+    return [...judgeLeftoverVips(view), reportAbsence(view, facts.keepalived.value)]
   const problems = [judgeSuspended, judgeMissing, judgeRestarted].flatMap(judge => judge(view, keepalived))
   return problems.length > 0 ? problems : [describeRunning(view, keepalived)]
 }
 
-function reportAbsence(view: DirectorView, reading: KeepalivedReading): Finding {
+function reportAbsence(view: DirectorView, reading: KeepalivedSearchResult): Finding {
   const { leftBehind, apart, elsewhere: [other] = [] } = reading
   const file = view.options['pid-file']
   const mayMeanContainer = apart?.contained === true && view.facts.manager === undefined
@@ -97,7 +98,7 @@ const withoutChecks = 'health checks do not run, so failed real servers stay in 
 
 /** Reports processes that exist but do nothing, for example after kill -STOP. */
 function judgeSuspended({ instances }: DirectorView, { parent, children }: Keepalived): Finding[] {
-  const holdsVips = instances.some(({ locations }) => holdingsOf(locations).length > 0)
+  const holdsVips = instances.some(({ locations }) => heldVipsOf(locations).length > 0)
   const effects = {
     vrrp: holdsVips
       ? 'it keeps its VIPs but sends no adverts, so the other director takes them too'
@@ -161,7 +162,7 @@ function judgeRestarted({ facts, options, log }: DirectorView, { parent, childre
     const later = child.started - parent.started
     // Soon after the start of keepalived, only the log distinguishes a restart from the first start.
     if (later < 1 || (later < startUp && !isNear(died?.time, respawn))) return []
-    if (age > (options.since ?? usual.since)) return []
+    if (age > (options.since ?? directorDefaults.since)) return []
     if (died === undefined && log?.reloads.some(({ time }) => isNear(time, startUp)) === true) return []
     const name = child.role === undefined ? 'a child' : `its ${names[child.role]}`
     const reason = died === undefined ? '' : say`: ${died.text}`

@@ -1,8 +1,8 @@
 import { clean, joinWords, quoteWord, shorten } from '@lvs/plugin/text'
-import { type Action, cutting, daemon, fix, runAfter, runCommand } from '#core/action.ts'
+import { type Action, daemon, disruptiveStep, fix, runAfter, runCommand } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
 import type { Finding } from '#findings.ts'
-import type { Launch } from '#probe/host/second-keepalived.ts'
+import type { KeepalivedLaunch } from '#probe/host/second-keepalived.ts'
 import type { DirectorView } from '../../director-view.ts'
 import { report } from '../rules.ts'
 
@@ -40,7 +40,7 @@ export function judgeSecondKeepalived({ facts }: DirectorView): Finding[] {
 }
 
 /** Ranks which keepalived should stay: that of keepalived.service first. Among equals, the caller prefers the oldest. */
-function rank({ startedBy }: Launch): number {
+function rank({ startedBy }: KeepalivedLaunch): number {
   return startedBy === 'keepalived.service' ? 0 : isService(startedBy) ? 1 : 2
 }
 
@@ -49,7 +49,7 @@ function isService(startedBy: string | undefined): startedBy is string {
 }
 
 /** `process 47 (started by hand: keepalived -P)`; -v shows the whole command. */
-function describe({ pid, startedBy, command }: Launch): string {
+function describe({ pid, startedBy, command }: KeepalivedLaunch): string {
   if (isService(startedBy)) return `process ${pid} (${startedBy})`
   const how = startedBy === 'hand' ? 'started by hand: ' : ''
   return `process ${pid} (${how}${clean(shorten(command, 50))})`
@@ -59,11 +59,11 @@ function describe({ pid, startedBy, command }: Launch): string {
  * Returns the hint that stops the extra keepaliveds.
  * When one ends, it removes the VIPs and virtual servers of the other, so that one needs a restart.
  */
-function hintToStop([kept, ...extra]: readonly Launch[]): Action[] {
+function hintToStop([kept, ...extra]: readonly KeepalivedLaunch[]): Action[] {
   if (!isService(kept?.startedBy)) {
     const pids = [kept, ...extra].map(each => each?.pid).join(' ')
     return [
-      fix('Stop all of them', cutting(`kill ${pids}`, 'the director until another one takes over')),
+      fix('Stop all of them', disruptiveStep(`kill ${pids}`, 'the director until another one takes over')),
       runAfter('When they have ended,', daemon.start),
     ]
   }
@@ -75,7 +75,10 @@ function hintToStop([kept, ...extra]: readonly Launch[]): Action[] {
   ]
   const service = quoteWord(kept?.startedBy.replace(/\.service$/, ''))
   return [
-    runCommand(cutting(stop.join('; '), 'the director until the restart')),
-    fix('When it has ended, run', cutting(`systemctl restart ${service}`, 'the director for a moment')),
+    runCommand(disruptiveStep(stop.join('; '), 'the director until the restart')),
+    fix(
+      'When it has ended, run',
+      disruptiveStep(`systemctl restart ${service}`, 'the director for a moment'),
+    ),
   ]
 }

@@ -6,15 +6,17 @@ import { daemon, fix, inspect, orElse } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
 import { limits } from '#core/limits.ts'
 import type { Finding } from '#findings.ts'
-import type { Gap } from '#parsers/log/event.ts'
+import type { LogGap } from '#parsers/log/event.ts'
 import type { DirectorView } from '../../director-view.ts'
-import { usual } from '../../options.ts'
+import { directorDefaults } from '../../options.ts'
 import type { LogFacts } from '../facts.ts'
 import { report } from '../rules.ts'
 
 /** Formats the time of --since, or less if the check has not read so far back. */
 export function describeWindow({ options, facts }: DirectorView, { cutAt }: LogFacts): string {
-  return describeAge(Math.min(options.since ?? usual.since, (facts.now - (cutAt?.keepalived ?? 0)) / 1000))
+  return describeAge(
+    Math.min(options.since ?? directorDefaults.since, (facts.now - (cutAt?.keepalived ?? 0)) / 1000),
+  )
 }
 
 /** Formats the part of --since that the log covers. A sentence that reports nothing bad must not claim more. */
@@ -24,7 +26,7 @@ export function describeCovered(view: DirectorView, log: LogFacts): string {
 }
 
 function beginOfWindow({ options, facts }: DirectorView): number {
-  return facts.now - (options.since ?? usual.since) * 1000
+  return facts.now - (options.since ?? directorDefaults.since) * 1000
 }
 
 function describeLimit({ isFile }: LogFacts): string {
@@ -43,7 +45,7 @@ export function judgeReach(view: DirectorView, log: LogFacts): Finding[] {
   const { options, started = now } = view
   const { gap, completeSince = 0 } = log
   const { keepalived = 0, kernel = 0 } = log.cutAt ?? {}
-  const seconds = options.since ?? usual.since
+  const seconds = options.since ?? directorDefaults.since
   const needed = beginOfWindow(view)
   const ago = (time: number) => `${describeAge((now - time) / 1000)} ago`
   const onlySince = (time: number) => `the check has read only the last ${describeAge((now - time) / 1000)}`
@@ -71,7 +73,7 @@ export function judgeReach(view: DirectorView, log: LogFacts): Finding[] {
 }
 
 /** Returns the unparsed lines of the log if they matter. Older ones are only worth a remark, unless no clear line follows them. */
-function findRecentGap(view: DirectorView, { gap }: LogFacts): Gap | undefined {
+function findRecentGap(view: DirectorView, { gap }: LogFacts): LogGap | undefined {
   return gap !== undefined && (gap.isLast === true || gap.until > beginOfWindow(view)) ? gap : undefined
 }
 

@@ -4,12 +4,12 @@ import { describeCause, joinClauses } from '#advice/role-changes.ts'
 import { daemon, elsewhere, fix, inspect } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'
-import { type About, joinAbout } from '#core/finding.ts'
+import { joinAbout, type ProblemSubjects } from '#core/finding.ts'
 import { hostAt } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import { aboutService } from '#parsers/log/subjects.ts'
 import type { DirectorView } from '../../director-view.ts'
-import { usual } from '../../options.ts'
+import { directorDefaults } from '../../options.ts'
 import { nameRealServers } from '../../words.ts'
 import type { FlappingServer } from '../facts.ts'
 import { report } from '../rules.ts'
@@ -27,7 +27,7 @@ export function judgeFlappingServers(view: DirectorView): Finding[] {
   // A BACKUP has no connections, and the MASTER reports the same.
   if (keepalived === undefined || (instances.length > 0 && instances.every(({ role }) => role === 'BACKUP')))
     return []
-  const window = describeAge(options.since ?? usual.since)
+  const window = describeAge(options.since ?? directorDefaults.since)
   const setting = facts.settings.expireNodest
   const isHanging = setting?.ok === true && setting.value === 0
   const restless = log?.restless ?? []
@@ -66,7 +66,7 @@ function describeChecks({ address, removals, causes = [] }: FlappingServer, isOn
   return `, after ${joinClauses(named.map(each => describeCause(each, where)))}`
 }
 
-function aboutServers(servers: readonly FlappingServer[]): About {
+function aboutServers(servers: readonly FlappingServer[]): ProblemSubjects {
   const names = new Set(servers.flatMap(({ virtualServers }) => virtualServers))
   const services = [...names].map(aboutService)
   // The log names a virtual_server_group instead of its services. Then the list would be too short.

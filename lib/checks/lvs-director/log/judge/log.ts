@@ -15,7 +15,7 @@ import { sumOf } from '#core/lists.ts'
 import type { Finding } from '#findings.ts'
 import type { Tracker } from '#parsers/keepalived/candidate.ts'
 import { aboutLogError } from '#parsers/log/errors.ts'
-import type { LogError, Unread } from '#parsers/log/event.ts'
+import type { LogError, UnreadLogPart } from '#parsers/log/event.ts'
 import { findPriority } from '#simulation/vrrp/priority.ts'
 import {
   aboutInstances,
@@ -94,7 +94,7 @@ function joinInstances(findings: readonly Finding[]): Finding[] {
   return joinAlike(findings, keyOf, number => `the same for ${count(number, 'more instance')}`)
 }
 
-function reportUnread({ what, kind, text, hint }: Unread): Finding {
+function reportUnread({ what, kind, text, hint }: UnreadLogPart): Finding {
   const actions = [
     ...(hint ?? [fix('For another log, use --log FILE')]),
     fix('To ignore the log, use --no-log'),

@@ -7,7 +7,7 @@ import { limits } from '#core/limits.ts'
 import { sumOf } from '#core/lists.ts'
 import { listSources, type Ruleset } from '#parsers/firewall/ruleset.ts'
 import { makeRouter } from '#parsers/host/route-table.ts'
-import { formatPlace } from '#parsers/ipvs/connections.ts'
+import { formatHexEndpoint } from '#parsers/ipvs/connections.ts'
 import type { VirtualServer } from '#parsers/keepalived/model.ts'
 import { servicesOf } from '#parsers/keepalived/services.ts'
 import { noteGap } from '#probe/gaps.ts'
@@ -87,7 +87,7 @@ export async function selectPacketFilter(
     ? await (await import('./marks.ts')).findMarks(services, instances, ruleset, probes, deadline)
     : undefined
   if (isEmpty) return { ...facts, marks }
-  const { listCopies, listJourneys } = await import('../packets-to-follow.ts')
+  const { listSyncDaemonPackets, listJourneys } = await import('../packets-to-follow.ts')
   const { listAdverts, listAdvertsFrom } = await import('../adverts-to-follow.ts')
   const journeys = [
     ...listJourneys(facts, instances),
@@ -96,7 +96,7 @@ export async function selectPacketFilter(
       ...listAdverts(each, 'out', network),
       ...listAdvertsFrom(senders, each),
     ]),
-    ...listCopies(syncDaemon),
+    ...listSyncDaemonPackets(syncDaemon),
   ]
   // So few rules are smaller than the services in the facts, and faster to follow than to select.
   const isSmall = sumOf(ruleset, chain => chain.rules.length) < 2 * services.length
@@ -139,12 +139,12 @@ async function addClients(services: readonly BalancedService[], probes: Probes):
   const answered = connections.ok ? connections.value.filter(({ state }) => state !== 'SYN_RECV') : []
   const groups = [...Map.groupBy(answered, ({ virtual }) => virtual)]
   const known = new Map(
-    groups.map(([virtual, own]) => [formatPlace(virtual), new Set(own.map(({ client }) => client))]),
+    groups.map(([virtual, own]) => [formatHexEndpoint(virtual), new Set(own.map(({ client }) => client))]),
   )
   return services.map(service => {
     const clients = known.get(formatEndpoint(service.address ?? '', service.port))
     if (clients === undefined || clients.size > fewClients || service.protocol !== 'TCP') return service
-    return { ...service, clients: [...clients].map(formatPlace) }
+    return { ...service, clients: [...clients].map(formatHexEndpoint) }
   })
 }
 

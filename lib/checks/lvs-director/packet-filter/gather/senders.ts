@@ -1,6 +1,6 @@
 import { networkOf } from '#core/subnet.ts'
 import { listSources, type Ruleset } from '#parsers/firewall/ruleset.ts'
-import { contains, spanOf } from '#parsers/firewall/span.ts'
+import { contains, parseAddressRange } from '#parsers/firewall/span.ts'
 import type { NetworkFacts } from '../../facts.ts'
 
 /** The maximum number of senders. With more, the check does not follow the adverts of single senders. */
@@ -12,9 +12,9 @@ export function listSenders(ruleset: Ruleset, { interfaces }: NetworkFacts): str
     .flatMap(({ addresses = [] }) => addresses)
     .filter(({ address }) => !address.includes(':') || address.startsWith('fe80:'))
     .flatMap(({ address, prefix }) => networkOf(address, prefix) ?? [])
-  const spans = networks.map(spanOf)
+  const spans = networks.map(parseAddressRange)
   const parts = listSources(ruleset, value => {
-    const { family, first, last } = spanOf(value)
+    const { family, first, last } = parseAddressRange(value)
     return [first, last].some(end => spans.some(span => contains(span, { family, first: end, last: end })))
   })
   const senders = [...new Set([...networks, ...parts])]

@@ -3,12 +3,12 @@ import { type Action, fix, orElse, runCommand } from '#core/action.ts'
 import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
 import { placeholder, thisDirector } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
-import { follow, type Stop } from '#parsers/firewall/follow.ts'
-import { matchAll, trace } from '#parsers/firewall/match.ts'
+import { follow, type PacketStop } from '#parsers/firewall/follow.ts'
+import { matchAll, toTracedPacket } from '#parsers/firewall/match.ts'
 import type { Packet } from '#parsers/firewall/packet.ts'
 import type { Ruleset } from '#parsers/firewall/ruleset.ts'
 import { findZoneOf } from '#shared/packet-filter/owners.ts'
-import { type Blockade, findBlockades } from '#shared/packet-filter/packet-to-follow.ts'
+import { type BlockedPackets, findBlockedPackets } from '#shared/packet-filter/packet-to-follow.ts'
 import {
   describeRule,
   hintToPass,
@@ -30,11 +30,11 @@ import {
 import { report } from '../rules.ts'
 
 /** Which adverts the firewall drops. `first`: those that connection tracking does not take for replies. */
-type Loss = 'all' | 'first' | 'by chance'
+type AdvertLossKind = 'all' | 'first' | 'by chance'
 
 interface LostAdvert extends AdvertJourney {
   readonly direction: Direction
-  readonly loss: Loss
+  readonly loss: AdvertLossKind
   readonly isMaster: boolean
 }
 
@@ -51,7 +51,7 @@ export function judgeAdverts(view: DirectorView, ruleset: Ruleset): Finding[] {
     ),
   )
   return groupAlike(lost, ({ direction, loss, isMaster }) => `${direction} ${loss} ${isMaster}`)
-    .flatMap(same => findBlockades(ruleset, same, ({ instance, peer }) => `${instance} ${peer}`))
+    .flatMap(same => findBlockedPackets(ruleset, same, ({ instance, peer }) => `${instance} ${peer}`))
     .map(blockade => reportLoss(blockade, ruleset))
 }
 
@@ -76,10 +76,10 @@ export function judgeSenders(
   return view.instances.flatMap(instance => {
     const { expected } = instance
     const isKnown = listAdverts(expected, 'in', view.network).some(each => isStopped(each, {}, ruleset))
-    if (isKnown || hearsMaster(instance, view)) return []
+    if (isKnown || receivesAdverts(instance, view)) return []
     const common = { direction: 'in', loss: 'all', isMaster: isMaster(instance) } as const
     const adverts = listAdvertsFrom(senders, expected).map((each): LostAdvert => ({ ...each, ...common }))
-    return findBlockades(ruleset, adverts, ({ packet }) => `${packet.source}`).map(blockade => ({
+    return findBlockedPackets(ruleset, adverts, ({ packet }) => `${packet.source}`).map(blockade => ({
       instance: expected.name,
       senders: blockade.journeys.flatMap(({ packet }) => packet.source ?? []),
       finding: reportLoss(blockade, ruleset),
@@ -107,7 +107,7 @@ function findLoss(
       other => other.peer === journey.peer && !isStopped(other, {}, ruleset),
     )
   if (mayAnswer) return { ...lost, loss: 'first' }
-  return direction === 'in' && hearsMaster(instance, view) ? undefined : { ...lost, loss: 'all' }
+  return direction === 'in' && receivesAdverts(instance, view) ? undefined : { ...lost, loss: 'all' }
 }
 
 function isStopped({ hooks, packet }: AdvertJourney, change: Partial<Packet>, ruleset: Ruleset): boolean {
@@ -122,13 +122,16 @@ function isMaster({ role, log }: InstanceView): boolean {
  * True if the instance evidently receives adverts, whatever the rules seem to say: it could not stay BACKUP without them.
  * In a sync group, or with several peers, it could.
  */
-function hearsMaster({ expected, role, lastRole, failedScripts }: InstanceView, view: DirectorView): boolean {
+function receivesAdverts(
+  { expected, role, lastRole, failedScripts }: InstanceView,
+  view: DirectorView,
+): boolean {
   const isInGroup = view.expected?.groups?.some(({ members }) => members.includes(expected.name)) === true
   const isAlone = !isInGroup && listPeers(expected, view.network).length <= 1
   return isAlone && role !== 'MASTER' && lastRole?.role === 'BACKUP' && failedScripts.length === 0
 }
 
-function reportLoss({ stop, journeys }: Blockade<LostAdvert>, ruleset: Ruleset): Finding {
+function reportLoss({ stop, journeys }: BlockedPackets<LostAdvert>, ruleset: Ruleset): Finding {
   const [{ direction, loss, isMaster }] = journeys
   const instances = [...new Set(journeys.map(({ instance }) => instance))]
   const forecast = placeholder('forecast', `: ${describeEffect(journeys[0], instances)}`)
@@ -173,7 +176,7 @@ function describeEffect({ direction, loss, isMaster }: LostAdvert, instances: re
  * Returns the actions that let these adverts pass.
  * With firewalld and ufw they use their commands, because both would remove a rule that they do not know.
  */
-function hintForAdverts(stop: Stop, adverts: NonEmpty<AdvertJourney>, ruleset: Ruleset): Action[] {
+function hintForAdverts(stop: PacketStop, adverts: NonEmpty<AdvertJourney>, ruleset: Ruleset): Action[] {
   const [{ packet, hooks, peer }] = adverts
   const isIncoming = hooks.includes('input')
   const endsAllOthers = stop.isMissing || stop.rule?.conditions.every(({ on }) => on === 'in') === true
@@ -194,8 +197,8 @@ function hintForAdverts(stop: Stop, adverts: NonEmpty<AdvertJourney>, ruleset: R
   return hintToPass(stop, [toAllow(adverts[0]), ...adverts.map(toAllow)])
 }
 
-function findZone({ chain: { table } }: Stop, packet: Packet, ruleset: Ruleset): string | undefined {
-  const traced = trace(packet)
+function findZone({ chain: { table } }: PacketStop, packet: Packet, ruleset: Ruleset): string | undefined {
+  const traced = toTracedPacket(packet)
   return ruleset
     .filter(each => each.table === table && /^(?:filter_)?INPUT_(?:ZONES|POLICIES)$/.test(each.name))
     .flatMap(({ rules }) => rules)

@@ -1,9 +1,9 @@
 import { joinWords, type Phrase, plural, say, withVerb } from '@lvs/plugin/text'
 import { keepFilterRule } from '#advice/lasting.ts'
-import { type Action, cutting, fix, joinCommands } from '#core/action.ts'
+import { type Action, disruptiveStep, fix, joinCommands } from '#core/action.ts'
 import { familyOf, vipsOf } from '#core/address.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
-import { type About, joinAbout } from '#core/finding.ts'
+import { joinAbout, type ProblemSubjects } from '#core/finding.ts'
 import { thisHost } from '#core/phrase.ts'
 import { formatService } from '#core/service.ts'
 import type { Values } from '#core/values.ts'
@@ -20,7 +20,7 @@ import { aboutService } from '../services.ts'
 interface WrongMark {
   readonly rule: 'mark-missing' | 'firewall-refuses'
   readonly text: Phrase
-  readonly about: About
+  readonly about: ProblemSubjects
   readonly values: Values
   readonly actions: readonly Action[]
 }
@@ -42,7 +42,7 @@ export function judgeMarks(
   const isWhole = isFullyRead(filter.firewall)
   return [
     ...(isWhole ? findMissing(filter, vipsOf(view.expected?.instances ?? [])) : []),
-    ...findWide(ruleset, journeys, filter),
+    ...findTooWideMark(ruleset, journeys, filter),
   ].map(({ rule, text, ...facts }) =>
     isServing
       ? report(rule, text, facts)
@@ -68,7 +68,7 @@ function findMissing({ marks = [], services: all }: PacketFilterFacts, vips: rea
     const action = keepFilterRule(
       fix(
         'Give this rule a mask or another place, or remove it',
-        end.removal && cutting(end.removal, `any virtual server with fwmark ${end.mark}`),
+        end.removal && disruptiveStep(end.removal, `any virtual server with fwmark ${end.mark}`),
       ),
     )
     return describe([each], text, { replacedWith: end.mark, filterRule: end.rule }, action)
@@ -95,7 +95,7 @@ function findMissing({ marks = [], services: all }: PacketFilterFacts, vips: rea
  * Finds a rule that also marks the packets of another virtual server.
  * IPVS prefers the virtual server of a mark to that of an address and port.
  */
-function findWide(
+function findTooWideMark(
   ruleset: Ruleset,
   journeys: readonly DirectorJourney[],
   { services }: PacketFilterFacts,
@@ -124,7 +124,7 @@ function findWide(
         keepFilterRule(
           fix(
             'Replace this rule with a narrower one',
-            removal && cutting(removal, `fwmark ${mark} meanwhile`),
+            removal && disruptiveStep(removal, `fwmark ${mark} meanwhile`),
           ),
         ),
       ],

@@ -1,15 +1,15 @@
 import { state } from '@lvs/plugin'
 import { type Phrase, say } from '@lvs/plugin/text'
 import type { Action } from '#core/action.ts'
-import { type About, joinAbout } from '#core/finding.ts'
+import { joinAbout, type ProblemSubjects } from '#core/finding.ts'
 import { firewallGap } from '#core/firewall-gap.ts'
 import { placeholder, thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
-import type { Stop } from '#parsers/firewall/follow.ts'
+import type { PacketStop } from '#parsers/firewall/follow.ts'
 import type { Ruleset } from '#parsers/firewall/ruleset.ts'
 import type { NotifyScript } from '#parsers/keepalived/candidate.ts'
 import { judgeLimits, reportUnreadable } from '#shared/packet-filter/judge.ts'
-import { type Blockade, findBlockades } from '#shared/packet-filter/packet-to-follow.ts'
+import { type BlockedPackets, findBlockedPackets } from '#shared/packet-filter/packet-to-follow.ts'
 import {
   describePacketFilter,
   describeRule,
@@ -20,7 +20,7 @@ import {
 } from '#shared/packet-filter/words.ts'
 import { type DirectorView, findAwaitedScript, holdsVips } from '../../director-view.ts'
 import { listHosts } from '../../words.ts'
-import { type DirectorJourney, listCopies, listJourneys } from '../packets-to-follow.ts'
+import { type DirectorJourney, listJourneys, listSyncDaemonPackets } from '../packets-to-follow.ts'
 import { report } from '../rules.ts'
 import { aboutService, nameService, nameServices } from '../services.ts'
 import { judgeAdverts } from './adverts.ts'
@@ -42,7 +42,7 @@ export function judgePacketFilter(view: DirectorView): Finding[] {
   if (!firewall.ok) return [reportUnreadable(firewall, view.options)]
   const { ruleset, gap, doubt } = firewall.value
   const journeys = listJourneys(packetFilter, view.expected?.instances ?? [])
-  const blockades = findBlockades(ruleset, journeys, subjectOf)
+  const blockades = findBlockedPackets(ruleset, journeys, subjectOf)
   const blocked = new Set(blockades.flatMap(each => each.journeys.map(subjectOf)))
   const others = journeys.filter(
     each => !isCheck(each) && (blocked.size === 0 || !blocked.has(subjectOf(each))),
@@ -63,7 +63,7 @@ export function judgePacketFilter(view: DirectorView): Finding[] {
     })),
     ...judgeAdverts(view, ruleset),
     // A rule is missing for clients too: one statement is enough.
-    ...(blockades.some(({ stop }) => stop.isMissing) ? [] : judgeCopies(view, ruleset)),
+    ...(blockades.some(({ stop }) => stop.isMissing) ? [] : judgeSyncDaemonPackets(view, ruleset)),
     ...judgeMarks(view, ruleset, others, packetFilter),
     ...judgeClosing(view, ruleset, working, packetFilter),
     ...(gap !== undefined && view.options.firewall ? [reportUnreadable(gap, view.options)] : []),
@@ -92,7 +92,7 @@ function isCheck({ kind }: DirectorJourney): boolean {
 }
 
 function describeBlockade(
-  { stop, journeys }: Blockade<DirectorJourney>,
+  { stop, journeys }: BlockedPackets<DirectorJourney>,
   view: DirectorView,
   hint: Action[] | undefined,
 ): Finding {
@@ -164,14 +164,14 @@ function stopsAll(journeys: readonly DirectorJourney[], { facts }: DirectorView)
   )
 }
 
-function aboutClients(journeys: readonly DirectorJourney[]): About {
+function aboutClients(journeys: readonly DirectorJourney[]): ProblemSubjects {
   const isForAllServers = journeys.some(({ server }) => server === undefined)
   const realServers = isForAllServers ? [] : journeys.flatMap(({ server }) => server?.address ?? [])
   return joinAbout([...journeys.map(({ service }) => aboutService(service)), { realServers }])
 }
 
 function describeStop(
-  { how, to }: Stop,
+  { how, to }: PacketStop,
   { kind }: DirectorJourney,
   services: string,
   servers: Phrase,
@@ -187,17 +187,19 @@ function describeStop(
 }
 
 /** Reports dropped packets of the sync daemon. They do not affect clients until the next failover. */
-function judgeCopies({ expected }: DirectorView, ruleset: Ruleset): Finding[] {
-  return findBlockades(ruleset, listCopies(expected?.syncDaemon), () => '').map(({ stop, journeys }) => {
-    const direction = journeys[0].hooks.includes('input') ? 'in' : 'out'
-    const forecast = placeholder('forecast', ': clients will lose them at a failover')
-    const text = say`the firewall drops the connections that the sync daemon ${direction === 'in' ? 'receives' : 'sends'}${describeRule(stop)}${forecast}`
-    return report(ruleOfStop(stop), text, {
-      variant: 'sync-daemon',
-      case: 'for the sync daemon',
-      clients: 'nothing yet',
-      values: { ...valuesOfStop(stop), direction },
-      actions: hintToPass(stop, [journeys[0].packet]),
-    })
-  })
+function judgeSyncDaemonPackets({ expected }: DirectorView, ruleset: Ruleset): Finding[] {
+  return findBlockedPackets(ruleset, listSyncDaemonPackets(expected?.syncDaemon), () => '').map(
+    ({ stop, journeys }) => {
+      const direction = journeys[0].hooks.includes('input') ? 'in' : 'out'
+      const forecast = placeholder('forecast', ': clients will lose them at a failover')
+      const text = say`the firewall drops the connections that the sync daemon ${direction === 'in' ? 'receives' : 'sends'}${describeRule(stop)}${forecast}`
+      return report(ruleOfStop(stop), text, {
+        variant: 'sync-daemon',
+        case: 'for the sync daemon',
+        clients: 'nothing yet',
+        values: { ...valuesOfStop(stop), direction },
+        actions: hintToPass(stop, [journeys[0].packet]),
+      })
+    },
+  )
 }

@@ -4,16 +4,16 @@
  */
 
 import { quoteWord } from '@lvs/plugin/text'
-import { commandToSet, keepFilterRule, keepSysctls, type Setting } from '#advice/lasting.ts'
+import { commandToSet, keepFilterRule, keepSysctls, type SysctlSetting } from '#advice/lasting.ts'
 import { type Action, fix } from '#core/action.ts'
 import { joinAbout } from '#core/finding.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import type { Finding } from '#findings.ts'
 import { follow } from '#parsers/firewall/follow.ts'
 import type { Packet } from '#parsers/firewall/packet.ts'
-import { into } from '#parsers/firewall/packet.ts'
+import { inboundHooks } from '#parsers/firewall/packet.ts'
 import { type Chain, programIn, type Ruleset } from '#parsers/firewall/ruleset.ts'
-import { type Blockade, findBlockades } from '#shared/packet-filter/packet-to-follow.ts'
+import { type BlockedPackets, findBlockedPackets } from '#shared/packet-filter/packet-to-follow.ts'
 import {
   describeRule,
   hintToPass,
@@ -47,7 +47,7 @@ export function judgeClosing(
     .filter(({ kind, service }) => kind === 'next' && listRemote(service, facts).length > 0)
     .map(each => ({ ...each, packet: { ...each.packet, states: ['invalid'], flags: ['fin', 'ack'] } }))
     .filter(each => isLostByTracking(ruleset, each))
-  return findBlockades(ruleset, closing, each => nameServices([each])).map(blockade => {
+  return findBlockedPackets(ruleset, closing, each => nameServices([each])).map(blockade => {
     const { stop, journeys: stopped } = blockade
     const isServing = stopped.some(({ service }) => holdsVips(view, service.address))
     const effect = isServing
@@ -89,7 +89,7 @@ export function isLostByTracking(ruleset: Ruleset, { kind, hooks, packet }: Dire
  * Removing the rule rarely helps: a later rule or the policy drops the same packets.
  */
 export function hintForTracking(
-  { stop, journeys }: Blockade<DirectorJourney>,
+  { stop, journeys }: BlockedPackets<DirectorJourney>,
   ruleset: Ruleset,
   facts: PacketFilterFacts,
 ): Action[] {
@@ -135,7 +135,7 @@ function listExemptions(targets: readonly TcpMatch[]): string[] {
   return rules.length === 0 ? [] : [...rules, 'firewall-cmd --runtime-to-permanent']
 }
 
-const tracking: readonly Setting[] = [['net.ipv4.vs.conntrack', 1]]
+const tracking: readonly SysctlSetting[] = [['net.ipv4.vs.conntrack', 1]]
 
 /**
  * Returns the action that turns on net.ipv4.vs.conntrack for NAT.
@@ -173,7 +173,7 @@ function isExempt(ruleset: Ruleset, { family, address, ports }: TcpMatch): boole
     flags: ['ack'],
   }
   const ends = (ports.length === 0 ? ['1:65535'] : ports).flatMap(each => each.split(':').map(Number))
-  return ends.every(port => follow(ruleset, into, { ...packet, port }) === undefined)
+  return ends.every(port => follow(ruleset, inboundHooks, { ...packet, port }) === undefined)
 }
 
 /**

@@ -8,22 +8,22 @@ import { groupAlike } from '#core/group-alike.ts'
 import { sumOf } from '#core/lists.ts'
 import { parseRouteGet } from '#parsers/host/route.ts'
 import { makeRouter, type RouteEntry } from '#parsers/host/route-table.ts'
-import { type Connection, findGuessedTimes, formatPlace, keyOf } from '#parsers/ipvs/connections.ts'
-import type { Forwarded } from '#parsers/ipvs/statistics.ts'
+import { type Connection, findGuessedTimeouts, formatHexEndpoint, keyOf } from '#parsers/ipvs/connections.ts'
+import type { IpvsTrafficCounters } from '#parsers/ipvs/statistics.ts'
 import type { Table } from '#parsers/ipvs/table.ts'
-import { noteGap, noteHaste } from '#probe/gaps.ts'
-import { askIp } from '#probe/host/iproute.ts'
-import { askCounters, readConnections, readLiveStatistics } from '#probe/host/ipvs.ts'
+import { noteGap, noteTimeoutGap } from '#probe/gaps.ts'
+import { queryIp } from '#probe/host/iproute.ts'
+import { readConnections, readLiveStatistics, readServiceCounters } from '#probe/host/ipvs.ts'
 import { readNeighbours } from '#probe/host/neighbours.ts'
 import { readRoutesFor } from '#probe/host/routes.ts'
 import { readSysctl } from '#probe/host/sysctl.ts'
 import { type Failure, failure, type Outcome, success } from '#probe/outcome.ts'
 import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
-import { type AnswerLoss, enough, enoughWitnessed, type VirtualAnswers } from '../facts.ts'
+import { type AnswerLoss, minUnanswered, minUnansweredWithControl, type VirtualAnswers } from '../facts.ts'
 import { countAnswers, findIdleStates, withoutQueued } from './count-answers.ts'
 import type { PathRequest } from './request.ts'
-import { listUsed } from './server-paths.ts'
+import { listUsedServerAddresses } from './server-paths.ts'
 
 /**
  * The milliseconds between two readings of the connections.
@@ -54,12 +54,12 @@ export async function gatherAnswers(
   const counted = countAnswers(first.value, twoWay)
   const used = selectUsed(counted, table)
   const isHidden: boolean = mayIdleOnesHide(first.value, twoWay, counted)
-  if (!isUndecided(counted) && !used.some(lacksWitness) && !isHidden) return success(used)
+  if (!isUndecided(counted) && !used.some(hasOnlyUnprovenClients) && !isHidden) return success(used)
   const before = used.some(isBehindNat) ? await readLiveStatistics(pid, probes) : undefined
   if (remaining(deadline) < 2 * patience) {
     const marked = await markOneWay(used, before, request, probes, deadline)
-    if (isHidden || marked.some(each => lacksWitness(each) && !each.isOneWay))
-      noteHaste('half-open connections', probes)
+    if (isHidden || marked.some(each => hasOnlyUnprovenClients(each) && !each.isOneWay))
+      noteTimeoutGap('half-open connections', probes)
     return success(marked)
   }
   await pause(patience, deadline)
@@ -78,10 +78,10 @@ function mayIdleOnesHide(
   twoWay: ReadonlySet<string>,
   counted: readonly VirtualAnswers[],
 ): boolean {
-  const guessed = new Set(findGuessedTimes(connections).keys())
+  const guessed = new Set(findGuessedTimeouts(connections).keys())
   if (guessed.size === 0) return false
   const waiting: number = countWaiting(countAnswers(connections, twoWay, undefined, guessed))
-  return waiting >= enoughWitnessed && waiting > countWaiting(counted)
+  return waiting >= minUnansweredWithControl && waiting > countWaiting(counted)
 }
 
 function countWaiting(answers: readonly VirtualAnswers[]): number {
@@ -92,15 +92,18 @@ function countWaiting(answers: readonly VirtualAnswers[]): number {
  * True if connections wait, but none of their clients had a response before.
  * That is a scan, or a service that has never worked.
  */
-function lacksWitness(answers: VirtualAnswers): boolean {
+function hasOnlyUnprovenClients(answers: VirtualAnswers): boolean {
   const { regulars, cut, usesNat, isNeverAnswered } = answers
   return (
-    regulars === 0 && cut < enough && countWaiting([answers]) >= enough && Boolean(usesNat || isNeverAnswered)
+    regulars === 0 &&
+    cut < minUnanswered &&
+    countWaiting([answers]) >= minUnanswered &&
+    Boolean(usesNat || isNeverAnswered)
   )
 }
 
 function isBehindNat(answers: VirtualAnswers): boolean {
-  return answers.usesNat === true && lacksWitness(answers)
+  return answers.usesNat === true && hasOnlyUnprovenClients(answers)
 }
 
 /**
@@ -111,7 +114,7 @@ function isBehindNat(answers: VirtualAnswers): boolean {
  */
 async function markOneWay(
   answers: readonly VirtualAnswers[],
-  before: Outcome<Forwarded> | undefined,
+  before: Outcome<IpvsTrafficCounters> | undefined,
   { pid, isPrivileged }: Pick<PathRequest, 'pid' | 'isPrivileged'>,
   probes: Probes,
   deadline: Deadline,
@@ -119,7 +122,7 @@ async function markOneWay(
   if (before === undefined || !answers.some(isBehindNat)) return answers
   const leaveOpen = (reason: Failure): readonly VirtualAnswers[] => {
     const silent: string[] = answers
-      .filter(each => isBehindNat(each) && each.isNeverAnswered && (each.provenClients ?? 0) < enough)
+      .filter(each => isBehindNat(each) && each.isNeverAnswered && (each.provenClients ?? 0) < minUnanswered)
       .map(({ virtual }) => virtual)
     if (silent.length > 0) noteGap(`the half-open connections of ${joinWords(silent, 2)}`, reason, probes)
     return answers
@@ -133,8 +136,8 @@ async function markOneWay(
   return answers.map(each => {
     if (!isBehindNat(each)) return each
     const { packetsIn, packetsOut } = ofServices?.value.get(`TCP ${each.virtual}`)?.traffic ?? now.value
-    const isAsked: boolean = (each.retries?.connections ?? 0) >= enoughWitnessed
-    return { ...each, isOneWay: (packetsOut === 0 && packetsIn >= enough) || (isStill && isAsked) }
+    const isAsked: boolean = (each.retries?.connections ?? 0) >= minUnansweredWithControl
+    return { ...each, isOneWay: (packetsOut === 0 && packetsIn >= minUnanswered) || (isStill && isAsked) }
   })
 }
 
@@ -143,9 +146,9 @@ async function readCounters(
   isPrivileged: boolean,
   probes: Probes,
   deadline: Deadline,
-): ReturnType<typeof askCounters> {
+): ReturnType<typeof readServiceCounters> {
   if (pid !== undefined) return failure('missing', 'their counters are in another network namespace')
-  if (isPrivileged) return askCounters([], probes, deadline)
+  if (isPrivileged) return readServiceCounters([], probes, deadline)
   return failure('denied', 'only root may read the counters that show answers', [
     inspect('Run as root', 'check_lvs_director'),
   ])
@@ -157,7 +160,7 @@ function isUndecided(answers: readonly VirtualAnswers[]): boolean {
   return groups.some(group => {
     const unanswered = sumOf(group, each => each.unanswered)
     const pending = sumOf(group, each => each.pending)
-    return unanswered < enoughWitnessed && pending + unanswered >= enoughWitnessed
+    return unanswered < minUnansweredWithControl && pending + unanswered >= minUnansweredWithControl
   })
 }
 
@@ -170,7 +173,7 @@ function selectUsed(answers: readonly VirtualAnswers[], table: Table): VirtualAn
       table.services.get(`TCP ${each.virtual}`) ??
       table.services.get(`TCP ${each.virtual.replace(/:\d+$/, ':0')}`)
     const candidates = own === undefined ? marked : [own]
-    const used = new Set(listUsed(candidates))
+    const used = new Set(listUsedServerAddresses(candidates))
     const ports = new Map(
       candidates.flatMap(service => service.servers.map(({ address, port }) => [address, port])),
     )
@@ -209,7 +212,7 @@ export async function findReturnPath(
   const about = { client, server, link }
   if (!hasGateway && findRoute(client)?.network === network) return { ...about, end: 'same network' }
   const argv = ['-j', 'route', 'get', client, 'from', server, 'iif', link]
-  const route = await askIp(argv, parseRouteGet, probes, deadline)
+  const route = await queryIp(argv, parseRouteGet, probes, deadline)
   if (!route.ok) return route.kind === 'unreachable' ? { ...about, end: 'dropped' } : undefined
   const { gateway = client, device } = route.value
   const neighbours = await readNeighbours(probes, deadline)
@@ -235,7 +238,7 @@ async function findTwoWayServers(
   const behindNat = servers.flatMap(({ forward, address }) => (forward === 'NAT' ? address : []))
   const known = new Set([...behindNat, ...localServers])
   const ended = new Set(connections.flatMap(({ state, server }) => (state === 'TIME_WAIT' ? server : [])))
-  const others = [...ended].map(formatPlace).filter(address => !known.has(address))
+  const others = [...ended].map(formatHexEndpoint).filter(address => !known.has(address))
   // /proc/sys only shows the network namespace of the check.
   if (others.length === 0 || pid !== undefined) return known
   const findRoute = makeRouter(await readRoutesFor(others, probes))

@@ -6,15 +6,15 @@
 import { groupAlike } from '#core/group-alike.ts'
 import {
   type Connection,
-  findGuessedTimes,
-  findTimes,
-  formatPlace,
+  defaultStateTimeouts,
+  estimateStateTimeouts,
+  findGuessedTimeouts,
+  formatHexEndpoint,
   hasHandshake,
   keyOf,
-  recently,
-  usualTimes,
+  recentConnectionSeconds,
 } from '#parsers/ipvs/connections.ts'
-import type { Retries, ServerAnswers, VirtualAnswers } from '../facts.ts'
+import type { ServerAnswers, SynRetries, VirtualAnswers } from '../facts.ts'
 
 /** The seconds after which a half-open connection counts as unanswered. A client answers a SYN-ACK at once. */
 const patience = 3
@@ -62,7 +62,7 @@ const settling = 5
 export function withoutQueued(connections: readonly Connection[], secondsAsMaster: number): Connection[] {
   return connections.filter(
     ({ state, left }) =>
-      state !== 'SYN_RECV' || (usualTimes[state] ?? left) - left < secondsAsMaster - settling,
+      state !== 'SYN_RECV' || (defaultStateTimeouts[state] ?? left) - left < secondsAsMaster - settling,
   )
 }
 
@@ -71,8 +71,8 @@ export function withoutQueued(connections: readonly Connection[], secondsAsMaste
  * two readings.
  */
 export function findIdleStates(first: readonly Connection[], second: readonly Connection[]): Set<string> {
-  const earlier = findGuessedTimes(first)
-  const idle = [...findGuessedTimes(second)].filter(
+  const earlier = findGuessedTimeouts(first)
+  const idle = [...findGuessedTimeouts(second)].filter(
     ([state, time]) => time <= (earlier.get(state) ?? 0) - betweenReadings,
   )
   return new Set(idle.map(([state]) => state))
@@ -93,9 +93,9 @@ export function countAnswers(
   waiting?: ReadonlyMap<string, number>,
   idle: ReadonlySet<string> = new Set(),
 ): VirtualAnswers[] {
-  const times = findTimes(connections)
+  const times = estimateStateTimeouts(connections)
   const places = new Map<string, string>()
-  const nameOf = (place: string) => places.getOrInsertComputed(place, formatPlace)
+  const nameOf = (place: string) => places.getOrInsertComputed(place, formatHexEndpoint)
   const wasCut = ({ state, server }: Connection): boolean =>
     state === 'TIME_WAIT' && !twoWay.has(nameOf(server))
   const readAttempt = (connection: Connection): Attempt => {
@@ -151,7 +151,9 @@ function countForOne(
     const last = answered
       .filter(({ isIdle }) => !isIdle)
       .reduce((least, { age }) => Math.min(least, age), Number.POSITIVE_INFINITY)
-    const since = all.filter(({ isAnswered, age }) => !isAnswered && age < Math.min(last, recently))
+    const since = all.filter(
+      ({ isAnswered, age }) => !isAnswered && age < Math.min(last, recentConnectionSeconds),
+    )
     return { server, all, answered, since, last }
   })
   const known = Map.groupBy(
@@ -183,11 +185,11 @@ function countForOne(
     virtual,
     cut: lost.filter(({ isCut }) => isCut).length,
     regulars: isNew ? countClients(regular) : 0,
-    regular: regular[0] && formatPlace(regular[0].client),
+    regular: regular[0] && formatHexEndpoint(regular[0].client),
     answeredElsewhere: countClients(regular.filter(isAnsweredElsewhere)),
     servers: servers.map(describe),
     clients: countClients(lost),
-    waiting: lost[0] && formatPlace(lost[0].client),
+    waiting: lost[0] && formatHexEndpoint(lost[0].client),
     provenClients: countClients(lost.filter(({ client }) => proven.has(client))),
     isNeverAnswered: known.size === 0,
     retries: countRetries(attempts, isAnsweredElsewhere),
@@ -203,7 +205,7 @@ const maxPerClient = 1_000
 function countRetries(
   attempts: readonly Attempt[],
   isWitness: (attempt: Attempt) => boolean,
-): Retries | undefined {
+): SynRetries | undefined {
   const fresh = attempts.filter(({ packet }) => packet !== undefined)
   const repeated = groupAlike(fresh, ({ client }) => client)
     .flatMap(own => (own.length > maxPerClient ? [] : own))

@@ -1,6 +1,6 @@
 import type { Deadline } from '@lvs/plugin'
 import { addressesOf, familyOf } from '#core/address.ts'
-import { holdingsOf } from '#parsers/host/interface.ts'
+import { findAddressAssignments } from '#parsers/host/interface.ts'
 import { makeRouter } from '#parsers/host/route-table.ts'
 import type { Table, TableService } from '#parsers/ipvs/table.ts'
 import { readInterfaces } from '#probe/host/iproute.ts'
@@ -17,7 +17,12 @@ import { findFullServices } from './full-services.ts'
 import { findPingLosses, pingServers } from './pings.ts'
 import type { PathRequest } from './request.ts'
 import { findReversePathLoss } from './reverse-path.ts'
-import { findDuplicateAddress, findServerPaths, findSilentLinks, listUsed } from './server-paths.ts'
+import {
+  findDuplicateAddress,
+  findServerPaths,
+  findSilentLinks,
+  listUsedServerAddresses,
+} from './server-paths.ts'
 import { readPathSettings } from './settings.ts'
 
 /** The number of real servers that is enough to show which interfaces lead to them. */
@@ -46,7 +51,7 @@ export async function gatherPath(
   if (pid !== undefined)
     return { answers: await answers, full: await findFullServices(asked, undefined, probes, deadline) }
   const { realServers = [], instances } = expected
-  const used = new Set(listUsed(table.services.values()))
+  const used = new Set(listUsedServerAddresses(table.services.values()))
   // The clients of a virtual server of IPv6 may have any address of this family.
   const clients = table.services.values().some(({ service }) => service.family === 6) ? ['::'] : []
   const named = [...vips, ...realServers].map(({ address }) => address)
@@ -139,5 +144,5 @@ async function findUnrouted(
   const missing = local?.ok ? four.filter(({ address }) => !local.value.includes(address)) : []
   // They may just have moved to the other director.
   const now = missing.length === 0 ? undefined : await readInterfaces(probes, deadline)
-  return now?.ok ? missing.filter(({ address }) => holdingsOf(address, now.value).length > 0) : []
+  return now?.ok ? missing.filter(({ address }) => findAddressAssignments(address, now.value).length > 0) : []
 }

@@ -6,7 +6,7 @@ import type { PingReply } from '#probe/net/ping.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { ListedServer, PingedServer, PingLoss, ServerPathFacts } from '../facts.ts'
 import type { PathRequest } from './request.ts'
-import { listUsed } from './server-paths.ts'
+import { listUsedServerAddresses } from './server-paths.ts'
 
 type NeededProbes = Pick<Probes, 'ping' | 'readFile'>
 
@@ -18,7 +18,7 @@ const limitFor = (hosts: number) => (hosts > 50 ? 2 : 6)
 /** Milliseconds for which the same real servers are pinged: the retries of a monitoring system must find the same problem. */
 const period = 600_000
 /** Bytes in the largest packets of clients. */
-const usual = 1500
+const fullPacketBytes = 1500
 /**
  * The size of a medium ping, in bytes. Hardly any MTU is smaller, because IPv6 needs this one.
  * But filters for large pings usually have a lower limit.
@@ -81,21 +81,26 @@ async function pingServer(
     return reply.value.notices.length === 0 ? reply.value : undefined
   }
   const [mtu, refused] = [await read('mtu'), await countRefused()]
-  if (isRouted && mtu < usual) return []
+  if (isRouted && mtu < fullPacketBytes) return []
   const about = { ...server, mtu }
-  const first = await ping(usual, isRouted ? 1 : few)
+  const first = await ping(fullPacketBytes, isRouted ? 1 : few)
   if (first === undefined) return []
   if (first.received === 0) {
     const lost = await findLostSizes(ping)
     // In a network with a smaller MTU the pings are fragments, which many filters drop. Only answers that this host refuses count.
-    return lost !== undefined && (mtu >= usual || (await countRefused()) - refused >= few)
+    return lost !== undefined && (mtu >= fullPacketBytes || (await countRefused()) - refused >= few)
       ? [{ ...about, ...lost }]
       : []
   }
   // Behind a router, some loss and delay may be normal.
   if (isRouted || (first.received === first.sent && (first.rtmin ?? 0) < slowMs)) return [about]
   if (remaining(deadline) < needed.forLoss) return [about]
-  const { sent = 0, received = 0, rtmin = 0, rtmax = 0 } = (await ping(usual, 12, 3, deadline)) ?? {}
+  const {
+    sent = 0,
+    received = 0,
+    rtmin = 0,
+    rtmax = 0,
+  } = (await ping(fullPacketBytes, 12, 3, deadline)) ?? {}
   if (rtmin >= slowMs) return [{ ...about, delayMs: Math.round(rtmin) }]
   // A limit for pings lets only a few pass. Late answers look like lost ones.
   const isLossy = sent - received >= 2 && received > sent * 0.45 && rtmax < slowMs
@@ -116,7 +121,7 @@ async function findLostSizes(
   }
   if ((await ping(84, 3))?.received !== 3) return undefined
   if (await isLost(medium)) return { losesLarge: true, losesMedium: true }
-  return (await isLost(usual)) ? { losesLarge: true } : undefined
+  return (await isLost(fullPacketBytes)) ? { losesLarge: true } : undefined
 }
 
 /** The number of working real servers to ping too, to find out whether this host loses packets to everybody. */
@@ -134,7 +139,7 @@ export async function findPingLosses(
   probes: Pick<Probes, 'ping'>,
   deadline: Deadline,
 ): Promise<PingLoss[] | undefined> {
-  const used = Map.groupBy(listUsed(table.services.values()), address => address)
+  const used = Map.groupBy(listUsedServerAddresses(table.services.values()), address => address)
   const uses = new Map(realServers.map(({ address, uses = 0 }) => [address, uses]))
   // No virtual server has removed it, now or several times before.
   const isComplete = (address: string): boolean =>

@@ -1,4 +1,4 @@
-import { isOfLoopback } from '#core/address.ts'
+import { isLoopbackAddress } from '#core/address.ts'
 import type { VirtualServer } from '#parsers/keepalived/model.ts'
 import type { NetworkFacts } from '../../facts.ts'
 import type { ListedServer } from '../facts.ts'
@@ -29,7 +29,9 @@ export function findLocalServers(
   addresses: readonly string[],
 ): Pick<NetworkFacts, 'localServers'> {
   const own = new Set(addresses)
-  const local = servers.flatMap(({ address }) => (own.has(address) || isOfLoopback(address) ? address : []))
+  const local = servers.flatMap(({ address }) =>
+    own.has(address) || isLoopbackAddress(address) ? address : [],
+  )
   return local.length === 0 ? {} : { localServers: [...new Set(local)] }
 }
 

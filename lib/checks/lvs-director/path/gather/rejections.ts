@@ -11,18 +11,18 @@ import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
 import { sumOf } from '#core/lists.ts'
 import { formatService } from '#core/service.ts'
 import { parseRouteMtu } from '#parsers/host/route.ts'
-import { formatPlace, isRecent } from '#parsers/ipvs/connections.ts'
+import { formatHexEndpoint, isRecent } from '#parsers/ipvs/connections.ts'
 import type { TableServer, TableService } from '#parsers/ipvs/table.ts'
-import { noteGap, noteHaste } from '#probe/gaps.ts'
+import { noteGap, noteTimeoutGap } from '#probe/gaps.ts'
 import { mayBeRising } from '#probe/host/counter-memory.ts'
-import { askIp } from '#probe/host/iproute.ts'
+import { queryIp } from '#probe/host/iproute.ts'
 import { readConnections, readLiveStatistics, readProcTable, readStatistics } from '#probe/host/ipvs.ts'
 import { readKernelCounters } from '#probe/host/kernel-counters.ts'
 import { readLink } from '#probe/host/link.ts'
 import { failure } from '#probe/outcome.ts'
 import { pause } from '#probe/pause.ts'
 import type { Probes } from '#probe/probes.ts'
-import { type Bottleneck, enoughRejected, isNotResent, type Rejections } from '../facts.ts'
+import { type Bottleneck, isNotResent, type MtuRejections, minRejectedPackets } from '../facts.ts'
 
 const families = [4, 6] as const
 type Family = (typeof families)[number]
@@ -42,14 +42,14 @@ const [interval, reserve] = [100, 1_000]
  * Minimum and maximum sampling time in milliseconds.
  * Sampling exceeds the minimum only while there are too few errors for a verdict.
  */
-const watching = { shortest: 2_500, longest: 6_000 } as const
+const samplingMs = { shortest: 2_500, longest: 6_000 } as const
 const subject: string = 'the reason for ICMP errors'
 
 /**
  * Counts the packets that this host rejects as too large, in the network namespace of the check.
  * The list is empty unless this host has sent ICMP errors recently, and a path of its clients has an MTU below 1500.
  */
-export async function watchRejections(probes: Probes, deadline: Deadline): Promise<Rejections[]> {
+export async function watchRejections(probes: Probes, deadline: Deadline): Promise<MtuRejections[]> {
   const traffic = await readStatistics(undefined, probes)
   // Without the module ip_vs, the file is missing.
   if (!traffic.ok && traffic.kind === 'denied') noteGap('large packets', traffic, probes)
@@ -57,7 +57,7 @@ export async function watchRejections(probes: Probes, deadline: Deadline): Promi
   const found = families.map(async family => {
     if (!(await hasSentErrors(family, probes, deadline))) return []
     const bottlenecks: Bottleneck[] = await findBottlenecks(family, probes, deadline)
-    return Promise.all(bottlenecks.map(each => watch(each, probes, deadline)))
+    return Promise.all(bottlenecks.map(each => sampleRejections(each, probes, deadline)))
   })
   return (await Promise.all(found)).flat().filter(({ errors }) => errors > 0)
 }
@@ -80,11 +80,15 @@ async function readErrors(
 async function hasSentErrors(family: Family, probes: Probes, deadline: Deadline): Promise<boolean> {
   const { requests = 0, answers = 0 } = (await readErrors(family, probes)) ?? {}
   const errors: number = requests + answers
-  return errors >= enoughRejected && mayBeRising(`icmp${family}`, errors, probes, deadline)
+  return errors >= minRejectedPackets && mayBeRising(`icmp${family}`, errors, probes, deadline)
 }
 
-async function watch(bottleneck: Bottleneck, probes: Probes, deadline: Deadline): Promise<Rejections> {
-  const readings: Reading[] = []
+async function sampleRejections(
+  bottleneck: Bottleneck,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<MtuRejections> {
+  const readings: CounterSample[] = []
   const began: number = deadline.elapsed()
   for (;;) {
     const time: number = deadline.elapsed() - began
@@ -95,12 +99,12 @@ async function watch(bottleneck: Bottleneck, probes: Probes, deadline: Deadline)
       return countRejections(bottleneck, [])
     }
     readings.push({ time, errors: errors[bottleneck.of], ...traffic })
-    const counted: Rejections = countRejections(bottleneck, readings)
-    const isOpen: boolean = counted.rejected < enoughRejected && isNotResent(counted)
-    const limit: number = isOpen ? watching.longest : watching.shortest
+    const counted: MtuRejections = countRejections(bottleneck, readings)
+    const isOpen: boolean = counted.rejected < minRejectedPackets && isNotResent(counted)
+    const limit: number = isOpen ? samplingMs.longest : samplingMs.shortest
     if (coversTime(readings, limit) || readings.length > limit / interval) return counted
     if (!hasTime(deadline)) {
-      if (!coversTime(readings, watching.shortest)) noteHaste(subject, probes)
+      if (!coversTime(readings, samplingMs.shortest)) noteTimeoutGap(subject, probes)
       return counted
     }
     await pause(interval, deadline)
@@ -120,7 +124,7 @@ function hasTime(deadline: Deadline): boolean {
 async function readTraffic(
   { of, link }: Bottleneck,
   probes: Probes,
-): Promise<Pick<Reading, 'bytes' | 'packets'> | undefined> {
+): Promise<Pick<CounterSample, 'bytes' | 'packets'> | undefined> {
   if (of === 'answers') {
     const bytes = await readLink(link, 'statistics/tx_bytes', probes)
     return bytes === undefined ? undefined : { bytes: Number(bytes), packets: 0 }
@@ -135,11 +139,11 @@ interface BusyServer extends TableServer {
 }
 
 /** Bytes in the largest packets of clients. */
-const usual = 1500
+const standardMtu = 1500
 /** The bytes that IP in IP adds, for each family of the real server. */
-const header = { 4: 20, 6: 40 } as const
+const tunnelHeaderBytes = { 4: 20, 6: 40 } as const
 /** Maximum number of route lookups. Each lookup starts the program ip. */
-const maxAsked = { servers: 6, clients: 2 } as const
+const maxRouteLookups = { servers: 6, clients: 2 } as const
 
 /** Finds the path with the smallest MTU to the real servers, and with NAT also that to their clients. */
 async function findBottlenecks(family: 4 | 6, probes: Probes, deadline: Deadline): Promise<Bottleneck[]> {
@@ -151,23 +155,24 @@ async function findBottlenecks(family: 4 | 6, probes: Probes, deadline: Deadline
   if (busy.length === 0) return []
   const list = await readConnections(undefined, probes)
   const open = (list.ok ? list.value : []).filter(each => each.state !== 'SYN_RECV' && isRecent(each))
-  const used = new Set([...new Set(open.map(({ server }) => server))].map(formatPlace))
+  const used = new Set([...new Set(open.map(({ server }) => server))].map(formatHexEndpoint))
   const ports = new Set(open.map(({ serverPort }) => Number.parseInt(serverPort, 16)))
   const servers: BusyServer[] = busy.filter(
     ({ address, port }) => used.has(address) && (port === 0 || ports.has(port)),
   )
   const behindNat: BusyServer[] = servers.filter(({ forward }) => forward === 'NAT')
   const clients: string[] = [...new Set(open.map(({ client }) => client))]
-    .map(formatPlace)
+    .map(formatHexEndpoint)
     .filter(address => behindNat.length > 0 && familyOf(address) === family)
   const ofRequests = pickSample(servers).map(async own => {
     const [{ address, forward, family: outer }] = own
     const way = await readMtu(address, probes, deadline)
     const isTunnel: boolean = forward === 'TUN'
-    const inner = way && isTunnel ? ({ ...way, mtu: way.mtu - header[outer], setBy: 'tunnel' } as const) : way
+    const inner =
+      way && isTunnel ? ({ ...way, mtu: way.mtu - tunnelHeaderBytes[outer], setBy: 'tunnel' } as const) : way
     return inner && ({ ...inner, of: 'requests', family, services: nameServices(own) } as const)
   })
-  const ofAnswers = clients.slice(0, maxAsked.clients).map(async address => {
+  const ofAnswers = clients.slice(0, maxRouteLookups.clients).map(async address => {
     const way = await readMtu(address, probes, deadline)
     return way && ({ ...way, of: 'answers', family, services: nameServices(behindNat) } as const)
   })
@@ -178,7 +183,10 @@ async function findBottlenecks(family: 4 | 6, probes: Probes, deadline: Deadline
 function pickSample(servers: readonly BusyServer[]): NonEmpty<BusyServer>[] {
   const isTunnel = ({ forward }: BusyServer): number => Number(forward === 'TUN')
   const sorted: BusyServer[] = servers.toSorted((one, other) => isTunnel(other) - isTunnel(one))
-  return groupAlike(sorted, ({ address, forward }) => `${address} ${forward}`).slice(0, maxAsked.servers)
+  return groupAlike(sorted, ({ address, forward }) => `${address} ${forward}`).slice(
+    0,
+    maxRouteLookups.servers,
+  )
 }
 
 function nameServices(servers: readonly BusyServer[]): string[] {
@@ -190,7 +198,9 @@ function nameServices(servers: readonly BusyServer[]): string[] {
  * The kernel has one counter for all paths, so this path represents the others.
  */
 async function findNarrowest(ways: readonly Promise<Bottleneck | undefined>[]): Promise<Bottleneck[]> {
-  const narrow: Bottleneck[] = (await Promise.all(ways)).flatMap(way => (way && way.mtu < usual ? way : []))
+  const narrow: Bottleneck[] = (await Promise.all(ways)).flatMap(way =>
+    way && way.mtu < standardMtu ? way : [],
+  )
   const [first] = narrow.toSorted((one, other) => one.mtu - other.mtu)
   return first === undefined
     ? []
@@ -202,7 +212,7 @@ async function readMtu(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Omit<Bottleneck, 'of' | 'family' | 'services'> | undefined> {
-  const route = await askIp(['-j', 'route', 'get', address], parseRouteMtu, probes, deadline)
+  const route = await queryIp(['-j', 'route', 'get', address], parseRouteMtu, probes, deadline)
   if (!route.ok || route.value.device === undefined) return undefined
   const { device: link, mtu } = route.value
   const ofLink: number = Number(await readLink(link, 'mtu', probes))
@@ -211,7 +221,7 @@ async function readMtu(
 }
 
 /** The counters of the kernel at one moment. */
-export interface Reading {
+export interface CounterSample {
   /** Milliseconds. */
   readonly time: number
   readonly errors: number
@@ -226,30 +236,32 @@ export interface Reading {
 /** Milliseconds that a very distant sender needs to receive an error and send smaller packets. */
 const roundTrip = 500
 /** Bytes in the smallest packet of TCP. */
-const smallest = 40
+const minTcpPacketBytes = 40
 
 /**
  * True if the samples cover the given time.
  * Errors within the last `roundTrip` do not count, and on a busy host one such step may be most of the time.
  */
-export function coversTime(readings: readonly Reading[], milliseconds: number): boolean {
+export function coversTime(readings: readonly CounterSample[], milliseconds: number): boolean {
   const end: number = readings.at(-1)?.time ?? 0
   const counted: number = readings.findLast(({ time }) => time <= end - roundTrip)?.time ?? 0
   return counted >= milliseconds - roundTrip && end - counted <= counted / 2
 }
 
 /** Computes from the samples how many packets were rejected as too large, and how many bytes have passed. */
-export function countRejections(bottleneck: Bottleneck, readings: readonly Reading[]): Rejections {
+export function countRejections(bottleneck: Bottleneck, readings: readonly CounterSample[]): MtuRejections {
   const { of, mtu } = bottleneck
   const end: number = readings.at(-1)?.time ?? 0
   const steps = readings.slice(1).map((now, at) => {
-    const before: Reading = readings[at] ?? now
+    const before: CounterSample = readings[at] ?? now
     const errors: number = Math.max(0, now.errors - before.errors)
     const bytes: number = now.bytes - before.bytes
     const isEarly: boolean = now.time <= end - roundTrip
     if (of === 'answers') return { isEarly, errors, rejected: errors, passed: bytes }
     // An error is only about a large packet if IPVS has got one in the same step.
-    const large: number = Math.floor((bytes - smallest * (now.packets - before.packets)) / (mtu - smallest))
+    const large: number = Math.floor(
+      (bytes - minTcpPacketBytes * (now.packets - before.packets)) / (mtu - minTcpPacketBytes),
+    )
     const rejected: number = Math.max(0, Math.min(errors, large))
     return { isEarly, errors, rejected, passed: bytes - rejected * mtu }
   })

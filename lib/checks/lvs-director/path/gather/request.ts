@@ -1,7 +1,7 @@
 import type { Table } from '#parsers/ipvs/table.ts'
 import type { VirtualServer } from '#parsers/keepalived/model.ts'
 import type { ExpectedFacts, HeldVip } from '../../facts.ts'
-import type { Rejections } from '../facts.ts'
+import type { MtuRejections } from '../facts.ts'
 
 /** The input for examining the path of client packets through this director. */
 export interface PathRequest {
@@ -22,7 +22,7 @@ export interface PathRequest {
   /** A process in the network namespace of IPVS, if that is another one. */
   readonly pid: number | undefined
   /** The result of `watchRejections`. Sampling takes seconds, so it starts at the beginning of the check. */
-  readonly rejections?: Promise<readonly Rejections[]>
+  readonly rejections?: Promise<readonly MtuRejections[]>
   /** The check may use the rights of root. */
   readonly isPrivileged: boolean
 }

@@ -4,12 +4,12 @@ import { type Deadline, remaining } from '@lvs/plugin'
 import { familyOf } from '#core/address.ts'
 import { firewallGap } from '#core/firewall-gap.ts'
 import { isInSubnet } from '#core/subnet.ts'
-import { effective } from '#parsers/host/arp-settings.ts'
+import { effectiveSetting } from '#parsers/host/arp-settings.ts'
 import type { Interface } from '#parsers/host/interface.ts'
 import { isPartOf, makeRouter, type RouteEntry } from '#parsers/host/route-table.ts'
-import { formatPlace, isRecent } from '#parsers/ipvs/connections.ts'
+import { formatHexEndpoint, isRecent } from '#parsers/ipvs/connections.ts'
 import type { Table } from '#parsers/ipvs/table.ts'
-import { noteHaste } from '#probe/gaps.ts'
+import { noteTimeoutGap } from '#probe/gaps.ts'
 import { mayBeRising } from '#probe/host/counter-memory.ts'
 import { readDevices } from '#probe/host/devices.ts'
 import { readInterfaces } from '#probe/host/iproute.ts'
@@ -99,7 +99,7 @@ async function findLossOfOtherNetworks(
   let [dropped, located, active, idle] = [0, 0, 0, 0]
   while (located < minSeconds && active + idle < maxSeconds && idle < 2) {
     if (remaining(deadline) < 2 * interval) {
-      if (active < minSeconds) noteHaste(firewallGap('the drops of rp_filter'), probes)
+      if (active < minSeconds) noteTimeoutGap(firewallGap('the drops of rp_filter'), probes)
       break
     }
     const drops = await watchDrops(name, interfaces.ok ? interfaces.value : [], probes, deadline)
@@ -171,7 +171,7 @@ async function lacksClients(vips: readonly string[], table: Table, probes: Probe
   const connections = isBalanced ? await readConnections(undefined, probes) : undefined
   if (connections?.ok !== true) return false
   const used = new Set(connections.value.filter(isRecent).map(({ virtual }) => virtual.replace(/ .*/, '')))
-  return !used.values().some(vip => vips.includes(formatPlace(vip)))
+  return !used.values().some(vip => vips.includes(formatHexEndpoint(vip)))
 }
 
 /** Finds a route through another interface that leads into the network of this interface, or else is the only default route. */
@@ -202,7 +202,7 @@ async function isNeighbourThere(
 /** True if rp_filter is 1 (strict) on the interface. The value 2 accepts packets whose sender has any route. */
 async function isStrict(device: string, probes: Pick<Probes, 'readFile'>): Promise<boolean> {
   const setting = await readSetting(device, 'rp_filter', probes)
-  return setting.ok && effective(setting.value) === 1
+  return setting.ok && effectiveSetting(setting.value) === 1
 }
 
 async function countDrops(probes: Pick<Probes, 'readFile'>): Promise<number | undefined> {

@@ -9,7 +9,7 @@ import { isPermanent, type Neighbour } from '#parsers/host/neighbour.ts'
 import { makeRouter, type RouteEntry } from '#parsers/host/route-table.ts'
 import type { TableService } from '#parsers/ipvs/table.ts'
 import { noteGap } from '#probe/gaps.ts'
-import { askWhoAnswers } from '#probe/host/first-hop.ts'
+import { probeNeighbourMacs } from '#probe/host/first-hop.ts'
 import { readInterfaces, readRoute } from '#probe/host/iproute.ts'
 import { readLink } from '#probe/host/link.ts'
 import { readNeighbours } from '#probe/host/neighbours.ts'
@@ -22,7 +22,7 @@ import { addAlike } from './real-servers.ts'
 import type { PathRequest } from './request.ts'
 
 /** Maximum number of real servers to examine. If a whole network is lost, a few of its real servers show it. */
-const limit = 8
+const maxExaminedServers = 8
 
 /** Reads what the kernel does with packets to real servers that get no clients, or whose clients get no response. */
 export async function findServerPaths(
@@ -34,7 +34,7 @@ export async function findServerPaths(
 ): Promise<ServerPathFacts[]> {
   const regular = (expected.realServers ?? []).filter(({ isSorry }) => isSorry !== true)
   const servers = [...new Set(addressesOf(regular))]
-  const used = new Set(listUsed(table.services.values()))
+  const used = new Set(listUsedServerAddresses(table.services.values()))
   const silent = new Set(
     answers.flatMap(({ servers }) =>
       servers.flatMap(({ address, unanswered }) => (unanswered > 0 ? [address] : [])),
@@ -56,22 +56,24 @@ export async function findServerPaths(
     interfaces: interfaces.ok ? interfaces.value : [],
   }
   const paths = await Promise.all(
-    all.slice(0, limit).map(each => describe(each, used.has(each), findEntry(each), about, probes, deadline)),
+    all
+      .slice(0, maxExaminedServers)
+      .map(each => readServerPath(each, used.has(each), findEntry(each), about, probes, deadline)),
   )
   // The default route also leads to the network of an interface that is down.
   const routeOf = (address: string) =>
     `${findEntry(address)?.network} ${findNetwork(address, undefined, about.interfaces)?.interface}`
-  return addAlike(paths, all.slice(limit), routeOf)
+  return addAlike(paths, all.slice(maxExaminedServers), routeOf)
 }
 
 /** The addresses of real servers that get clients. */
-export function listUsed(services: Iterable<TableService>): string[] {
+export function listUsedServerAddresses(services: Iterable<TableService>): string[] {
   return [...services].flatMap(({ servers }) =>
     servers.flatMap(({ address, weight }) => (weight > 0 ? [address] : [])),
   )
 }
 
-async function describe(
+async function readServerPath(
   address: string,
   isUsed: boolean,
   entry: RouteEntry | undefined,
@@ -88,10 +90,14 @@ async function describe(
     isUsed,
     route,
     entry: entry?.device === device ? entry?.network : undefined,
-    network: findNetwork(address, findHome(address, device, about.neighbours) ?? device, about.interfaces),
+    network: findNetwork(
+      address,
+      findAnsweringInterface(address, device, about.neighbours) ?? device,
+      about.interfaces,
+    ),
     neighbour,
     isAlive: isPermanent(neighbour?.state) ? await answersPing(address, probes, deadline) : undefined,
-    isHere: isLocal ? await isStrayHere(address, probes, deadline) : undefined,
+    isHere: isLocal ? await isStrayLocalAddress(address, probes, deadline) : undefined,
   }
 }
 
@@ -99,7 +105,7 @@ async function describe(
  * Returns the interface on which the real server has answered, if it is silent on the interface of its current route.
  * A new container network may overlap that of the real servers.
  */
-function findHome(
+function findAnsweringInterface(
   address: string,
   device: string | undefined,
   neighbours: readonly Neighbour[],
@@ -134,7 +140,11 @@ async function answersPing(target: string, probes: Probes, deadline: Deadline): 
  * True if this host has the address, but not as an ordinary address of its own.
  * A director that is also a real server has it as an ordinary one.
  */
-async function isStrayHere(address: string, probes: Probes, deadline: Deadline): Promise<true | undefined> {
+async function isStrayLocalAddress(
+  address: string,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<true | undefined> {
   const { findOwnAddresses } = await import('#probe/host/own-address.ts')
   const own = (await findOwnAddresses([address], probes, deadline)).get(address)
   return own?.ordinary === false ? true : undefined
@@ -166,7 +176,7 @@ export async function findSilentLinks(
     // A firewall on a real server lets ARP pass.
     const asked = hosts
       .slice(0, 2)
-      .map(({ address }) => askWhoAnswers({ address, device: link }, probes, deadline))
+      .map(({ address }) => probeNeighbourMacs({ address, device: link }, probes, deadline))
     const [answers] = await Promise.all([Promise.all(asked), pause(wait, deadline)])
     const isAsked = backup !== undefined || answers.every(macs => macs?.length === 0)
     return isAsked && before !== undefined && before === (await count()) ? [link] : []
@@ -191,10 +201,10 @@ export async function findDuplicateAddress(
     return isOwn && device !== undefined ? { address: source, interface: device } : []
   })
   if (own === undefined || remaining(deadline) < arpMs) return undefined
-  const { askArp, findArping } = await import('#probe/host/arp.ts')
+  const { probeArp, findArping } = await import('#probe/host/arp.ts')
   const arping = await findArping('arping', probes, deadline)
   const round = arping.ok
-    ? await askArp(arping.value, { ...own, count: 1, quiet: true }, probes, deadline)
+    ? await probeArp(arping.value, { ...own, count: 1, quiet: true }, probes, deadline)
     : arping
   if (!round.ok && round.kind === 'malformed') noteGap(`other hosts with ${own.address}`, round, probes)
   const macs = round.ok ? macsOf(round.value) : []

@@ -1,7 +1,7 @@
 /** Reads the sysctls that decide whether the kernel accepts and forwards the packets of clients. */
 
 import { familyOf } from '#core/address.ts'
-import { effective } from '#parsers/host/arp-settings.ts'
+import { effectiveSetting } from '#parsers/host/arp-settings.ts'
 import { formats } from '#parsers/host/formats.ts'
 import type { RouteEntry } from '#parsers/host/route-table.ts'
 import { readKernelFile } from '#probe/host/sources.ts'
@@ -94,10 +94,10 @@ export async function readVmacs(
     found.push({
       instance: name,
       interface: vmac,
-      rpFilter: effective(rpFilter.value),
-      arpIgnore: effective(arpIgnore.value),
-      arpFilter: effective(arpFilter.value),
-      arpIgnoreBelow: effective(arpIgnoreBelow.value),
+      rpFilter: effectiveSetting(rpFilter.value),
+      arpIgnore: effectiveSetting(arpIgnore.value),
+      arpFilter: effectiveSetting(arpFilter.value),
+      arpIgnoreBelow: effectiveSetting(arpIgnoreBelow.value),
     })
   }
   return found

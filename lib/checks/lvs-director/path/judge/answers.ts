@@ -5,7 +5,7 @@ import { showSnat } from '#advice/kernel.ts'
 import { type Action, elsewhere, fix, inspect, orElse } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
 import { parseEndpoint } from '#core/endpoint.ts'
-import { type About, joinAbout } from '#core/finding.ts'
+import { joinAbout, type ProblemSubjects } from '#core/finding.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { sumOf } from '#core/lists.ts'
 import { hostAt, thisDirector, thisHost } from '#core/phrase.ts'
@@ -15,7 +15,7 @@ import { isFullyRead } from '#shared/packet-filter/facts.ts'
 import type { DirectorView } from '../../director-view.ts'
 import type { LocalFacts } from '../../facts.ts'
 import { listHosts, nameRealServers } from '../../words.ts'
-import { enough, enoughWitnessed, type ServerAnswers, type VirtualAnswers } from '../facts.ts'
+import { minUnanswered, minUnansweredWithControl, type ServerAnswers, type VirtualAnswers } from '../facts.ts'
 import { report } from '../rules.ts'
 
 /** The connections of the clients of one virtual server to one real server. */
@@ -55,26 +55,29 @@ function findSilentServers(answers: readonly VirtualAnswers[]): Connections[] {
     virtual.servers.flatMap(server => (server.unanswered > 0 ? [{ virtual, server }] : [])),
   )
   return groupAlike(lost, ({ server }) => server.address)
-    .filter(own => sumOf(own, ({ server }) => server.witnessed) >= enoughWitnessed || own.some(isOdd))
+    .filter(
+      own =>
+        sumOf(own, ({ server }) => server.witnessed) >= minUnansweredWithControl || own.some(isSilentOutlier),
+    )
     .flat()
 }
 
 /** Minimum number of clients for a meaningful sample. */
-const min = 5
+const minClients = 5
 /** Maximum probability of a false alarm. */
-const chance = 1e-6
+const maxFalseAlarmProbability = 1e-6
 
 /**
  * True if this real server has too many unanswered clients to be chance, compared with the other real servers.
  * With persistence, each client only uses one real server.
  * The clients of a scan or a flood never answer, but they are spread over all real servers.
  */
-function isOdd({ server: own, virtual: { servers } }: Connections): boolean {
+function isSilentOutlier({ server: own, virtual: { servers } }: Connections): boolean {
   const others = servers.filter(each => each !== own)
   const answered = sumOf(others, each => each.answeredClients)
   const lost = sumOf(others, each => each.lostClients)
-  if (own.clients < min || answered < min) return false
-  return ((lost + 1) / (answered + lost + 1)) ** own.clients < chance
+  if (own.clients < minClients || answered < minClients) return false
+  return ((lost + 1) / (answered + lost + 1)) ** own.clients < maxFalseAlarmProbability
 }
 
 /** True if no real server responds, and a scan or a flood cannot explain that. */
@@ -82,14 +85,14 @@ function isSilent(answers: VirtualAnswers): boolean {
   const { servers, isOneWay } = answers
   return (
     (hasStopped(answers) || isOneWay === true || areClientsRetrying(answers) || areClientsProven(answers)) &&
-    sumOf(servers, each => each.unanswered) >= enough &&
+    sumOf(servers, each => each.unanswered) >= minUnanswered &&
     servers.every(each => each.unanswered + each.pending > 0)
   )
 }
 
 /** True if even clients that had responses before get none. */
 function hasStopped({ regulars, cut }: VirtualAnswers): boolean {
-  return regulars > 0 || cut >= enough
+  return regulars > 0 || cut >= minUnanswered
 }
 
 /**
@@ -105,7 +108,7 @@ const shareOfRetries = 0.2
 function areClientsRetrying({ retries, usesNat, isNeverAnswered }: VirtualAnswers): boolean {
   if (retries === undefined || !isNeverAnswered) return false
   const repeated: number = usesNat ? retries.witnessed : retries.repeated
-  return repeated >= Math.max(enoughWitnessed, shareOfRetries * retries.connections)
+  return repeated >= Math.max(minUnansweredWithControl, shareOfRetries * retries.connections)
 }
 
 /**
@@ -113,7 +116,7 @@ function areClientsRetrying({ retries, usesNat, isNeverAnswered }: VirtualAnswer
  * With NAT, the reset of a scanner closes its connection. So only a flood leaves half-open ones, from forged addresses.
  */
 function areClientsProven({ usesNat, isNeverAnswered, provenClients = 0 }: VirtualAnswers): boolean {
-  return usesNat === true && isNeverAnswered === true && provenClients >= enough
+  return usesNat === true && isNeverAnswered === true && provenClients >= minUnanswered
 }
 
 /** True if only one client is affected. A single client may have lost its own network. */
@@ -136,7 +139,7 @@ function realServerCommand([first]: readonly VirtualAnswers[], server = first?.s
  * Lists the VIPs and services that a finding is about.
  * If the method is unknown, the table has no virtual server with this address: a firewall mark selects its packets.
  */
-function aboutVirtuals(virtuals: readonly VirtualAnswers[]): About {
+function aboutVirtuals(virtuals: readonly VirtualAnswers[]): ProblemSubjects {
   const isMarked = virtuals.some(({ method }) => method === undefined)
   const vips = virtuals.flatMap(({ virtual }) => parseEndpoint(virtual)?.host ?? [])
   return joinAbout([{ vips, services: isMarked ? [] : virtuals.map(({ virtual }) => `TCP ${virtual}`) }])
@@ -159,7 +162,7 @@ function reportServers(lost: readonly Connections[]): Finding | undefined {
     ? [checkGateway(realServers[0], virtuals[0]?.waiting), runCheck]
     : [runCheck, elsewhere(inspect(`If it finds nothing, check whether the switch drops ${dropped}`))]
   // The cut connections of a real server on this host look like good ones, so the others seem to be the cause.
-  const actions = virtuals.some(({ cut }) => cut >= enough) ? findStateRule : ofServer
+  const actions = virtuals.some(({ cut }) => cut >= minUnanswered) ? findStateRule : ofServer
   const details = lost.map(
     ({ virtual: { virtual }, server: { address, unanswered, clients } }) =>
       `${virtual}: ${address} has not answered ${count(unanswered, 'connection')} of ${count(clients, 'client')}`,
@@ -233,7 +236,7 @@ function reportVirtualServers(
     each => `${each.virtual}: no answer from ${joinWords(addressesOf(each.servers))}`,
   )
   const facts = { about: aboutVirtuals(silent), details }
-  if (silent.some(({ cut }) => cut >= enough)) {
+  if (silent.some(({ cut }) => cut >= minUnanswered)) {
     const text = say`${thisHost} drops packets of clients to ${names}: IPVS gets only the first one of each connection`
     const values = { connections: number, onlyFirstPacket: true }
     return report('clients-unanswered', text, {

@@ -12,14 +12,19 @@ import type { Finding } from '#findings.ts'
 import { answersArp, sysctlName } from '#parsers/host/arp-settings.ts'
 import { type DirectorView, isInNetworkOf, isRealServer } from '../../director-view.ts'
 import { report as reportRole } from '../../roles/rules.ts'
-import { holdingsOf } from '../../roles/vip-locations.ts'
+import { heldVipsOf } from '../../roles/vip-locations.ts'
 import { nameAddresses, removalCommand } from '../../words.ts'
 import { report } from '../rules.ts'
 
 export function judgeArrival(view: DirectorView): Finding[] {
-  return [judgeSilentLinks, judgeTwin, judgeUnrouted, judgeArp, judgeLoopback, judgeIgnoredPings].flatMap(
-    judge => judge(view) ?? [],
-  )
+  return [
+    judgeSilentLinks,
+    judgeDuplicateAddress,
+    judgeUnrouted,
+    judgeArp,
+    judgeLoopback,
+    judgeIgnoredPings,
+  ].flatMap(judge => judge(view) ?? [])
 }
 
 function judgeSilentLinks(view: DirectorView): Finding[] {
@@ -48,7 +53,7 @@ function judgeUnrouted({ facts }: DirectorView): Finding[] {
   })
 }
 
-function judgeTwin({ facts }: DirectorView): Finding | undefined {
+function judgeDuplicateAddress({ facts }: DirectorView): Finding | undefined {
   if (facts.path?.twin === undefined) return undefined
   const { address, mac } = facts.path.twin
   const text = say`another host (${mac}) has the address ${address} of ${thisDirector} too: it may get the answers to health checks`
@@ -94,7 +99,7 @@ function judgeArp(view: DirectorView): Finding[] {
       ({ expected }) => expected.interface === device && expected.ownInterface === undefined,
     )
     const silent = own
-      .flatMap(({ locations }) => holdingsOf(locations))
+      .flatMap(({ locations }) => heldVipsOf(locations))
       .filter(
         ({ address, interface: name }) =>
           familyOf(address) === 4 &&

@@ -1,6 +1,6 @@
 import { joinWords, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import { mtuReset } from '#advice/kernel.ts'
-import { commandToSet, keepNetwork, keepSysctls, type Setting } from '#advice/lasting.ts'
+import { commandToSet, keepNetwork, keepSysctls, type SysctlSetting } from '#advice/lasting.ts'
 import { type Action, daemon, fix, runAfter, runCommand } from '#core/action.ts'
 import { placeholder } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
@@ -15,7 +15,7 @@ import { report } from '../rules.ts'
  * Reports VIPs that are on another interface than their network.
  * Clients look for the VIP in its own network, where this host does not answer.
  */
-export function judgeMisplaced({ network }: DirectorView): Finding[] {
+export function judgeMisplacedVips({ network }: DirectorView): Finding[] {
   return (network?.misplaced ?? []).map(({ address, interface: device, network: home }) => {
     const text = say`VIP ${address} is on ${device}, but its network is on ${home}${placeholder('forecast', ': clients do not find it')}`
     const values = { interface: device, expected: home }
@@ -93,7 +93,7 @@ function describe(
     }
   }
   const name: string = sysctlName(6, device, 'disable_ipv6')
-  const settings: Setting[] = [[name, 0]]
+  const settings: SysctlSetting[] = [[name, 0]]
   return {
     problem: `IPv6 is switched off on ${device} (${name} is 1)`,
     words: `Set ${quoteWord(name)} to 0`,

@@ -3,7 +3,7 @@ import { elsewhere, fix, orElse } from '#core/action.ts'
 import { hostAt } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import type { DirectorView } from '../../director-view.ts'
-import { type Bottleneck, enoughRejected, isNotResent, type Rejections } from '../facts.ts'
+import { type Bottleneck, isNotResent, type MtuRejections, minRejectedPackets } from '../facts.ts'
 import { report } from '../rules.ts'
 
 /** The bytes of the headers of IP and TCP. */
@@ -12,16 +12,16 @@ const headers = { 4: 40, 6: 60 } as const
  * Bytes to subtract from the MSS for a tunnel.
  * GUE and GRE need a few bytes more than IP in IP, but /proc does not show the type of a tunnel.
  */
-const spare = 20
+const tunnelMarginBytes = 20
 
 /** Reports that path MTU discovery fails: connections open and short requests pass, but each large packet is rejected again. */
 export function judgeRejections({ facts }: DirectorView): Finding[] {
   return (facts.path?.rejections ?? [])
-    .filter(each => each.rejected >= enoughRejected && isNotResent(each))
+    .filter(each => each.rejected >= minRejectedPackets && isNotResent(each))
     .map(reportRejections)
 }
 
-function reportRejections(rejections: Rejections): Finding {
+function reportRejections(rejections: MtuRejections): Finding {
   const { of, family, link, mtu, setBy, services, rejected, passed, seconds } = rejections
   const names: string = joinWords(
     services.map(each => each.replace(/^TCP /, '')),
@@ -31,7 +31,7 @@ function reportRejections(rejections: Rejections): Finding {
   const [harm, senders] = isUpload ? ['uploads to', 'clients'] : ['downloads from', 'the real servers']
   const text = say`${harm} ${names} hang: large packets exceed the MTU of ${nameBottleneck(rejections)} (${mtu}), but ${senders} do not send smaller ones`
   const error: string = family === 6 ? 'ICMPv6 "packet too big"' : 'ICMP "fragmentation needed"'
-  const mss: number = mtu - headers[family] - (setBy === 'tunnel' ? spare : 0)
+  const mss: number = mtu - headers[family] - (setBy === 'tunnel' ? tunnelMarginBytes : 0)
   return report('large-packets-rejected', text, {
     about: { services },
     values: { mtu, setBy, mss, rejected, interface: link },

@@ -25,7 +25,10 @@ interface PathFault {
 }
 
 /** The tests for each cause, in the order in which the kernel handles a packet. */
-const searches: readonly ((path: ServerPathFacts, vips: ReadonlySet<string>) => PathFault | undefined)[] = [
+const pathFaultFinders: readonly ((
+  path: ServerPathFacts,
+  vips: ReadonlySet<string>,
+) => PathFault | undefined)[] = [
   findOwnAddress,
   findDownInterface,
   findDrop,
@@ -47,7 +50,7 @@ export function judgeServerPaths(view: DirectorView): Finding[] {
     view.expected?.realServers?.flatMap(({ address, method }) => (method === 'NAT' ? [address] : [])),
   )
   const problems = paths.flatMap(path => {
-    const [problem] = searches.flatMap(
+    const [problem] = pathFaultFinders.flatMap(
       find => find(path, behindNat.has(path.address) ? new Set() : vips) ?? [],
     )
     return problem === undefined ? [] : [{ way: path, problem }]

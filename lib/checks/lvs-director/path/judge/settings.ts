@@ -1,6 +1,6 @@
 import { count, joinWords, quoteWord, say } from '@lvs/plugin/text'
 import { cuttingRoute, looseRpFilter } from '#advice/kernel.ts'
-import { commandToSet, type Setting, setSysctls } from '#advice/lasting.ts'
+import { commandToSet, type SysctlSetting, setSysctls } from '#advice/lasting.ts'
 import { daemon, fix, inspect, runAfter, runCommand, untilReboot } from '#core/action.ts'
 import { aboutAll } from '#core/finding.ts'
 import { thisHost } from '#core/phrase.ts'
@@ -137,7 +137,7 @@ function judgePorts({ facts, log }: DirectorView): Finding | undefined {
   const few = ports === 0 ? 'no port' : `only ${count(ports, 'port')}`
   const cause = isReserved ? ' (net.ipv4.ip_local_reserved_ports)' : ''
   const text = say`${thisHost} may use ${few} for its own connections${cause}, so health checks ${isFailing ? '' : 'may '}fail`
-  const setting: Setting = isReserved
+  const setting: SysctlSetting = isReserved
     ? ['net.ipv4.ip_local_reserved_ports', '']
     : ['net.ipv4.ip_local_port_range', '32768 60999']
   return report('few-local-ports', text, {

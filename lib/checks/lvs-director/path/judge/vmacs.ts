@@ -1,6 +1,6 @@
 import { joinWords, type Phrase, say } from '@lvs/plugin/text'
 import { looseRpFilter } from '#advice/kernel.ts'
-import { commandToSet, keepSysctls, type Setting } from '#advice/lasting.ts'
+import { commandToSet, keepSysctls, type SysctlSetting } from '#advice/lasting.ts'
 import { type Action, runCommand } from '#core/action.ts'
 import { addressesOf, familyOf } from '#core/address.ts'
 import { placeholder, thisHost } from '#core/phrase.ts'
@@ -40,7 +40,7 @@ function judgeClients(
     setting: string,
     value: number,
     effect: Phrase,
-    fixes: readonly Setting[],
+    fixes: readonly SysctlSetting[],
     variant?: 'adverts',
   ) => {
     const forecast = placeholder('forecast', isServing ? '' : ': clients will get no answer after a failover')
@@ -55,14 +55,14 @@ function judgeClients(
     })
   }
   const vips = joinWords(addressesOf(own), 3)
-  const setBoth = (setting: string, value: number): Setting[] =>
+  const setBoth = (setting: string, value: number): SysctlSetting[] =>
     ['all', name].map(link => [sysctlName(4, link, setting), value])
   if (rpFilter === 1) {
     const variant = expected.usesVmacForAdverts && 'adverts'
     const effect = `the kernel drops ${variant ? 'VRRP adverts and ' : ''}packets for ${vips}`
     return reportSetting('rp_filter', 1, effect, [looseRpFilter(name)], variant)
   }
-  if (isLoud(arpIgnoreBelow)) return undefined
+  if (answersArpForOtherInterfaces(arpIgnoreBelow)) return undefined
   const effect = say`${thisHost} ${isServing ? 'does' : 'would'} not answer ARP requests for ${vips}`
   if (arpFilter !== 0) return reportSetting('arp_filter', arpFilter, effect, setBoth('arp_filter', 0))
   // With 2, the sender must be in the network of an address of the vmac.
@@ -72,7 +72,8 @@ function judgeClients(
 }
 
 /** True if an interface with this arp_ignore also answers ARP for the addresses of other interfaces. */
-const isLoud = (arpIgnore: number): boolean => answersArp(arpIgnore, { onInterface: false, scope: 'global' })
+const answersArpForOtherInterfaces = (arpIgnore: number): boolean =>
+  answersArp(arpIgnore, { onInterface: false, scope: 'global' })
 
 /** Reports a vmac or its parent interface that answers ARP for the addresses of the other. Each should answer only for its own. */
 function judgeAddresses(vmac: VmacSettings, { expected }: InstanceView): Finding | undefined {
@@ -84,11 +85,11 @@ function judgeAddresses(vmac: VmacSettings, { expected }: InstanceView): Finding
       values: { interface: link, value },
       actions: [setKernel([[sysctlName(4, link, 'arp_ignore'), 1]], vmac.interface)],
     })
-  if (isLoud(vmac.arpIgnore)) {
+  if (answersArpForOtherInterfaces(vmac.arpIgnore)) {
     const effect = `the vmac ${vmac.interface} answers ARP requests for the addresses of ${below} with the MAC of the MASTER`
     return reportLink(vmac.interface, vmac.arpIgnore, effect, false)
   }
-  if (!isLoud(vmac.arpIgnoreBelow)) return undefined
+  if (!answersArpForOtherInterfaces(vmac.arpIgnoreBelow)) return undefined
   const effect = `clients may use the MAC of ${below} instead of the virtual MAC of ${name}`
   return reportLink(below, vmac.arpIgnoreBelow, effect, true)
 }
@@ -97,7 +98,7 @@ function judgeAddresses(vmac: VmacSettings, { expected }: InstanceView): Finding
  * Returns the action that sets these sysctls. Those of the vmac need not persist:
  * keepalived creates it at each start, with the right settings.
  */
-function setKernel(settings: readonly Setting[], vmac: string): Action {
+function setKernel(settings: readonly SysctlSetting[], vmac: string): Action {
   const others = settings.filter(([name]) => !name.startsWith(sysctlName(4, vmac, '')))
   return keepSysctls(runCommand(commandToSet(settings)), others)
 }

@@ -7,9 +7,9 @@ import { parseVrrpSockets } from '#parsers/host/parse-sockets.ts'
 import type { Script } from '#parsers/keepalived/model.ts'
 import { findSoughtProgram } from '#parsers/keepalived/sought-program.ts'
 import type { LogError } from '#parsers/log/event.ts'
-import { explainHiding, listProcesses } from '#probe/host/processes.ts'
+import { explainHiddenProcesses, listProcesses } from '#probe/host/processes.ts'
 import { readKernelFile } from '#probe/host/sources.ts'
-import { findUnstarted, hasUnitFile, readServiceState } from '#probe/host/systemd.ts'
+import { findBootStartBlocker, hasUnitFile, readServiceState } from '#probe/host/systemd.ts'
 import { singlePing } from '#probe/net/single-ping.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { ExpectedFacts, ExpectedInstance, NetworkFacts } from '../../facts.ts'
@@ -23,13 +23,13 @@ const maxVips = 8
  * Seconds to wait for a ping.
  * The kernel looks for a neighbour for three seconds before ping reports that the host is unreachable.
  */
-const patience = 4
+const pingWaitSeconds = 4
 
 /**
  * Pings VIPs to find out whether another host has them: one VIP of each instance whose tracked scripts fail, and all VIPs of
  * instances whose MASTER has other VIPs. A VIP on this host, also one on lo, always answers, so it is skipped.
  */
-export async function findElsewhere(
+export async function pingVipsElsewhere(
   { instances }: Pick<ExpectedFacts, 'instances'>,
   { holdings }: NetworkFacts,
   log: LogFacts,
@@ -44,11 +44,11 @@ export async function findElsewhere(
     if (findOtherVips(instance, log) !== undefined) return asked
     return failedScriptsOf(instance, log).length > 0 ? asked.slice(0, 1) : []
   })
-  return Promise.all(vips.slice(0, maxVips).map(address => askFor(address, probes, deadline)))
+  return Promise.all(vips.slice(0, maxVips).map(address => pingVip(address, probes, deadline)))
 }
 
-async function askFor(address: string, probes: Probes, deadline: Deadline): Promise<VipElsewhere> {
-  const request = singlePing(address, patience)
+async function pingVip(address: string, probes: Probes, deadline: Deadline): Promise<VipElsewhere> {
+  const request = singlePing(address, pingWaitSeconds)
   const ping = await probes.ping(request, deadline)
   if (!ping.ok) return { address, answeredBy: 'unknown' }
   if (ping.value.received > 0) return { address, answeredBy: 'another host' }
@@ -87,7 +87,7 @@ export async function findStoppedPrograms(
   }
   const withUnits = found.map(async each => {
     const unstarted = each.hasUnit
-      ? await findUnstarted(`${each.program}.service`, false, probes, deadline)
+      ? await findBootStartBlocker(`${each.program}.service`, false, probes, deadline)
       : undefined
     return { ...each, ...(unstarted && { unstarted }) }
   })
@@ -96,16 +96,16 @@ export async function findStoppedPrograms(
 
 async function isAbsent(program: string, probes: Probes): Promise<boolean> {
   const processes = await listProcesses(probes)
-  if (!processes.ok || (await explainHiding(probes)) !== undefined) return false
+  if (!processes.ok || (await explainHiddenProcesses(probes)) !== undefined) return false
   // The kernel keeps 15 characters of a name.
   return !processes.value.some(({ name, state }) => state !== 'Z' && name.includes(program.slice(0, 15)))
 }
 
 /** Milliseconds that keepalived gets to open its sockets. The log is exact to a second. */
-const settling = 2_000
+const socketGraceMs = 2_000
 
 /** Finds instances that are BACKUP on an interface that was deleted and created again, but that have no socket for adverts. */
-export async function findStuck(
+export async function findStuckInstances(
   instances: readonly ExpectedInstance[],
   log: LogFacts,
   now: number,
@@ -118,7 +118,7 @@ export async function findStuck(
       deletions.find(({ subject }) => subject === device) ??
       deletions.find(({ subject }) => subject === ownInterface)
     const { last } = log.instances.find(({ instance }) => instance === name) ?? {}
-    if (deleted?.subject === undefined || last?.to !== 'BACKUP' || now - last.time < settling) continue
+    if (deleted?.subject === undefined || last?.to !== 'BACKUP' || now - last.time < socketGraceMs) continue
     const file: string = familyOf(group ?? peers[0] ?? '') === 6 ? 'raw6' : 'raw'
     const table = await readKernelFile(`/proc/net/${file}`, 1_000_000, formats.sockets, probes)
     if (table.ok && lacksSocket(parseVrrpSockets(table.value), group === undefined ? source : undefined))

@@ -37,7 +37,7 @@ import type { MissingVip, OwnVips } from '../facts.ts'
 import { isChangingRole, locateVips, roleOf } from '../vip-locations.ts'
 
 /** Milliseconds until a failover is complete. */
-const settling = 1_000
+const failoverSettleMs = 1_000
 
 /**
  * Reads where the VIPs are, and then which sync daemons run. If the two do not fit, there may have been a failover in
@@ -56,7 +56,7 @@ export async function gatherRoles(
     if (daemon === undefined || table === 'unseen') return { network }
     return { network, syncDaemons: await gatherSyncDaemons(daemon, table, probes) }
   }
-  return readSettled(read, first => !doRolesFit(expected, first), settling, deadline)
+  return readSettled(read, first => !doRolesFit(expected, first), failoverSettleMs, deadline)
 }
 
 function doRolesFit(
@@ -83,14 +83,14 @@ async function gatherNetwork(
 ): Promise<Outcome<NetworkFacts>> {
   const read = () =>
     pid === undefined
-      ? readOwn(instances, realServers, probes, deadline)
-      : readOther(instances, realServers, pid, probes)
+      ? readOwnNamespace(instances, realServers, probes, deadline)
+      : readOtherNamespace(instances, realServers, pid, probes)
   const isChanging = (first: Outcome<NetworkFacts>) =>
     first.ok && isChangingRole(instances, groups, first.value.holdings)
-  return readSettled(read, isChanging, settling, deadline)
+  return readSettled(read, isChanging, failoverSettleMs, deadline)
 }
 
-async function readOwn(
+async function readOwnNamespace(
   instances: readonly ExpectedInstance[],
   servers: readonly ListedServer[],
   probes: Probes,
@@ -141,7 +141,7 @@ function toFacts(found: Interface, vips: ReadonlySet<string>): InterfaceFacts {
 }
 
 /** Reads the addresses and interfaces of another network namespace from /proc, which does not show which interfaces are up. */
-async function readOther(
+async function readOtherNamespace(
   instances: readonly ExpectedInstance[],
   servers: readonly ListedServer[],
   pid: number,
@@ -175,7 +175,7 @@ function interfacesOf(instances: readonly ExpectedInstance[]): ReadonlySet<strin
 }
 
 /** Maximum number of route lookups. Each lookup starts a process. */
-const maxAsked = 20
+const maxRouteLookups = 20
 
 /**
  * Finds out which VIPs a director without VRRP has and lacks; undefined if it uses VRRP.
@@ -191,7 +191,7 @@ export async function gatherOwnVips(
   const held = new Set(await selectLocal(vips, probes))
   const needed = listNeededVips(model)
   const missing: MissingVip[] = []
-  for (const address of needed.filter(each => !held.has(each)).slice(0, maxAsked)) {
+  for (const address of needed.filter(each => !held.has(each)).slice(0, maxRouteLookups)) {
     // A rule may lead to a local route in another table.
     const route = await readRoute(address, probes, deadline)
     if (!route.ok) {

@@ -9,7 +9,7 @@ import type { LogFacts } from '../../log/facts.ts'
 import type { SenderFacts } from '../facts.ts'
 import { locateVips, roleOf } from '../vip-locations.ts'
 
-const limit = 8
+const maxSenders = 8
 
 /**
  * Probes the hosts whose adverts an instance has rejected.
@@ -17,7 +17,7 @@ const limit = 8
  * check pings it with a VIP as source address: a host that has the VIP itself cannot answer.
  * If it answers, it was repaired, or it belongs to another cluster and still sends adverts.
  */
-export async function askSenders(
+export async function probeAdvertSenders(
   { instances, realServers = [] }: Pick<ExpectedFacts, 'instances' | 'realServers'>,
   network: NetworkFacts,
   { lasting = [] }: LogFacts,
@@ -29,19 +29,19 @@ export async function askSenders(
     return unsure === true && sender !== undefined && instance !== undefined ? [{ instance, sender }] : []
   })
   return Promise.all(
-    doubtful.slice(0, limit).map(async ({ instance, sender: address }) => {
+    doubtful.slice(0, maxSenders).map(async ({ instance, sender: address }) => {
       const source = findSource(instance, address, network)
       // Without NAT, a real server has the VIPs too, on lo or tunl0.
       const isRealServer = realServers.some(server => server.address === address && server.method !== 'NAT')
       const hasVips =
         source === undefined || isRealServer
           ? undefined
-          : await findHolder(instance, address, source, probes, deadline)
+          : await doesSenderHaveVip(instance, address, source, probes, deadline)
       // A BACKUP receives the adverts of its MASTER.
       const isQuiet = instances.every(each => roleOf(locateVips(each, network.holdings)) === 'MASTER')
       const sends =
         hasVips === false && isQuiet && familyOf(address) === 4
-          ? await hearAdverts(instance.advertInterval ?? 1, probes, deadline)
+          ? await detectAdverts(instance.advertInterval ?? 1, probes, deadline)
           : undefined
       return { instance: instance.name, address, hasVips, sends }
     }),
@@ -62,7 +62,7 @@ function findSource(instance: ExpectedInstance, sender: string, network: Network
 }
 
 /** True if the sender has the VIP `source` itself: it answers a normal ping, but none from that VIP. undefined if unknown. */
-async function findHolder(
+async function doesSenderHaveVip(
   { interface: device }: ExpectedInstance,
   sender: string,
   source: string,
@@ -84,15 +84,15 @@ async function findHolder(
  * Two MASTERs keep each other silent for some intervals, in one of twenty cases for longer than this.
  * A longer wait would slow down every check on a cluster that was repaired.
  */
-const patience = 4
+const maxSilentIntervals = 4
 /** Minimum number of multicast packets. A single one may be the query of a switch for the members of multicast groups. */
-const enough = 2
+const minMulticastPackets = 2
 
 /**
  * True if adverts arrive, judging by the multicast counter: this host receives hardly any other multicast packets.
  * Needs no permission.
  */
-async function hearAdverts(
+async function detectAdverts(
   interval: number,
   probes: Probes,
   deadline: Deadline,
@@ -103,9 +103,9 @@ async function hearAdverts(
   const began = deadline.elapsed()
   for (;;) {
     const now = await count()
-    if (now === undefined || now - before >= enough) return now !== undefined
+    if (now === undefined || now - before >= minMulticastPackets) return now !== undefined
     const passed = (deadline.elapsed() - began) / (interval * 1000)
-    if (passed > (now === before ? patience : 2 * patience)) return false
+    if (passed > (now === before ? maxSilentIntervals : 2 * maxSilentIntervals)) return false
     if (remaining(deadline) < 1_500) return undefined
     await pause(250, deadline)
   }

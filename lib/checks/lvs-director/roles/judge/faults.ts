@@ -8,7 +8,7 @@ import { checkCable, linkRaising, restoreRoutes } from '#advice/kernel.ts'
 import { keepNetwork } from '#advice/lasting.ts'
 import { type Action, daemon, inspect, joinCommands, runCommand } from '#core/action.ts'
 import { describeAge } from '#core/days.ts'
-import type { Observed } from '#core/observed.ts'
+import type { ObservedFacts } from '#core/observed.ts'
 import { placeholder } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import type { LogError } from '#parsers/log/event.ts'
@@ -21,7 +21,7 @@ import {
   isWorking,
   namesOf,
 } from '../../director-view.ts'
-import { judgeIpv6, judgeMisplaced } from '../../path/judge/ipv6.ts'
+import { judgeIpv6, judgeMisplacedVips } from '../../path/judge/ipv6.ts'
 import { canStopSafely, reviveWhileStopped } from '../../revive-link.ts'
 import { describeLastRole } from '../../words.ts'
 import { report } from '../rules.ts'
@@ -61,7 +61,7 @@ export function judgeFaults(view: DirectorView): Finding[] {
   return [
     ...judgeInterfaces(view),
     ...judgeIpv6(view),
-    ...judgeMisplaced(view),
+    ...judgeMisplacedVips(view),
     ...[...causes].map(([cause, users]) => reportFault(cause, users)),
   ]
 }
@@ -84,7 +84,7 @@ function reportFault(cause: LogError | undefined, users: readonly InstanceView[]
  * Maximum milliseconds between the log lines of a cause and of the FAULT state.
  * They are milliseconds apart, but the log is only exact to a second.
  */
-const atOnce = 2_000
+const sameEventMs = 2_000
 
 /**
  * Finds the logged cause of the FAULT state of an instance, or of another one in its sync group.
@@ -99,7 +99,7 @@ function findCause(
   return log?.lasting?.find(
     ({ id, subject = '', time = 0 }) =>
       (id === 'fault-cause' && members.includes(subject)) ||
-      ((id === 'tracking-lost' || id === 'link-deleted') && Math.abs(time - began) < atOnce),
+      ((id === 'tracking-lost' || id === 'link-deleted') && Math.abs(time - began) < sameEventMs),
   )
 }
 
@@ -139,7 +139,9 @@ function judgeInterfaces(view: DirectorView): Finding[] {
       ? `${describeFaults(users)}: interface ${device}`
       : `interface ${device} of ${joinWords(namesOf(users))}`
     const about = { ...aboutInstances(users), interfaces: [device] }
-    const observed: Observed = { failing: [{ kind: 'interface', name: device, instances: namesOf(users) }] }
+    const observed: ObservedFacts = {
+      failing: [{ kind: 'interface', name: device, instances: namesOf(users) }],
+    }
     const facts = { about, values: { link, isFault }, observed }
     if (link === 'missing') {
       const text = `${subject} does not exist`

@@ -19,7 +19,7 @@ import type { ExpectedRole } from '../../options.ts'
 import type { DirectorRule } from '../../rules.ts'
 import { describeLocation } from '../../words.ts'
 import { report } from '../rules.ts'
-import { holdingsOf, isSplit, type VipRole } from '../vip-locations.ts'
+import { heldVipsOf, isSplit, type VipRole } from '../vip-locations.ts'
 import { isExplained, judgeFaults, judgeStuck } from './faults.ts'
 import { findLostVips } from './other-masters.ts'
 import { judgeDuplicates, judgeOwnVips, judgeVips } from './vips.ts'
@@ -72,7 +72,7 @@ function judgeGroups(view: DirectorView): Finding[] {
 
 function judgeInstance(view: DirectorView, instance: InstanceView): Finding[] {
   const problems = [...judgeVips(view, instance), ...judgeDuplicates(instance)]
-  const isReported = isExplained(instance) || findOtherRole(view, instance) !== undefined
+  const isReported = isExplained(instance) || findRoleMismatch(view, instance) !== undefined
   if (problems.length > 0 || isReported) return problems
   return [state('OK', describeInstance(instance), { details: instance.locations.map(describeLocation) })]
 }
@@ -112,7 +112,7 @@ export function summarizeRoles({ instances, absent, network, facts }: DirectorVi
 function summarizeInstance(instance: InstanceView): string {
   const { expected, locations, role } = instance
   if (role !== 'partly') return `${expected.name} ${nameRole(instance)}`
-  return `${expected.name} ${holdingsOf(locations).length} of ${locations.length} VIPs`
+  return `${expected.name} ${heldVipsOf(locations).length} of ${locations.length} VIPs`
 }
 
 function nameRole(instance: InstanceView): string {
@@ -133,40 +133,42 @@ export function vipMetrics({ instances, network, expected, facts }: DirectorView
   const all: number = locations.length + held.length + missing.length
   return [
     countMetric('vips', all),
-    { ...countMetric('vips_bound', holdingsOf(locations).length + held.length), max: all },
+    { ...countMetric('vips_bound', heldVipsOf(locations).length + held.length), max: all },
   ]
 }
 
-interface OtherRole {
+interface RoleMismatch {
   /** undefined if it is unknown. */
   readonly actual: VipRole | 'FAULT' | undefined
   readonly expected: ExpectedRole['role']
 }
 
 /** Returns the role of an instance and the one that --role expects, if they differ and no other finding explains why. */
-function findOtherRole(view: DirectorView, instance: InstanceView): OtherRole | undefined {
+function findRoleMismatch(view: DirectorView, instance: InstanceView): RoleMismatch | undefined {
   const { role, log: logged } = instance
   const named = view.options.role.find(each => each.instance === instance.expected.name)
   const expected = (named ?? view.options.role.find(each => each.instance === undefined))?.role
   const actual = role === 'unknown' ? logged?.last?.to : role
   if (expected === undefined || actual === expected || actual === 'partly') return undefined
-  const isDelayed = findRemaining(view) !== undefined
+  const isDelayed = findRemainingDelay(view) !== undefined
   const isKnown = isDelayed || isExplained(instance) || findLostVips(view, instance).length > 0
   return expected === 'MASTER' && isKnown ? undefined : { actual, expected }
 }
 
 /** Compares the roles with --role. Instances that have moved together have one cause, so they get one finding. */
 function judgeRoles(view: DirectorView): Finding[] {
-  return groupAlike(view.instances, each => JSON.stringify(findOtherRole(view, each))).flatMap(instances => {
-    const other = findOtherRole(view, instances[0])
-    return other === undefined ? [] : reportRole(view, instances, other)
-  })
+  return groupAlike(view.instances, each => JSON.stringify(findRoleMismatch(view, each))).flatMap(
+    instances => {
+      const other = findRoleMismatch(view, instances[0])
+      return other === undefined ? [] : reportRole(view, instances, other)
+    },
+  )
 }
 
 function reportRole(
   { facts }: DirectorView,
   instances: readonly InstanceView[],
-  { actual, expected }: OtherRole,
+  { actual, expected }: RoleMismatch,
 ): Finding {
   const names = namesOf(instances)
   const about = aboutInstances(instances)
@@ -197,22 +199,22 @@ function reportRole(
 }
 
 /** Seconds that an election takes after the delay. */
-const election = 10
+const electionSeconds = 10
 
 /**
  * Returns the seconds until vrrp_startup_delay or vrrp_delay_after_boot ends; undefined if no instance waits.
  * Negative during the election after the delay.
  */
-function findRemaining({ expected, age, facts }: DirectorView): number | undefined {
+function findRemainingDelay({ expected, age, facts }: DirectorView): number | undefined {
   const { startup = 0, afterBoot = 0 } = expected?.delays ?? {}
   if (age === undefined || !facts.uptime.ok || (startup === 0 && afterBoot === 0)) return undefined
   // keepalived compares the time since the boot only when it starts.
   const delay = Math.max(startup, afterBoot - (facts.uptime.value - age))
-  return delay > 0 && age < delay + election ? delay - age : undefined
+  return delay > 0 && age < delay + electionSeconds ? delay - age : undefined
 }
 
 function describeDelay(view: DirectorView): Finding[] {
-  const remaining = findRemaining(view)
+  const remaining = findRemainingDelay(view)
   if (remaining === undefined || remaining <= 0) return []
   const text = `keepalived waits another ${describeAge(remaining)} before an instance can become MASTER, as configured`
   return [state('OK', text)]

@@ -14,7 +14,7 @@ import { isExplained } from './faults.ts'
 
 const compare = compareFiles('Compare virtual_ipaddress on both directors')
 /** Seconds until the VIPs have moved. An administrator also needs a moment to load a new VIP on both directors. */
-const settling = 10
+const vipSettleSeconds = 10
 
 /**
  * Reports instances that obey a MASTER with other VIPs. Since 2.3.3, keepalived obeys any MASTER with its virtual_router_id.
@@ -68,7 +68,7 @@ function adviseComparison({ facts }: DirectorView, instance: InstanceView, logEr
 export function findLostVips(view: DirectorView, instance: InstanceView): string[] {
   const logError = view.log && findOtherVips(instance.expected, view.log)
   if (logError === undefined || instance.role !== 'BACKUP' || isExplained(instance)) return []
-  const isRecent = (view.facts.now - (logError.since ?? 0)) / 1000 < settling
+  const isRecent = (view.facts.now - (logError.since ?? 0)) / 1000 < vipSettleSeconds
   return isRecent ? [] : listVipsAnsweredBy('nobody', view, [instance])
 }
 

@@ -6,14 +6,14 @@ import { fix, type Hint, inspect, runCommand } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'
 import { groupAlike } from '#core/group-alike.ts'
-import type { FailingTracker, Observed } from '#core/observed.ts'
+import type { FailingTracker, ObservedFacts } from '#core/observed.ts'
 import type { Finding } from '#findings.ts'
 import type { LogError } from '#parsers/log/event.ts'
 import { aboutInstances, type DirectorView, type InstanceView, namesOf } from '../../director-view.ts'
 import { nameAddresses } from '../../words.ts'
 import type { StoppedProgram } from '../facts.ts'
 import { report } from '../rules.ts'
-import { holdingsOf } from '../vip-locations.ts'
+import { heldVipsOf } from '../vip-locations.ts'
 import { describeFaultAge, describeFaults, isInFault } from './faults.ts'
 import { listVipsAnsweredBy } from './other-masters.ts'
 
@@ -104,10 +104,10 @@ function judgeFailed(
     const hasTimedOut: boolean = logged.some(line => line.includes('timed'))
     return name === undefined ? [] : { kind: 'script', name, instances: namesOf(users), hasTimedOut }
   })
-  const observed: Observed = { failing }
+  const observed: ObservedFacts = { failing }
   const hint = stopped === undefined ? only?.hint : adviseStart(stopped)
   const facts = { about, values, observed, actions: hint, details }
-  const held = users.flatMap(user => (isMaster(user) ? holdingsOf(user.locations) : []))
+  const held = users.flatMap(user => (isMaster(user) ? heldVipsOf(user.locations) : []))
   const connected = users.filter(({ downInterfaces }) => downInterfaces.length === 0)
   const silent = listVipsAnsweredBy('nobody', view, connected)
   const answered = listVipsAnsweredBy('another host', view, connected)

@@ -16,7 +16,7 @@ import {
 } from '../../words.ts'
 import type { MissingVip, OwnVips } from '../facts.ts'
 import { report } from '../rules.ts'
-import { holdingsOf } from '../vip-locations.ts'
+import { heldVipsOf } from '../vip-locations.ts'
 
 const findRemover = inspect(
   'Find out what removed it',
@@ -27,12 +27,12 @@ const findRemover = inspect(
  * Reports VIPs that are on this host although keepalived is not running.
  * A killed keepalived leaves them behind, and the other director takes them too.
  */
-export function judgeLeftVips({ instances }: DirectorView): Finding[] {
+export function judgeLeftoverVips({ instances }: DirectorView): Finding[] {
   const locations = instances.flatMap(each => each.locations)
-  const left = holdingsOf(locations)
+  const left = heldVipsOf(locations)
   if (left.length === 0) return []
   const text = say`keepalived is not running, but ${thisHost} still answers for ${nameAddresses(left)}`
-  const holders = instances.filter(each => holdingsOf(each.locations).length > 0)
+  const holders = instances.filter(each => heldVipsOf(each.locations).length > 0)
   const about = { instances: namesOf(holders), vips: addressesOf(left) }
   const actions = [
     runCommand(daemon.start, 'Start keepalived'),
@@ -45,7 +45,7 @@ export function judgeLeftVips({ instances }: DirectorView): Finding[] {
 /** Compares the VIPs on this host with the role that the instance has according to the log. */
 export function judgeVips(view: DirectorView, instance: InstanceView): Finding[] {
   const { expected, locations, role, lastRole } = instance
-  const held = holdingsOf(locations)
+  const held = heldVipsOf(locations)
   const missing = locations.flatMap(({ vip, holding }) => (holding === undefined ? [vip] : []))
   const add = additionCommand(missing, expected.interface)
   const details = locations.map(describeLocation)
@@ -84,7 +84,7 @@ export function judgeVips(view: DirectorView, instance: InstanceView): Finding[]
 
 /** Reports IPv6 VIPs that the kernel has disabled because another host uses them (dadfailed). */
 export function judgeDuplicates({ expected, locations }: InstanceView): Finding[] {
-  const refused = holdingsOf(locations).filter(({ dadFailed }) => dadFailed)
+  const refused = heldVipsOf(locations).filter(({ dadFailed }) => dadFailed)
   const [first] = refused
   if (first === undefined) return []
   const device = first.interface ?? expected.interface ?? 'its interface'

@@ -1,13 +1,13 @@
 /** Reads the IPVS table of a real server that is also a director, and looks for forwarding loops between the directors. */
 
 import type { Deadline } from '@lvs/plugin'
-import { isOfLoopback, ownAddressesOf } from '#core/address.ts'
+import { isLoopbackAddress, ownAddressesOf } from '#core/address.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { formats } from '#parsers/host/formats.ts'
-import { holdingsOf, type Interface } from '#parsers/host/interface.ts'
+import { findAddressAssignments, type Interface } from '#parsers/host/interface.ts'
 import type { Neighbour } from '#parsers/host/neighbour.ts'
 import { hasMulticastReceiver } from '#parsers/host/sync-sockets.ts'
-import { formatPlace, isRecent } from '#parsers/ipvs/connections.ts'
+import { formatHexEndpoint, isRecent } from '#parsers/ipvs/connections.ts'
 import { findScheduler } from '#parsers/ipvs/schedulers.ts'
 import type { TableService } from '#parsers/ipvs/table.ts'
 import { noteGap } from '#probe/gaps.ts'
@@ -18,12 +18,12 @@ import { readSysctl } from '#probe/host/sysctl.ts'
 import { singlePing } from '#probe/net/single-ping.ts'
 import { failure } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
-import type { Loop, OwnTableFacts } from '../../facts.ts'
+import type { ForwardingLoop, OwnTableFacts } from '../../facts.ts'
 import { isHolder } from '../../interfaces/director-links.ts'
 
 const socketLimit = 64 * 1024 * 1024
 /** Minimum number of half-open connections that show a loop. A failover may leave one or two connections that have just begun. */
-const enough = 3
+const minLoopConnections = 3
 const unknownTable = failure(
   'missing',
   'if its keepalived.conf lists this standby too, this host needs the VIPs on lo',
@@ -55,11 +55,11 @@ export async function readOwnTable(
   const marks = byVip.has('mark')
   if (balanced.length === 0 && !marks) return undefined
   const own = new Set(ownAddressesOf(interfaces))
-  const isOwn = (address: string): boolean => own.has(address) || isOfLoopback(address)
+  const isOwn = (address: string): boolean => own.has(address) || isLoopbackAddress(address)
   // With a hash, both directors choose the same real server for a client.
   const mayChooseOther = ({ scheduler, servers }: TableService): boolean =>
     findScheduler(scheduler).hashes === undefined && servers.some(({ address }) => !isOwn(address))
-  const isHeld = (vip: string): boolean => isHolder(holdingsOf(vip, interfaces))
+  const isHeld = (vip: string): boolean => isHolder(findAddressAssignments(vip, interfaces))
   const waiting = (marks ? vips : balanced).filter(vip => own.has(vip) && !isHeld(vip))
   const backupOnly = await readSysctl(['net', 'ipv4', 'vs', 'backup_only'], probes)
   const loop = waiting.length > 0 ? await findLoop(waiting, isOwn, probes, deadline) : undefined
@@ -68,7 +68,11 @@ export async function readOwnTable(
       servers.flatMap(({ address }) => (isOwn(address) ? [] : address)),
     )
   const absent = mayBeUnlisted ? balanced.filter(vip => !own.has(vip) && listOthers(vip).length > 0) : []
-  const unlisted = await findUnlisted(new Map(absent.map(vip => [vip, listOthers(vip)])), probes, deadline)
+  const unlisted = await findVipsWithUnlistedDirector(
+    new Map(absent.map(vip => [vip, listOthers(vip)])),
+    probes,
+    deadline,
+  )
   if (unlisted.length > 0) noteGap('the real servers of the active director', unknownTable, probes)
   return {
     vips: balanced,
@@ -103,18 +107,18 @@ async function findLoop(
   isOwn: (address: string) => boolean,
   probes: Probes,
   deadline: Deadline,
-): Promise<Loop | undefined> {
+): Promise<ForwardingLoop | undefined> {
   const connections = await readConnections(undefined, probes)
   const stuck = (connections.ok ? connections.value : [])
     .filter(each => each.state === 'SYN_RECV' && isRecent(each))
     .map(({ client, virtual, server }) => ({
-      client: formatPlace(client),
-      vip: formatPlace(virtual.replace(/ .*/, '')),
-      server: formatPlace(server),
+      client: formatHexEndpoint(client),
+      vip: formatHexEndpoint(virtual.replace(/ .*/, '')),
+      server: formatHexEndpoint(server),
     }))
     .filter(({ client, vip, server }) => vips.includes(vip) && !isOwn(server) && !isOwn(client))
   const [sent] = groupAlike(stuck, ({ server }) => server).toSorted((one, other) => other.length - one.length)
-  if (sent === undefined || sent.length < enough) return undefined
+  if (sent === undefined || sent.length < minLoopConnections) return undefined
   const director = sent[0].server
   const neighbours = await readNeighbours(probes, deadline)
   const mac = neighbours.ok ? neighbours.value.find(({ address }) => address === director)?.mac : undefined
@@ -131,7 +135,7 @@ const virtualMac: RegExp = /^00:00:5e:/i
  * Then each director probably lists only itself, and the standby gets no clients.
  * `servers` has the addresses of the other real servers of each VIP.
  */
-async function findUnlisted(
+async function findVipsWithUnlistedDirector(
   servers: ReadonlyMap<string, readonly string[]>,
   probes: Probes,
   deadline: Deadline,
@@ -142,14 +146,16 @@ async function findUnlisted(
   await Promise.all(addresses.map(each => probes.ping(singlePing(each), deadline)))
   const neighbours = await readNeighbours(probes, deadline)
   if (!neighbours.ok) return []
-  return [...servers].flatMap(([vip, others]) => (isHeldByStranger(vip, others, neighbours.value) ? vip : []))
+  return [...servers].flatMap(([vip, others]) =>
+    isHeldByUnlistedHost(vip, others, neighbours.value) ? vip : [],
+  )
 }
 
 /**
  * True if the MAC address of the VIP belongs to none of the real servers.
  * They must all be on the interface of the VIP: on another one, the active director would have another MAC address.
  */
-export function isHeldByStranger(
+export function isHeldByUnlistedHost(
   vip: string,
   servers: readonly string[],
   neighbours: readonly Pick<Neighbour, 'address' | 'device' | 'mac'>[],

@@ -2,16 +2,16 @@ import type { Deadline } from '@lvs/plugin'
 import { familyOf } from '#core/address.ts'
 import { networkOf } from '#core/subnet.ts'
 import { listSources, type Ruleset } from '#parsers/firewall/ruleset.ts'
-import { contains, spanOf } from '#parsers/firewall/span.ts'
+import { contains, parseAddressRange } from '#parsers/firewall/span.ts'
 import type { Interface } from '#parsers/host/interface.ts'
-import { askArp, findArping } from '#probe/host/arp.ts'
+import { findArping, probeArp } from '#probe/host/arp.ts'
 import { readNeighbours } from '#probe/host/neighbours.ts'
 import type { Probes } from '#probe/probes.ts'
-import type { LocalFacts, Target } from '../../facts.ts'
+import type { ForwardedService, LocalFacts } from '../../facts.ts'
 import { hasAddress } from '../../interfaces/director-links.ts'
 
 /** Maximum number of banned neighbours. A longer list probably blocks unrelated hosts. */
-const limit = 20
+const maxBannedNeighbours = 20
 
 /**
  * Returns the addresses of the active director that the firewall bans.
@@ -19,7 +19,7 @@ const limit = 20
  */
 export async function findBannedDirectors(
   ruleset: Ruleset,
-  targets: readonly Target[],
+  targets: readonly ForwardedService[],
   facing: LocalFacts['facing'],
   interfaces: readonly Interface[],
   probes: Probes,
@@ -32,12 +32,12 @@ export async function findBannedDirectors(
   const link = interfaces.find(({ name }) => name === facing[vip]?.[0])
   if (link === undefined) return []
   const banned = listBanned(ruleset, link).filter(source => !hasAddress(link, source))
-  if (banned.length === 0 || banned.length > limit) return []
+  if (banned.length === 0 || banned.length > maxBannedNeighbours) return []
   const arping = await findArping('arping', probes, deadline)
   if (!arping.ok) return []
   // This host has the VIP too: it must not announce it.
   const request = { address: vip, interface: link.name, count: 1, quiet: true }
-  const holders = await askArp(arping.value, request, probes, deadline)
+  const holders = await probeArp(arping.value, request, probes, deadline)
   const neighbours = await readNeighbours(probes, deadline)
   if (!holders.ok || !neighbours.ok) return []
   const macs = new Set(holders.value.answers.map(({ mac }) => mac))
@@ -48,11 +48,13 @@ export async function findBannedDirectors(
 
 /** Lists the single IPv4 addresses in the networks of this interface whose packets a rule drops. */
 function listBanned(ruleset: Ruleset, { addresses }: Interface): string[] {
-  const networks = addresses.flatMap(({ address, prefix }) => networkOf(address, prefix) ?? []).map(spanOf)
+  const networks = addresses
+    .flatMap(({ address, prefix }) => networkOf(address, prefix) ?? [])
+    .map(parseAddressRange)
   const banned = listSources(ruleset, (value, isNegated, { actions }) => {
     if (isNegated || !actions.some(each => each.do === 'drop') || !/^[\d.]+(?:\/32)?$/.test(value))
       return false
-    const span = spanOf(value)
+    const span = parseAddressRange(value)
     return networks.some(network => contains(network, span))
   })
   return [...new Set(banned.map(value => value.replace(/\/32$/, '')))]

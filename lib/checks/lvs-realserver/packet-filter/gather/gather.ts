@@ -5,11 +5,11 @@ import { success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { FirewallFacts } from '#shared/packet-filter/facts.ts'
 import { fewClients, trimPacketFilter } from '#shared/packet-filter/gather.ts'
-import { interfacesOf, type LocalFacts, type Target } from '../../facts.ts'
+import { type ForwardedService, interfacesOf, type LocalFacts } from '../../facts.ts'
 import { tryPorts } from '../../service/gather.ts'
 
 /** Maximum number of redirects to test. A few are enough to show what is wrong. */
-const limit = 5
+const maxTestedRedirects = 5
 
 /**
  * Keeps the firewall rules that matter for the service.
@@ -17,16 +17,16 @@ const limit = 5
  */
 export async function selectPacketFilter(
   read: FirewallFacts,
-  targets: readonly Target[],
+  targets: readonly ForwardedService[],
   about: Required<Pick<LocalFacts, 'facing' | 'interfaces' | 'directors'>>,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Pick<LocalFacts, 'firewall' | 'directors' | 'clients' | 'redirects'>> {
   if (read === 'not asked' || !read.ok) return { firewall: read }
-  const { followOwnConnection, followRedirect, listJourneys, placeOf } = await import(
+  const { followOwnConnection, followRedirect, listJourneys, parseRedirectEndpoint } = await import(
     '../packets-to-follow.ts'
   )
-  const { findBlockades } = await import('#shared/packet-filter/packet-to-follow.ts')
+  const { findBlockedPackets } = await import('#shared/packet-filter/packet-to-follow.ts')
   const all = interfacesOf(about)
   const { findBannedDirectors } = await import('./banned-directors.ts')
   const { ruleset } = read.value
@@ -36,26 +36,31 @@ export async function selectPacketFilter(
   const journeys = listJourneys(targets, { ...about, directors, clients })
   const trimmed = await trimPacketFilter(read.value, journeys, probes)
   const firewall = success(trimmed)
-  const found = findBlockades(trimmed.ruleset, journeys, ({ packet }) => JSON.stringify(packet))
+  const found = findBlockedPackets(trimmed.ruleset, journeys, ({ packet }) => JSON.stringify(packet))
   const redirected = found.flatMap(({ stop, journeys: own }) =>
     stop.how === 'redirected'
-      ? own.map(each => ({ place: placeOf(stop.to, each), rest: followRedirect(stop, each) }))
+      ? own.map(each => ({ place: parseRedirectEndpoint(stop.to, each), rest: followRedirect(stop, each) }))
       : [],
   )
   if (redirected.length === 0) return { firewall, directors, clients, redirects: {} }
   // The connection of the check comes from this host, so it meets other rules than those of clients.
   const { noteAnyLoss } = await import('#shared/packet-filter/doubts.ts')
-  noteAnyLoss(ruleset, redirected.flatMap(({ rest }) => rest ?? []).slice(0, limit), probes)
+  noteAnyLoss(ruleset, redirected.flatMap(({ rest }) => rest ?? []).slice(0, maxTestedRedirects), probes)
   const byName = new Map(
     redirected.flatMap(({ place, rest }) => (place ? [[place.name, { ...place, rest }]] : [])),
   )
   const places = [...byName.values()]
-    .slice(0, limit)
+    .slice(0, maxTestedRedirects)
     .filter(
       ({ host, port, rest }) =>
         !rest || noteAnyLoss(ruleset, followOwnConnection(host, port), probes) === undefined,
     )
-  return { firewall, directors, clients, redirects: await tryPorts(places, limit, probes, deadline) }
+  return {
+    firewall,
+    directors,
+    clients,
+    redirects: await tryPorts(places, maxTestedRedirects, probes, deadline),
+  }
 }
 
 async function findFewClients(probes: Probes, deadline: Deadline): Promise<LocalFacts['clients']> {

@@ -7,7 +7,7 @@ import { isInNetwork } from '../../interfaces/director-links.ts'
 import type { ClientPath } from '../facts.ts'
 
 /** An address of this host that clients use, and the interface on which their packets arrive. */
-export interface Served {
+export interface ServedAddress {
   readonly address: string
   readonly link: Interface
   /** Only clients in the network of the interface belong to the service: this host's own connections have the same address. */
@@ -20,7 +20,7 @@ export interface Served {
 export type ChosenClient = Omit<ClientPath, 'answer'>
 
 /** Maximum number of paths to look up. */
-const limit = 8
+const maxClientPaths = 8
 
 /**
  * Chooses representative clients: for each served address one in the network of the interface and one beyond it, and one for
@@ -28,7 +28,7 @@ const limit = 8
  */
 export function chooseClients(
   clients: readonly Client[],
-  served: readonly Served[],
+  served: readonly ServedAddress[],
   findRoute: (address: string) => RouteEntry | undefined,
 ): readonly ChosenClient[] {
   const places = new Map(served.map(each => [each.address, each]))
@@ -54,7 +54,7 @@ export function chooseClients(
   }
   // Routes that lead elsewhere say the most.
   const sorted = [...groups.values()].toSorted((one, other) => rank(one) - rank(other))
-  return sorted.slice(0, limit).map(({ members, ...question }) => {
+  return sorted.slice(0, maxClientPaths).map(({ members, ...question }) => {
     return { ...question, clients: members.size, all: totals.get(question.served)?.size ?? 0 }
   })
 }

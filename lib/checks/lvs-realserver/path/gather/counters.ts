@@ -9,7 +9,7 @@ import { countRefused, type LostAnswers } from '../facts.ts'
 export type Counters = ReadonlyMap<string, number>
 
 /** The counters of packets that the kernel drops between the interface and the service, or on the return path. */
-const watched = [
+const dropCounterNames = [
   // No route for an answer.
   'OutNoRoutes',
   'Ip6OutNoRoutes',
@@ -24,7 +24,7 @@ const watched = [
 
 export async function readCounters(
   probes: Pick<Probes, 'readFile'>,
-  names: readonly string[] = watched,
+  names: readonly string[] = dropCounterNames,
 ): Promise<Counters> {
   const all = await readKernelCounters(['snmp', 'netstat', 'snmp6', 'stat/nf_conntrack'], probes)
   return new Map([...all].filter(([name]) => names.includes(name)))
@@ -37,12 +37,12 @@ export function compareCounters(first: Counters, second: Counters): Record<strin
 }
 
 /** Maximum age of a failed neighbour entry, in seconds. Clients that wait repeat their first packet at least that often. */
-const recently = 10
+const maxNeighbourAgeSeconds = 10
 /**
  * Maximum number of counter snapshots. The kernel looks for a neighbour for three seconds.
  * Then it drops the connection that waits for it.
  */
-const looks = 5
+const maxSnapshots = 5
 /** Milliseconds between two snapshots, and milliseconds left for everything after the last one. */
 const [interval, reserve] = [1_000, 1_500]
 
@@ -62,11 +62,11 @@ export async function findLostAnswers(
   const silent = neighbours.ok
     ? neighbours.value.find(
         ({ device, state, updated = Number.POSITIVE_INFINITY }) =>
-          links.includes(device) && isUnanswered(state) && updated <= recently,
+          links.includes(device) && isUnanswered(state) && updated <= maxNeighbourAgeSeconds,
       )
     : undefined
   if (silent === undefined) return undefined
-  for (let look = 0; look < looks && remaining(deadline) > interval + reserve; look++) {
+  for (let look = 0; look < maxSnapshots && remaining(deadline) > interval + reserve; look++) {
     await pause(interval, deadline)
     const lost = countRefused(compareCounters(first, await readCounters(probes)))
     if (lost > 0) return { neighbour: silent.address, link: silent.device, connections: lost }

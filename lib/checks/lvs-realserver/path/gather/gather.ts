@@ -6,15 +6,15 @@
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 import { familyOf, parseAddress } from '#core/address.ts'
 import { isInSubnet } from '#core/subnet.ts'
-import { effective } from '#parsers/host/arp-settings.ts'
+import { effectiveSetting } from '#parsers/host/arp-settings.ts'
 import type { Client } from '#parsers/host/clients.ts'
 import { formats } from '#parsers/host/formats.ts'
-import { holdingsOf, type Interface, isLoopback, isRunning } from '#parsers/host/interface.ts'
+import { findAddressAssignments, type Interface, isLoopback, isRunning } from '#parsers/host/interface.ts'
 import { isPermanent, isUnanswered } from '#parsers/host/neighbour.ts'
 import { parseRouteGet, type Route } from '#parsers/host/route.ts'
 import { makeRouter, type RouteEntry } from '#parsers/host/route-table.ts'
 import { readClients } from '#probe/host/clients.ts'
-import { askIp } from '#probe/host/iproute.ts'
+import { queryIp } from '#probe/host/iproute.ts'
 import { readNeighbours } from '#probe/host/neighbours.ts'
 import { readRoutesFor } from '#probe/host/routes.ts'
 import { readKernelFile } from '#probe/host/sources.ts'
@@ -26,15 +26,15 @@ import type { Probes } from '#probe/probes.ts'
 import { smallestIpv6Mtu } from '#shared/kernel/facts.ts'
 import { findSlowLinks, readConntrack, readDisableIpv6 } from '#shared/kernel/gather.ts'
 import { fewClients } from '#shared/packet-filter/gather.ts'
-import type { SocketFacts, Target } from '../../facts.ts'
+import type { ForwardedService, SocketFacts } from '../../facts.ts'
 import { hasAddress } from '../../interfaces/director-links.ts'
-import type { Beyond, ClientPath, Ipv6Facts, PathFacts } from '../facts.ts'
-import { type ChosenClient, chooseClients, type Served } from './choose-clients.ts'
+import type { ClientPath, DefaultRouteMismatch, Ipv6Facts, PathFacts } from '../facts.ts'
+import { type ChosenClient, chooseClients, type ServedAddress } from './choose-clients.ts'
 import { type Counters, compareCounters, findLostAnswers, readCounters } from './counters.ts'
-import { findBusyProcesses } from './open-files.ts'
+import { findProcessesNearFileLimit } from './open-files.ts'
 
 interface PathRequest {
-  readonly targets: readonly Target[]
+  readonly targets: readonly ForwardedService[]
   /** IPv6 VIPs that this host probably serves too. */
   readonly likely: readonly string[]
   /** Where the default route may lead, behind NAT. */
@@ -59,18 +59,18 @@ export async function gatherPath(request: PathRequest, probes: Probes, whole: De
   const first = await readCounters(probes)
   const findLink = (names: readonly string[]) => interfaces.find(({ name }) => names.includes(name))
   const vips = [...new Set(targets.flatMap(({ method, vip }) => (method === 'NAT' ? [] : (vip ?? []))))]
-  const served = vips.filter(isLocal).flatMap((address): Served[] => {
+  const served = vips.filter(isLocal).flatMap((address): ServedAddress[] => {
     const link = findLink(facing[address] ?? [])
     const isTunnelled = targets.every(({ vip, method }) => vip !== address || method === 'TUN') || undefined
     return link === undefined ? [] : [{ address, link, isTunnelled }]
   })
   // Health checks of the directors use the address of the real server.
   const rips = new Set(targets.flatMap(({ method, rip }) => (method === 'NAT' ? [] : (rip ?? []))))
-  const checked = [...rips].flatMap((address): Served[] => {
+  const checked = [...rips].flatMap((address): ServedAddress[] => {
     const link = interfaces.find(each => hasAddress(each, address))
     return link === undefined ? [] : [{ address, link, onlyNear: true }]
   })
-  const redirected = targets.flatMap(({ vip = '', method, redirect }): Served[] => {
+  const redirected = targets.flatMap(({ vip = '', method, redirect }): ServedAddress[] => {
     const link = findLink(facing[vip] ?? [])
     return redirect === undefined || method !== 'DR' || link === undefined ? [] : [{ address: vip, link }]
   })
@@ -86,10 +86,10 @@ export async function gatherPath(request: PathRequest, probes: Probes, whole: De
   const [paths, beyond, conntrack, ipv6, processes, slow, lost, ttl, neighbours, sockets] = await Promise.all(
     [
       gatherClientPaths([...served, ...checked], behindNat, interfaces, routing, probes, deadline),
-      findBeyond([...served, ...redirected], routing, probes),
+      findDefaultRouteMismatches([...served, ...redirected], routing, probes),
       findCrowdedConntrack(probes),
       findMissingIpv6(missing, request, [...links], probes),
-      findBusyProcesses(targets, request.suspects, probes, deadline),
+      findProcessesNearFileLimit(targets, request.suspects, probes, deadline),
       findSlowLinks(names, probes, deadline),
       findLostAnswers(names, first, probes, whole),
       readSysctl(['net', 'ipv4', 'ip_default_ttl'], probes),
@@ -117,7 +117,7 @@ export async function gatherPath(request: PathRequest, probes: Probes, whole: De
     (hasDropped('IPReversePathFilter') && paths.some(({ arrival }) => arrival?.ok === false))
   if (!waits && !isSuspicious && conntrack === undefined) return facts
   // The check has often taken this time already.
-  if (isSuspicious) await pause(Math.max(0, lookingMs - (deadline.elapsed() - began)), deadline)
+  if (isSuspicious) await pause(Math.max(0, counterIntervalMs - (deadline.elapsed() - began)), deadline)
   return { ...facts, rises: compareCounters(first, await readCounters(probes)) }
 }
 
@@ -129,10 +129,10 @@ function unlessEmpty<T>(list: readonly T[]): readonly T[] | undefined {
 }
 
 /** Milliseconds between two snapshots of the counters. */
-const lookingMs = 1000
+const counterIntervalMs = 1000
 
 /** True if a second snapshot is worthwhile: the setting may drop packets, and such packets have been dropped since the boot. */
-function mayDrop({ family, leaves }: Beyond, counters: Counters): boolean {
+function mayDrop({ family, leaves }: DefaultRouteMismatch, counters: Counters): boolean {
   const names =
     leaves !== undefined
       ? ['IPReversePathFilter']
@@ -164,25 +164,27 @@ function listBehindNat({ targets, gateways, interfaces }: PathRequest): BehindNa
  * Finds interfaces on which clients of other networks may get no response: the default route is missing, or rp_filter
  * expects them elsewhere.
  */
-async function findBeyond(
-  served: readonly Served[],
+async function findDefaultRouteMismatches(
+  served: readonly ServedAddress[],
   { find, refusing, hasPolicies }: Routing,
   probes: Probes,
-): Promise<Beyond[]> {
+): Promise<DefaultRouteMismatch[]> {
   const plain = served.filter(({ isTunnelled }) => isTunnelled !== true)
   const links = new Map(
     plain.map(({ address, link }) => [`${link.name} ${familyOf(address)}`, { address, link }]),
   )
-  const found = [...links.values()].map(async ({ address, link: { name: link } }): Promise<Beyond[]> => {
-    const family = familyOf(address)
-    const leaves = find(family === 4 ? '0.0.0.0' : '::')?.device
-    // Then the counters may show responses to banned hosts, or another table has the default route.
-    if (leaves === undefined) return refusing.has(family) || hasPolicies ? [] : [{ family, link }]
-    if (leaves === link || family === 6) return []
-    const rpFilter = await readSetting(link, 'rp_filter', probes)
-    const isStrict = rpFilter.ok && effective(rpFilter.value) === 1
-    return isStrict ? [{ family, link, leaves, rpFilter: rpFilter.value }] : []
-  })
+  const found = [...links.values()].map(
+    async ({ address, link: { name: link } }): Promise<DefaultRouteMismatch[]> => {
+      const family = familyOf(address)
+      const leaves = find(family === 4 ? '0.0.0.0' : '::')?.device
+      // Then the counters may show responses to banned hosts, or another table has the default route.
+      if (leaves === undefined) return refusing.has(family) || hasPolicies ? [] : [{ family, link }]
+      if (leaves === link || family === 6) return []
+      const rpFilter = await readSetting(link, 'rp_filter', probes)
+      const isStrict = rpFilter.ok && effectiveSetting(rpFilter.value) === 1
+      return isStrict ? [{ family, link, leaves, rpFilter: rpFilter.value }] : []
+    },
+  )
   return (await Promise.all(found)).flat()
 }
 
@@ -217,7 +219,7 @@ async function findMissingIpv6(
     const bare = links.filter(
       each => !each.addresses.some(({ family, scope }) => family === 6 && scope === 'global'),
     )
-    const held = likely.filter(vip => holdingsOf(vip, interfaces).length > 0)
+    const held = likely.filter(vip => findAddressAssignments(vip, interfaces).length > 0)
     const lacking = bare.map(({ name }) => name)
     return held.length === 0 || lacking.length === 0
       ? undefined
@@ -230,11 +232,11 @@ async function findMissingIpv6(
 }
 
 /** An address behind NAT. Its VIP represents clients in the network of the VIP. */
-type BehindNat = Served & { readonly vip: string | undefined }
+type BehindNat = ServedAddress & { readonly vip: string | undefined }
 
 /** Looks up the paths of representative clients. `served` has the VIPs that are in use here with DR and TUN. */
 async function gatherClientPaths(
-  served: readonly Served[],
+  served: readonly ServedAddress[],
   behindNat: readonly BehindNat[],
   interfaces: readonly Interface[],
   routing: Routing,
@@ -250,12 +252,18 @@ async function gatherClientPaths(
     return route !== undefined && route.prefix > 0 && route.device !== own?.link.name
   }
   const waiting = clients.filter(each => each.waitsFor !== undefined || isTaken(each))
-  const nat = [...chooseClients(waiting, behindNat, routing.find), ...nearVips(behindNat, routing)]
+  const nat = [...chooseClients(waiting, behindNat, routing.find), ...listClientsNearVips(behindNat, routing)]
   const questions = [
-    ...chooseClients(clients, served, routing.find).filter(each => !isPlain(each, interfaces, routing)),
-    ...nat.map(each => ({ ...each, special: findSpecial(each.client, routing), isBehindNat: true as const })),
+    ...chooseClients(clients, served, routing.find).filter(
+      each => !hasTrivialPath(each, interfaces, routing),
+    ),
+    ...nat.map(each => ({
+      ...each,
+      special: findSpecificRoute(each.client, routing),
+      isBehindNat: true as const,
+    })),
   ]
-  const paths = await Promise.all(questions.map(makeAsker(interfaces, probes, deadline)))
+  const paths = await Promise.all(questions.map(makePathLookup(interfaces, probes, deadline)))
   return paths.flatMap(path => {
     const earlier = clients.filter(({ served, waitsFor }) => served === path.served && waitsFor === undefined)
     if (path.isBehindNat && path.isKnown && path.waitsFor === undefined) {
@@ -284,7 +292,7 @@ function doAllWait(earlier: readonly Client[], all: readonly Client[]): boolean 
 }
 
 /** True if the main table shows the whole path: the client is in the network of the interface, and nothing else decides. */
-function isPlain(
+function hasTrivialPath(
   { isNear, special, waitsFor, link }: ChosenClient,
   interfaces: readonly Interface[],
   { hasPolicies }: Routing,
@@ -299,7 +307,7 @@ function isPlain(
 }
 
 /** Returns the network of the route to the address, unless it is the default route. */
-function findSpecial(address: string, { find }: Routing): string | undefined {
+function findSpecificRoute(address: string, { find }: Routing): string | undefined {
   const route = find(address)
   return route === undefined || route.prefix === 0 ? undefined : route.network
 }
@@ -308,11 +316,11 @@ function findSpecial(address: string, { find }: Routing): string | undefined {
  * Returns VIPs as substitutes for the clients in their networks.
  * Behind NAT, these are the clients that a second network card or a special route diverts.
  */
-function nearVips(behindNat: readonly BehindNat[], routing: Routing): ChosenClient[] {
+function listClientsNearVips(behindNat: readonly BehindNat[], routing: Routing): ChosenClient[] {
   const { find, hasPolicies } = routing
   return behindNat.flatMap(({ address, link, vip }) => {
     const route = vip === undefined ? undefined : find(vip)
-    const special = vip === undefined ? undefined : findSpecial(vip, routing)
+    const special = vip === undefined ? undefined : findSpecificRoute(vip, routing)
     // If the directors and clients share this network, no route can help: the clients must be elsewhere.
     const isShared = route?.device === link.name && !route.hasGateway
     if (vip === undefined || isShared || (special === undefined && !hasPolicies)) return []
@@ -350,10 +358,10 @@ async function readRouting(
 }
 
 /** States of neighbours that have answered, or that need not. `FAILED` may be from last week. */
-const present = ['REACHABLE', 'STALE', 'DELAY', 'PROBE', 'NOARP']
+const reachableStates = ['REACHABLE', 'STALE', 'DELAY', 'PROBE', 'NOARP']
 
 /** Returns a function that looks up what the kernel does with the packets of a client, and with the responses. */
-function makeAsker(
+function makePathLookup(
   interfaces: readonly Interface[],
   probes: Probes,
   deadline: Deadline,
@@ -361,7 +369,7 @@ function makeAsker(
   const asked = new Map<string, Promise<string | undefined>>()
   let first: ReturnType<typeof readNeighbours> | undefined
   const get = (words: readonly string[]): Promise<Outcome<Route>> =>
-    askIp(['-j', 'route', 'get', ...words], parseRouteGet, probes, deadline)
+    queryIp(['-j', 'route', 'get', ...words], parseRouteGet, probes, deadline)
 
   /**
    * Returns the state of a neighbour. If it is not known to be there, a ping makes the kernel resolve it.
@@ -375,7 +383,7 @@ function makeAsker(
     }
     first ??= readNeighbours(probes, deadline)
     const state = await find(first)
-    if (state !== undefined && present.includes(state)) return state
+    if (state !== undefined && reachableStates.includes(state)) return state
     const target = address.startsWith('fe80') ? `${address}%${device}` : address
     const reply = await probes.ping(singlePing(target), deadline)
     if (reply.ok && reply.value.received > 0) return 'REACHABLE'
@@ -386,7 +394,7 @@ function makeAsker(
     const { client, served, link, isKnown, isTunnelled, waitsFor } = question
     const vrf = interfaces.find(({ name }) => name === link)?.vrf
     const setting = familyOf(served) === 6 ? undefined : await readSetting(link, 'rp_filter', probes)
-    const rpFilter = setting?.ok === true && effective(setting.value) > 0 ? setting.value : undefined
+    const rpFilter = setting?.ok === true && effectiveSetting(setting.value) > 0 ? setting.value : undefined
     const isAsked = isKnown && isTunnelled !== true && (vrf !== undefined || rpFilter !== undefined)
     const [answer, arrival] = await Promise.all([
       get([client, 'from', served]),

@@ -3,7 +3,7 @@ import { formats } from '#parsers/host/formats.ts'
 import { listListeners, processLimit } from '#probe/host/listeners.ts'
 import { readKernelFile } from '#probe/host/sources.ts'
 import type { Probes } from '#probe/probes.ts'
-import type { Target } from '../../facts.ts'
+import type { ForwardedService } from '../../facts.ts'
 import type { ListeningProcess, OpenFiles, PathFacts } from '../facts.ts'
 
 /** Maximum number of open files to count. */
@@ -14,8 +14,8 @@ const countLimit: number = 200_000
  * Only root and the privileged helper can see this.
  * If none of the `suspects` is near its limit, ss need not run: it examines each connection of each process.
  */
-export async function findBusyProcesses(
-  targets: readonly Target[],
+export async function findProcessesNearFileLimit(
+  targets: readonly ForwardedService[],
   suspects: Promise<readonly number[] | undefined> | undefined,
   probes: Probes,
   deadline: Deadline,
@@ -24,7 +24,7 @@ export async function findBusyProcesses(
   const known: readonly number[] | undefined = await suspects
   if (known !== undefined && known.length <= processLimit) {
     const counts = await Promise.all(known.map(pid => readOpenFiles(pid, probes)))
-    if (!counts.some(isBusy)) return {}
+    if (!counts.some(isNearFileLimit)) return {}
   }
   const ports = new Set(targets.flatMap(({ service }) => (service?.protocol === 'TCP' ? service.port : [])))
   const listeners: ListeningProcess[] = (await listListeners(ports, probes, deadline)).flatMap(
@@ -33,7 +33,7 @@ export async function findBusyProcesses(
   const found = new Map(listeners.map(({ pid, name }) => [pid, name]))
   const counted = [...found].slice(0, processLimit).map(async ([pid, name]): Promise<OpenFiles[]> => {
     const files = await readOpenFiles(pid, probes)
-    return files && isBusy(files) ? [{ pid, name, ...files }] : []
+    return files && isNearFileLimit(files) ? [{ pid, name, ...files }] : []
   })
   const files: OpenFiles[] = (await Promise.all(counted)).flat()
   return { ...(files.length > 0 && { files }), ...(listeners.length > 0 && { listeners }) }
@@ -41,7 +41,7 @@ export async function findBusyProcesses(
 
 type FileUse = Pick<OpenFiles, 'open' | 'most'>
 
-function isBusy(files: FileUse | undefined): boolean {
+function isNearFileLimit(files: FileUse | undefined): boolean {
   return files !== undefined && files.open >= files.most * 0.9
 }
 

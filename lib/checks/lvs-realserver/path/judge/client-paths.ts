@@ -1,12 +1,12 @@
 import { count, formatPhrase, type Phrase, quoteWord, say } from '@lvs/plugin/text'
 import { cuttingRoute, ipFor, looseRpFilter, neighbourRemoval } from '#advice/kernel.ts'
 import { keepNetwork, setSysctls } from '#advice/lasting.ts'
-import { type Action, cutting, elsewhere, fix, inspect, runCommand } from '#core/action.ts'
+import { type Action, disruptiveStep, elsewhere, fix, inspect, runCommand } from '#core/action.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { thisHost } from '#core/phrase.ts'
 import { networkFolders } from '#core/systems.ts'
 import type { Finding } from '#findings.ts'
-import { effective } from '#parsers/host/arp-settings.ts'
+import { effectiveSetting } from '#parsers/host/arp-settings.ts'
 import { isPermanent, isUnanswered } from '#parsers/host/neighbour.ts'
 import { parseRouteError } from '#parsers/host/route.ts'
 import type { ClientPath } from '../facts.ts'
@@ -87,7 +87,7 @@ function judgeArrival(path: ClientPath): ClientLoss | undefined {
       action: keepNetwork(
         fix(
           'Remove the interface from the VRF',
-          cutting(`ip link set ${quoteWord(link)} nomaster`, 'the services in this VRF'),
+          disruptiveStep(`ip link set ${quoteWord(link)} nomaster`, 'the services in this VRF'),
         ),
       ),
     }
@@ -97,7 +97,7 @@ function judgeArrival(path: ClientPath): ClientLoss | undefined {
   return {
     rule: 'rp-filter',
     cause: `device ${device}`,
-    text: `${link} drops packets from ${nameClients(path)}: rp_filter is ${effective(rpFilter)}, and the return path leads to ${device}`,
+    text: `${link} drops packets from ${nameClients(path)}: rp_filter is ${effectiveSetting(rpFilter)}, and the return path leads to ${device}`,
     action:
       path.isNear && removal !== undefined
         ? keepNetwork(

@@ -5,10 +5,10 @@ import { type Action, fix, inspect, runCommand, untilReboot } from '#core/action
 import { familyOf } from '#core/address.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
-import { effective, sysctlName } from '#parsers/host/arp-settings.ts'
+import { effectiveSetting, sysctlName } from '#parsers/host/arp-settings.ts'
 import { conntrackLimits, smallestIpv6Mtu } from '#shared/kernel/facts.ts'
 import { judgeSlowLink } from '#shared/kernel/judge.ts'
-import type { Target } from '../../facts.ts'
+import type { ForwardedService } from '../../facts.ts'
 import { impactOf } from '../../words.ts'
 import { countRefused, type Ipv6Facts, type LostAnswers, type OpenFiles, type PathFacts } from '../facts.ts'
 import { report } from '../rules.ts'
@@ -17,9 +17,9 @@ import { findGateway, judgeClientPaths } from './client-paths.ts'
 /** Reports where packets stop on this host, grouped by the stage of their path. */
 export function judgePath(
   path: PathFacts = { ways: [], beyond: [] },
-  targets: readonly Target[],
+  targets: readonly ForwardedService[],
 ): Record<'arriving' | 'serving' | 'leaving', readonly Finding[]> {
-  const found = [...judgeClientPaths(path.ways), ...judgeBeyond(path)]
+  const found = [...judgeClientPaths(path.ways), ...judgeDefaultRouteMismatches(path)]
   // Lost responses need no second finding if their cause is already reported.
   if (found.length === 0 && path.lost !== undefined) found.push(judgeLost(path.lost))
   const isAnswer = ({ rule }: Finding) => rule === 'no-route-back'
@@ -59,7 +59,10 @@ function judgeFiles({ pid, name, open, most }: OpenFiles): Finding {
  * Reports why IPv6 does not work on this host.
  * Without IPv6, the kernel has removed the VIPs, and often the address of the real server with them.
  */
-function judgeIpv6({ vips, disabled, narrow, lacking }: Ipv6Facts, targets: readonly Target[]): Finding {
+function judgeIpv6(
+  { vips, disabled, narrow, lacking }: Ipv6Facts,
+  targets: readonly ForwardedService[],
+): Finding {
   // With an address of its own, this host passes the health checks.
   const clients = impactOf(targets.some(({ vip = '' }) => vips.includes(vip)) && lacking === undefined)
   const reportIpv6 = (text: Phrase, status: string, names: readonly string[], ...actions: Action[]) =>
@@ -137,7 +140,7 @@ function judgeLost({ neighbour, link, connections }: LostAnswers): Finding {
 }
 
 /** Reports dropped packets of clients in other networks. None of them has ever had a response, so only the counters show them. */
-function judgeBeyond({ beyond, rises, ways }: PathFacts): Finding[] {
+function judgeDefaultRouteMismatches({ beyond, rises, ways }: PathFacts): Finding[] {
   if (rises === undefined) return []
   return beyond.flatMap(({ family, link, leaves, rpFilter }) => {
     // Known clients have shown it already.
@@ -146,9 +149,9 @@ function judgeBeyond({ beyond, rises, ways }: PathFacts): Finding[] {
     if (leaves !== undefined && rpFilter !== undefined) {
       const dropped = rises.IPReversePathFilter ?? 0
       if (dropped === 0) return []
-      const text = `${link} drops packets from other networks: rp_filter is ${effective(rpFilter)}, and the default route leads to ${leaves} (${count(dropped, 'packet')} just now)`
+      const text = `${link} drops packets from other networks: rp_filter is ${effectiveSetting(rpFilter)}, and the default route leads to ${leaves} (${count(dropped, 'packet')} just now)`
       return report('rp-filter', text, {
-        values: { interface: link, rpFilter: effective(rpFilter), leavesBy: leaves, dropped },
+        values: { interface: link, rpFilter: effectiveSetting(rpFilter), leavesBy: leaves, dropped },
         actions: [setSysctls([looseRpFilter(link)])],
       })
     }

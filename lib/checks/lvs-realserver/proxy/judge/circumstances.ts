@@ -4,7 +4,7 @@ import type { Pool } from '#balancers/tree.ts'
  * Context for judging the pools of a proxy, which its `Tree` does not show.
  * A single director only knows `held`, and `unused` from its options.
  */
-export interface Circumstances {
+export interface PoolContext {
   /** The services whose VIP this director holds, so that it has their clients. */
   readonly held: ReadonlySet<string>
   /** The pools that the site file calls unused. `used` has those that earlier snapshots have shown in use. */
@@ -21,6 +21,6 @@ export interface Circumstances {
   readonly mayBeAsked?: (pool: Pool) => boolean
 }
 
-export function isHeld(pools: readonly Pool[], { held }: Circumstances): boolean {
+export function isHeld(pools: readonly Pool[], { held }: PoolContext): boolean {
   return pools.some(({ services }) => services.some(key => held.has(key)))
 }

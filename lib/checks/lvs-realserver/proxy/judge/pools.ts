@@ -20,12 +20,12 @@ import {
   type Tree,
 } from '#balancers/tree.ts'
 import { type Action, elsewhere, fix, inspect, orElse } from '#core/action.ts'
-import type { About } from '#core/finding.ts'
+import type { ProblemSubjects } from '#core/finding.ts'
 import { groupAlike, type NonEmpty } from '#core/group-alike.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import { report } from '../rules.ts'
-import { type Circumstances, isHeld } from './circumstances.ts'
+import { isHeld, type PoolContext } from './circumstances.ts'
 import {
   adviseOnDefect,
   askDatabase,
@@ -40,7 +40,7 @@ import {
 export function judgePools(
   tree: Tree,
   balancer: Balancer,
-  circumstances: Circumstances,
+  circumstances: PoolContext,
 ): Record<'empty' | 'others', Finding[]> {
   const { empty = [], working = [] } = Object.groupBy(tree.pools, each =>
     hasServer(each) === 'no' ? 'empty' : 'working',
@@ -54,7 +54,7 @@ export function judgePools(
   }
 }
 
-function judgeDown(pools: readonly Pool[], balancer: Balancer, circumstances: Circumstances): Finding[] {
+function judgeDown(pools: readonly Pool[], balancer: Balancer, circumstances: PoolContext): Finding[] {
   const down = pools.flatMap(pool =>
     pool.servers.flatMap(server => (server.alive === 'no' && !isPaused(server) ? { pool, server } : [])),
   )
@@ -128,14 +128,14 @@ function describeRest(pools: ReadonlySet<Pool>): string {
 export function judgeLeaders(
   pools: readonly Pool[],
   { name }: Balancer,
-  circumstances: Circumstances,
+  circumstances: PoolContext,
 ): Finding[] {
   const split: Pool[] = pools.filter(
     each => new Set(listLeaders(each).map(({ address }) => address)).size > 1,
   )
   return groupAlike(split, each => listNames(listLeaders(each)).join()).map(same => {
     const leaders: Server[] = listLeaders(same[0])
-    const about: About = describeAbout(same, leaders)
+    const about: ProblemSubjects = describeAbout(same, leaders)
     const hasClients: boolean = isHeld(same, circumstances)
     const isSpread: boolean = leaders.filter(({ inUse }) => inUse === 'yes').length > 1
     const effect: string = isSpread
@@ -160,7 +160,7 @@ export function judgeLeaders(
 }
 
 /** What is known about whether clients use a pool. */
-type Use =
+type PoolUsage =
   | 'used'
   /** The counters of the pool show neither a server nor a client. */
   | 'never used'
@@ -172,17 +172,17 @@ type Use =
   | 'disputed'
 
 /** Empty pools with the same servers. */
-interface Loss {
+interface EmptyPoolGroup {
   readonly pools: NonEmpty<Pool>
-  readonly about: About
+  readonly about: ProblemSubjects
   /** The services of these pools lead to no other pool. */
   readonly isWhole: boolean
-  readonly use: Use
+  readonly use: PoolUsage
   readonly websites: readonly string[]
 }
 
 /** Reports pools without a usable server. Their websites are down, whether the servers are dead, drained or without an address. */
-function judgeEmpty(empty: readonly Pool[], tree: Tree, circumstances: Circumstances): Finding[] {
+function judgeEmpty(empty: readonly Pool[], tree: Tree, circumstances: PoolContext): Finding[] {
   const targets = new Map<string, Set<string | undefined>>()
   for (const { services, routes } of tree.websites)
     for (const key of services)
@@ -191,10 +191,10 @@ function judgeEmpty(empty: readonly Pool[], tree: Tree, circumstances: Circumsta
     `${listNames(pool.servers)} ${findUse(pool, false, circumstances)} ${circumstances.findDowntime?.(pool)}`
   return groupAlike(empty, identify).flatMap(pools => {
     const [first] = pools
-    const about: About = describeAbout(pools, listSuspects(first))
+    const about: ProblemSubjects = describeAbout(pools, listSuspects(first))
     const names = new Set(pools.map(({ name }) => name))
     const isWhole: boolean = (about.services ?? []).every(key => targets.get(key)?.isSubsetOf(names) ?? true)
-    const use: Use = findUse(first, isWhole, circumstances)
+    const use: PoolUsage = findUse(first, isWhole, circumstances)
     const isSwitchedOff: boolean = isUnproven(use) && !isWhole && first.servers.every(isPaused)
     if (use === 'declared' || isSwitchedOff) return []
     return reportLoss(
@@ -224,24 +224,24 @@ function describeCause(server: Server, { needs }: Pool): string {
 function findUse(
   { name, hadServer, hadClient }: Pool,
   isWhole: boolean,
-  { unused, used }: Circumstances,
-): Use {
+  { unused, used }: PoolContext,
+): PoolUsage {
   if (unused?.has(name)) return hadClient ? 'disputed' : 'declared'
   if (hadServer || hadClient || used?.has(name)) return 'used'
   return hadClient === false ? 'never used' : isWhole ? 'used' : 'unknown'
 }
 
-function isUnproven(use: Use): boolean {
+function isUnproven(use: PoolUsage): boolean {
   return use === 'never used' || use === 'unknown'
 }
 
-const doubts: Readonly<Partial<Record<Use, string>>> = {
+const doubts: Readonly<Partial<Record<PoolUsage, string>>> = {
   'never used': '. Nothing shows that it is in use',
   unknown: '. It is unknown whether clients use it',
   disputed: '. The site file calls it unused, but it has had clients',
 }
 
-function reportLoss(loss: Loss, tree: Tree, circumstances: Circumstances): Finding {
+function reportLoss(loss: EmptyPoolGroup, tree: Tree, circumstances: PoolContext): Finding {
   const { pools, about, isWhole, use, websites } = loss
   const { findDowntime, isLostEverywhere, mayBeAsked = () => true } = circumstances
   const [{ name, servers }] = pools
@@ -276,7 +276,7 @@ function reportLoss(loss: Loss, tree: Tree, circumstances: Circumstances): Findi
 }
 
 /** `shop.example.com has`, `192.0.2.10:80 and :443 have`, `the pool api of 192.0.2.10:80 has` */
-function nameLoss({ pools, about, isWhole, use, websites }: Loss): string {
+function nameLoss({ pools, about, isWhole, use, websites }: EmptyPoolGroup): string {
   const owners: readonly string[] = websites.length > 0 ? websites : nameServices(about)
   if (isWhole || (use === 'used' && websites.length > 0)) return withVerb(owners, 'has', 'have', 2)
   const names: string = joinWords(
@@ -307,13 +307,13 @@ function describeServers(servers: readonly Server[]): string {
   return reasons.slice(0, 2).join(', and ') || 'its pool is empty'
 }
 
-const checkQuestion: Action = elsewhere(
+const hintWithoutLeader: Action = elsewhere(
   inspect(
     'Without a leader, read the log of Patroni, Sentinel or the like. With one, test the health check by hand',
   ),
 )
 
-function advise({ pools, use }: Loss, dead: Server | undefined, tree: Tree): Action[] {
+function advise({ pools, use }: EmptyPoolGroup, dead: Server | undefined, tree: Tree): Action[] {
   const [{ name, servers }] = pools
   const hasFollower: boolean = servers.some(({ whyUnused }) => whyUnused === 'other role')
   const otherwise: Action = hasFollower
@@ -332,5 +332,5 @@ function advise({ pools, use }: Loss, dead: Server | undefined, tree: Tree): Act
     `If nobody uses it, write into the site file: unused-pools: [${JSON.stringify(name)}]`,
   )
   if (isUnproven(use)) return [first, orElse(elsewhere(declare))]
-  return first === askDatabase ? [first, checkQuestion] : [first]
+  return first === askDatabase ? [first, hintWithoutLeader] : [first]
 }

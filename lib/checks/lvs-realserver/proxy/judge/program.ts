@@ -5,17 +5,17 @@ import { findBalancer } from '#balancers/balancers.ts'
 import type { ProgramFacts } from '#balancers/program.ts'
 import { listServing, type Server } from '#balancers/tree.ts'
 import { type Action, elsewhere, fix, inspect, orElse } from '#core/action.ts'
-import type { About } from '#core/finding.ts'
+import type { ProblemSubjects } from '#core/finding.ts'
 import { sumOf } from '#core/lists.ts'
 import { thisHost } from '#core/phrase.ts'
 import type { Values } from '#core/values.ts'
 import type { Finding } from '#findings.ts'
 import { report } from '../rules.ts'
-import type { Circumstances } from './circumstances.ts'
+import type { PoolContext } from './circumstances.ts'
 import { judgePools } from './pools.ts'
 import { describeAbout, listNames, nameServices } from './words.ts'
 
-export function judgeProgram(program: ProgramFacts, circumstances: Circumstances): Finding[] {
+export function judgeProgram(program: ProgramFacts, circumstances: PoolContext): Finding[] {
   const { empty, others } = judgePools(program, findBalancer(program.name), circumstances)
   return [
     ...empty,
@@ -29,7 +29,7 @@ export function judgeProgram(program: ProgramFacts, circumstances: Circumstances
 
 function judgeRivals({ name, rivals = [] }: ProgramFacts): Finding[] {
   return rivals.map(({ pids, services }) => {
-    const about: About = describeAbout([{ services }])
+    const about: ProblemSubjects = describeAbout([{ services }])
     const text = say`${name} runs twice on ${thisHost}: processes ${joinWords(pids.map(String))} share the clients of ${joinWords(nameServices(about), 2)}`
     return report('proxy-runs-twice', text, {
       about,
@@ -50,7 +50,7 @@ function showConnections([service]: readonly string[]): Action {
 }
 
 function judgeLimits({ name, pools, full = [] }: ProgramFacts, held: ReadonlySet<string>): Finding[] {
-  const describe = (about: About, values: Values) => ({
+  const describe = (about: ProblemSubjects, values: Values) => ({
     about,
     clients: about.services?.some(key => held.has(key)) ? undefined : ('nothing yet' as const),
     values: { role: 'proxy', ...values },
@@ -69,7 +69,7 @@ function judgeLimits({ name, pools, full = [] }: ProgramFacts, held: ReadonlySet
     })
   })
   const limits = full.slice(0, 1).map(({ services, limit }) => {
-    const about: About = describeAbout([{ services }])
+    const about: ProblemSubjects = describeAbout([{ services }])
     const text = say`${name} on ${thisHost} has reached its limit of ${count(limit, 'connection')} (maxconn), so new clients of ${joinWords(nameServices(about), 2)} wait`
     const actions = [showConnections(services), fix('If they are real clients, raise maxconn, and reload')]
     return report('proxy-full', text, { ...describe(about, { limit }), actions })

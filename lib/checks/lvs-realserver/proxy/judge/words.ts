@@ -1,15 +1,15 @@
 /** Texts and hints for the findings about the backends of HAProxy and nginx. */
 
 import { joinWords, plural, quoteWord } from '@lvs/plugin/text'
-import { type Contrast, describeDefect, locateDefect } from '#balancers/defect.ts'
+import { describeDefect, type HealthCheckContrast, locateDefect } from '#balancers/defect.ts'
 import { isUsable, type Pool, type Server, splitAddress } from '#balancers/tree.ts'
 import { type Action, elsewhere, fix, inspect } from '#core/action.ts'
-import { addressesOf, isOfLoopback } from '#core/address.ts'
+import { addressesOf, isLoopbackAddress } from '#core/address.ts'
 import { describeAge } from '#core/days.ts'
 import { parseEndpoint } from '#core/endpoint.ts'
-import type { About } from '#core/finding.ts'
+import type { ProblemSubjects } from '#core/finding.ts'
 import { shortenKey } from '#core/service.ts'
-import { isBlocked, unblock } from '#shared/blocked-host.ts'
+import { adviseMysqlUnblock, isMysqlHostBlocked } from '#shared/blocked-host.ts'
 
 export function listNames(servers: readonly Server[]): string[] {
   return [...new Set(servers.map(({ name }) => name))]
@@ -18,14 +18,14 @@ export function listNames(servers: readonly Server[]): string[] {
 export function describeAbout(
   pools: readonly Pick<Pool, 'services'>[],
   servers: readonly Server[] = [],
-): About {
+): ProblemSubjects {
   const services: string[] = [...new Set(pools.flatMap(each => each.services))]
   const vips: string[] = [...new Set(services.flatMap(key => parseEndpoint(shortenKey(key))?.host ?? []))]
   return { vips, services, ...(servers.length > 0 && { backEnds: listNames(servers) }) }
 }
 
 /** `192.0.2.10:80 and :443` */
-export function nameServices({ services = [], vips = [] }: About): string[] {
+export function nameServices({ services = [], vips = [] }: ProblemSubjects): string[] {
   return services.map((key, at) =>
     at > 0 && vips.length === 1 ? key.slice(key.lastIndexOf(':')) : shortenKey(key),
   )
@@ -52,10 +52,10 @@ export function describeReason(servers: readonly Server[]): string {
 function adviseOnCheck(
   name: string,
   code: number | undefined,
-  { of, check, client, status }: Contrast,
+  { of, check, client, status }: HealthCheckContrast,
 ): Action {
   const answers: string = `${name} answers ${code} to its ${check}, but ${status} to ${client}`
-  const texts: Record<Contrast['of'], string> = {
+  const texts: Record<HealthCheckContrast['of'], string> = {
     request: `Correct the health check. ${answers}`,
     path: `Correct the health check (option httpchk), or restore its page. ${answers}`,
     port: `Correct port ${check} of the health check, or open it. ${name} answers ${status} on port ${client}`,
@@ -78,15 +78,15 @@ export function adviseOnDefect(
   const ports: string[] = [...new Set(alike.flatMap(each => (each.host === host ? `${each.port}` : [])))]
   const hosts: string[] = [...new Set(alike.flatMap(each => (each.port === port && each.host) || []))]
   const where: string = `${plural(ports.length, 'port', 'ports')} ${joinWords(ports, 4)}`
-  const isHere: boolean = host === '' || host === 'localhost' || isOfLoopback(host)
+  const isHere: boolean = host === '' || host === 'localhost' || isLoopbackAddress(host)
   const place = (action: Action): Action => (isHere ? action : elsewhere(action))
   const service: string = `the service ${port === undefined ? `for ${address}` : `for ${where}`}${isHere ? '' : ` on ${joinWords(hosts, 3)}`}`
   const failure = locateDefect(defect?.kind ?? 'check fails')
   if (failure === 'name') return inspect('Look up its name', `getent hosts ${quoteWord(host)}`)
   if (failure === 'port')
     return place(fix(`Start ${service}. If it runs, look for a firewall that rejects the port`))
-  if (isBlocked(defect?.detail ?? ''))
-    return place(unblock(isHere ? 'the database server' : joinWords(hosts, 3)))
+  if (isMysqlHostBlocked(defect?.detail ?? ''))
+    return place(adviseMysqlUnblock(isHere ? 'the database server' : joinWords(hosts, 3)))
   // The kernel of the director gives these errors before it sends a packet.
   if (/permission denied|not permitted/.test(defect?.detail ?? '') && failure === 'way')
     return inspect(

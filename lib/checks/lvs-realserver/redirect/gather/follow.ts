@@ -1,15 +1,21 @@
 /** Traces the request of a client through the firewall rules of a real server, to find out whether and where they redirect it. */
 
-import { familyOf, isOfLoopback, parseAddress } from '#core/address.ts'
-import { findDoubt } from '#parsers/firewall/doubt.ts'
-import { findTranslation, follow, followMark, type Stop } from '#parsers/firewall/follow.ts'
+import { familyOf, isLoopbackAddress, parseAddress } from '#core/address.ts'
+import { findUndecidedRule } from '#parsers/firewall/doubt.ts'
+import { findTranslation, follow, followMark, type PacketStop } from '#parsers/firewall/follow.ts'
 import type { Packet } from '#parsers/firewall/packet.ts'
 import type { Ruleset } from '#parsers/firewall/ruleset.ts'
-import { type Noting, noteGap } from '#probe/gaps.ts'
+import { type GapRecorder, noteGap } from '#probe/gaps.ts'
 import { failure } from '#probe/outcome.ts'
 import { nameChain, nameRule } from '#shared/packet-filter/words.ts'
-import { interfacesOf, type LocalFacts, type Redirect, servedAddress, type Target } from '../../facts.ts'
-import { hasAddress, isTunnel, listGlobal } from '../../interfaces/director-links.ts'
+import {
+  type ForwardedService,
+  interfacesOf,
+  type LocalFacts,
+  type Redirect,
+  servedAddress,
+} from '../../facts.ts'
+import { hasAddress, isTunnel, listGlobalAddresses } from '../../interfaces/director-links.ts'
 
 type Links = Pick<LocalFacts, 'interfaces' | 'facing'>
 
@@ -19,11 +25,11 @@ type Links = Pick<LocalFacts, 'interfaces' | 'facing'>
  * `way` says whether this host has the address, and whether another routing table makes it local.
  */
 export function findRedirect(
-  target: Target,
+  target: ForwardedService,
   way: { readonly isLocal: boolean; readonly hasPolicyRoute: boolean },
   ruleset: Ruleset,
   host: Links,
-  probes: Noting,
+  probes: GapRecorder,
 ): Redirect | 'unclear' | undefined {
   const packet = describeRequest(target, way.isLocal, host)
   const certain = follow(ruleset, ['prerouting'], packet)
@@ -33,7 +39,7 @@ export function findRedirect(
   if (possible?.how === 'redirected' && target.service === undefined) return { chain: nameChain(possible) }
   // TPROXY, or a mark, may lead to a table in which the VIP is local.
   const marker = way.hasPolicyRoute
-    ? (followMark(ruleset, ['prerouting'], packet) ?? findDoubt(ruleset, ['prerouting'], packet))
+    ? (followMark(ruleset, ['prerouting'], packet) ?? findUndecidedRule(ruleset, ['prerouting'], packet))
     : undefined
   const position = possible?.how === 'redirected' ? possible : marker
   if (position === undefined) return undefined
@@ -43,7 +49,7 @@ export function findRedirect(
   return 'unclear'
 }
 
-function describeRequest(target: Target, isLocal: boolean, host: Links): Packet {
+function describeRequest(target: ForwardedService, isLocal: boolean, host: Links): Packet {
   const { method, vip = '', service } = target
   const address = servedAddress(target)
   const tunnels = interfacesOf(host).flatMap(each => (isTunnel(each) ? each.name : []))
@@ -66,7 +72,7 @@ function describeRequest(target: Target, isLocal: boolean, host: Links): Packet 
  * Parses the destination of a redirect: `this host`, `port 8080`, `192.0.2.21`, `:8080`, `[2001:db8::21]:8080`.
  * Of a range, only the first value is used.
  */
-function readDestination(stop: Stop, packet: Packet, host: Links): Redirect {
+function readDestination(stop: PacketStop, packet: Packet, host: Links): Redirect {
   const { to = '' } = stop
   const chain = nameChain(stop)
   const all = interfacesOf(host)
@@ -74,7 +80,7 @@ function readDestination(stop: Stop, packet: Packet, host: Links): Redirect {
   if (isRedirect !== undefined) {
     // REDIRECT takes the first address of the interface on which the packet has arrived.
     const [link, ...others] = all.filter(({ name }) => packet.in?.includes(name))
-    const own = link === undefined || others.length > 0 ? [] : listGlobal(link)
+    const own = link === undefined || others.length > 0 ? [] : listGlobalAddresses(link)
     const address = own.find(each => familyOf(each) === packet.family)
     return { chain, address, port: newPort === undefined ? packet.port : Number(newPort) }
   }
@@ -82,7 +88,8 @@ function readDestination(stop: Stop, packet: Packet, host: Links): Redirect {
     /^(?:\[(.+)\]|([\d.]*)(?:-[\d.]+)?)(?::(\d+)(?:-\d+)?)?$/.exec(to) ?? []
   const named = six ?? four ?? to
   const address = named === '' ? packet.address : parseAddress(named)?.text
-  const isOwn = address === undefined || isOfLoopback(address) || all.some(each => hasAddress(each, address))
+  const isOwn =
+    address === undefined || isLoopbackAddress(address) || all.some(each => hasAddress(each, address))
   return {
     chain,
     address,

@@ -1,26 +1,32 @@
 import type { Deadline } from '@lvs/plugin'
-import { isOfLoopback } from '#core/address.ts'
+import { isLoopbackAddress } from '#core/address.ts'
 import { type Socket, servesAddress } from '#parsers/host/socket.ts'
 import { noteGap } from '#probe/gaps.ts'
 import { type Outcome, valueIfOk } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
-import { explainUnread, isFullyRead, readingOf } from '#shared/packet-filter/facts.ts'
+import { explainUnread, firewallIfRead, isFullyRead } from '#shared/packet-filter/facts.ts'
 import { isArpQuiet } from '../../arp/exposure.ts'
 import {
+  type ForwardedService,
   type LocalFacts,
   type Redirect,
   type RedirectDoubt,
   servedAddress,
-  type Target,
 } from '../../facts.ts'
 import { listVips } from '../../vips/vip-state.ts'
-import { countDropped, findPolicyRoutes, findSigns, isForwarding, selectLocal } from './signs.ts'
+import {
+  countDropped,
+  findPolicyRoutes,
+  findRedirectSigns,
+  isForwarding,
+  selectLocallyRoutedVips,
+} from './signs.ts'
 
 type HostFacts = Pick<LocalFacts, 'interfaces' | 'facing' | 'routes' | 'arp' | 'firewall'>
 
 interface Redirects {
   /** The same targets, each with its redirect if it needs one. */
-  readonly targets: readonly Target[]
+  readonly targets: readonly ForwardedService[]
   readonly doubt?: RedirectDoubt
 }
 
@@ -29,7 +35,7 @@ interface Redirects {
  * A host that has both needs no probe here.
  */
 export async function gatherRedirects(
-  targets: readonly Target[],
+  targets: readonly ForwardedService[],
   host: HostFacts,
   open: Outcome<{ readonly sockets: readonly Socket[] }>,
   probes: Probes,
@@ -37,13 +43,13 @@ export async function gatherRedirects(
 ): Promise<Redirects> {
   const sockets = valueIfOk(open)?.sockets
   // Without the local routes, only the rules can show that a VIP is redirected.
-  const hasRules: boolean = readingOf(host.firewall) !== undefined
+  const hasRules: boolean = firewallIfRead(host.firewall) !== undefined
   const absent = new Set(
     listVips(targets, host).flatMap(({ address, route, holdings }) =>
       (route === 'missing' || (route === 'unknown' && hasRules)) && holdings.length === 0 ? address : [],
     ),
   )
-  const lacksVip = ({ method, vip = '' }: Target): boolean => method !== 'NAT' && absent.has(vip)
+  const lacksVip = ({ method, vip = '' }: ForwardedService): boolean => method !== 'NAT' && absent.has(vip)
   const unserved = targets.filter(
     each => lacksVip(each) || (sockets !== undefined && !hasSocket(each, sockets)),
   )
@@ -53,7 +59,7 @@ export async function gatherRedirects(
   const found = new Map(
     read.flatMap(({ target, redirect }) => (redirect === 'unclear' ? [] : [[target, redirect] as const])),
   )
-  for (const vip of await selectLocal(routed, probes, deadline))
+  for (const vip of await selectLocallyRoutedVips(routed, probes, deadline))
     for (const target of unserved) if (target.vip === vip && !found.has(target)) found.set(target, {})
   const rest = unserved
     .filter(each => !found.has(each))
@@ -64,9 +70,9 @@ export async function gatherRedirects(
     ? undefined
     : routed.length > 0
       ? 'likely'
-      : await findSigns(usual, probes, deadline)
+      : await findRedirectSigns(usual, probes, deadline)
   if (signs !== undefined) noteGap('rules that redirect clients', explainUnread(host.firewall), probes)
-  const isUnclear = (target: Target): boolean => read.some(each => each.target === target)
+  const isUnclear = (target: ForwardedService): boolean => read.some(each => each.target === target)
   const doubted = rest.filter(({ target }) => signs !== undefined || isUnclear(target))
   const isAnyAbsent = doubted.some(({ target }) => lacksVip(target))
   const dropped = isAnyAbsent ? await countDropped(probes, deadline) : undefined
@@ -82,7 +88,7 @@ export async function gatherRedirects(
     if (isTrusted) found.set(target, { port: isUsual ? socket?.port : target.checkPort })
     if (isOtherPort && (isUsual || isLikely)) otherPorts[target.service?.port ?? 0] = socket.port
   }
-  const complete = (target: Target): Target => {
+  const complete = (target: ForwardedService): ForwardedService => {
     if (found.has(target)) return { ...target, redirect: found.get(target) }
     const port = rest.find(each => each.target === target && each.isUsual)?.socket?.port
     return lacksVip(target) && port !== undefined && port !== target.service?.port
@@ -100,13 +106,13 @@ export async function gatherRedirects(
  * `routed` has the VIPs that another routing table makes local.
  */
 async function followRules(
-  targets: readonly Target[],
-  lacksVip: (target: Target) => boolean,
+  targets: readonly ForwardedService[],
+  lacksVip: (target: ForwardedService) => boolean,
   routed: readonly string[],
   host: HostFacts,
   probes: Probes,
-): Promise<{ readonly target: Target; readonly redirect: Redirect | 'unclear' }[]> {
-  const reading = readingOf(host.firewall)
+): Promise<{ readonly target: ForwardedService; readonly redirect: Redirect | 'unclear' }[]> {
+  const reading = firewallIfRead(host.firewall)
   if (reading === undefined) return []
   const { findRedirect } = await import('./follow.ts')
   return targets.flatMap(target => {
@@ -116,7 +122,7 @@ async function followRules(
   })
 }
 
-function hasSocket(target: Target, sockets: readonly Socket[]): boolean {
+function hasSocket(target: ForwardedService, sockets: readonly Socket[]): boolean {
   const { service } = target
   const address = servedAddress(target)
   if (service === undefined) return true
@@ -131,11 +137,11 @@ const systemPorts: readonly number[] = [22, 68, 111, 123, 161, 5665, 5666, 6556,
  * `isUsual` is true if it has the port of the service, that of its health check, or one such as 8080 for 80.
  */
 function guessSocket(
-  { service, checkPort }: Target,
+  { service, checkPort }: ForwardedService,
   sockets: readonly Socket[],
-  targets: readonly Target[],
+  targets: readonly ForwardedService[],
 ): { readonly socket?: Socket; readonly isUsual: boolean } {
-  const open = sockets.filter(each => each.protocol === service?.protocol && !isOfLoopback(each.address))
+  const open = sockets.filter(each => each.protocol === service?.protocol && !isLoopbackAddress(each.address))
   const named = open.find(({ port }) => port === service?.port) ?? open.find(({ port }) => port === checkPort)
   // A health check on another port shows where the service is, even if it has stopped.
   if (named !== undefined || checkPort !== undefined) return { socket: named, isUsual: named !== undefined }

@@ -6,7 +6,7 @@ import { familyOf } from '#core/address.ts'
 import { localRouteOf, parseLocalRoutes } from '#parsers/host/local-route.ts'
 import { isWildcard, type Socket } from '#parsers/host/socket.ts'
 import { noteGap } from '#probe/gaps.ts'
-import { askIp, readRoute } from '#probe/host/iproute.ts'
+import { queryIp, readRoute } from '#probe/host/iproute.ts'
 import { readModules } from '#probe/host/modules.ts'
 import { readSysctl } from '#probe/host/sysctl.ts'
 import { failure } from '#probe/outcome.ts'
@@ -20,7 +20,7 @@ import { compareCounters, readCounters } from '../../path/gather/counters.ts'
  * Estimates from the kernel modules and connection tracking whether redirect rules exist; undefined if this host has none.
  * Containers share the modules, but each has its own tracked connections. `socket` is that of the service.
  */
-export async function findSigns(
+export async function findRedirectSigns(
   socket: Socket | undefined,
   probes: Probes,
   deadline: Deadline,
@@ -58,7 +58,7 @@ export async function findPolicyRoutes(
 ): Promise<string[]> {
   const found = [...Map.groupBy(vips, familyOf)].map(async ([family, own]) => {
     const argv = [`-${family}`, '-j', 'route', 'show', 'table', 'all', 'type', 'local']
-    const routes = await askIp(argv, text => parseLocalRoutes(text, family), probes, deadline)
+    const routes = await queryIp(argv, text => parseLocalRoutes(text, family), probes, deadline)
     return routes.ok ? own.filter(vip => localRouteOf(vip, routes.value) !== undefined) : []
   })
   return (await Promise.all(found)).flat()
@@ -68,7 +68,7 @@ export async function findPolicyRoutes(
  * Returns the VIPs for which the kernel chooses a local route of another table without any mark.
  * The check does not follow their packets.
  */
-export async function selectLocal(
+export async function selectLocallyRoutedVips(
   vips: readonly string[],
   probes: Probes,
   deadline: Deadline,
@@ -90,7 +90,7 @@ const counters: readonly string[] = ['InAddrErrors', 'Ip6InAddrErrors', 'Passive
  * The schedule for snapshots of the drop counters.
  * A client without a response repeats its first packet after one second, and after two more.
  */
-const looks = { intervalMs: 1_000, withoutLoss: 3, most: 5, reserveMs: 3_000 } as const
+const dropSampling = { intervalMs: 1_000, withoutLoss: 3, most: 5, reserveMs: 3_000 } as const
 
 /**
  * Counts the packets that this host is dropping because it lacks their address. undefined if they are too few to come from
@@ -101,12 +101,12 @@ export async function countDropped(probes: Probes, deadline: Deadline): Promise<
     (values.InAddrErrors ?? 0) + (values.Ip6InAddrErrors ?? 0)
   const first = await readCounters(probes, counters)
   if (sum(Object.fromEntries(first)) === 0) return undefined
-  for (let look = 1; look <= looks.most && remaining(deadline) > looks.reserveMs; look++) {
-    await pause(looks.intervalMs, deadline)
+  for (let look = 1; look <= dropSampling.most && remaining(deadline) > dropSampling.reserveMs; look++) {
+    await pause(dropSampling.intervalMs, deadline)
     const rises = compareCounters(first, await readCounters(probes, counters))
     // A rule does not redirect late packets of closed connections, so a busy host always drops some.
     if (sum(rises) > Math.max(1, (rises.PassiveOpens ?? 0) / 2)) return sum(rises)
-    if (look >= looks.withoutLoss && sum(rises) === 0) break
+    if (look >= dropSampling.withoutLoss && sum(rises) === 0) break
   }
   return undefined
 }

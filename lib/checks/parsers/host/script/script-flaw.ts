@@ -1,5 +1,5 @@
 /** Why a script cannot run. */
-export interface Flaw {
+export interface ScriptDefect {
   readonly reason: 'line ends' | 'byte order mark' | 'not executable' | 'no first line' | 'no interpreter'
   /** The first line that ends in CR. */
   readonly line?: number
@@ -19,7 +19,7 @@ export function readInterpreter(text: string): string | undefined {
 }
 
 /** Finds why a script cannot run, as far as its content and mode show. `text` is in latin1. */
-export function findTextFlaw(text: string, mode: number, runner: Runner): Flaw | undefined {
+export function findTextFlaw(text: string, mode: number, runner: Runner): ScriptDefect | undefined {
   const interpreter = readInterpreter(text)
   // Python and Perl accept CR LF, but the kernel does not in the first line.
   const isShell: boolean = runner === 'shell' || interpreter === undefined || /sh$/.test(interpreter)

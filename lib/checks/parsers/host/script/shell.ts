@@ -25,7 +25,7 @@ const word =
   /(?:'[^']{0,2000}'|"(?:\\.|\$\([^()]{0,500}\)|[^"\\]){0,2000}"|\\.|\$\((?:[^()]|\([^()]{0,500}\)){0,500}\)|`[^`]{0,500}`|[^\s;&|()<>'"`\\]){1,2000}/y
 const blank = /(?:[ \t]|\\\n){0,2000}(?:#[^\n]*)?/y
 const endsList = /^(?:then|else|elif|fi|do|done|esac|\}|\)|;;|)$/
-const deepest = 40
+const maxNestingDepth = 40
 
 /** Parses a shell script; undefined if the text has a mistake, or syntax that this parser does not know. */
 export function parseShell(text: string, isBash: boolean): Statement | undefined {
@@ -119,7 +119,7 @@ class Parser {
 
   #readStatement(): Statement {
     this.#skipLines()
-    if (++this.#depth > deepest || endsList.test(this.#token)) throw new SyntaxError()
+    if (++this.#depth > maxNestingDepth || endsList.test(this.#token)) throw new SyntaxError()
     const compound = this.#readCompound()
     const statement: Statement = compound ?? this.#readCommand()
     while (compound !== undefined && this.#skip(/^[&\d]?[<>]/)) this.#takeWord()

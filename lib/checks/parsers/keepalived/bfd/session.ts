@@ -1,7 +1,7 @@
 /** Reads the bfd_instance blocks of keepalived.conf, and reports those that keepalived ignores. */
 
 import { countBytes } from '#core/bytes.ts'
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import type { BlockDraft, Value, Written } from '../keyword.ts'
 import { nameOf, quoted } from '../report.ts'
 import type { Statement, Word } from '../tree.ts'
@@ -9,7 +9,7 @@ import { oneWord, readReverse, refuseLine, takeNumber } from '../value.ts'
 import { readSocketAddress, type SocketAddress } from '../values/address.ts'
 import { readInt } from '../values/numbers.ts'
 
-export interface BfdWorld extends BlockDraft {
+export interface BfdConfigDraft extends BlockDraft {
   readonly names: Set<string>
   readonly sessions: Map<string, SessionDraft>
 }
@@ -24,7 +24,7 @@ export interface SessionDraft extends BlockDraft {
 
 /** Begins a bfd_instance; undefined if keepalived ignores it because of its name. */
 export function openSession(
-  { names, report }: BfdWorld,
+  { names, report }: BfdConfigDraft,
   { words: [, name] }: Statement,
 ): SessionDraft | undefined {
   if (name === undefined) return undefined
@@ -37,7 +37,7 @@ export function openSession(
 }
 
 /** Reports that keepalived ignores the whole session. */
-function drop(draft: SessionDraft, mark: Mark, problem: string, hint: string): void {
+function drop(draft: SessionDraft, mark: LineMark, problem: string, hint: string): void {
   draft.dropped = true
   draft.report('bfd-instance-lost', mark, `${draft.owner} ${problem}: keepalived ignores it`, hint)
 }
@@ -73,7 +73,7 @@ export const weight: Value<SessionDraft> = {
 }
 
 /** Ends a bfd_instance. keepalived ignores one without a neighbour, and one that has the same addresses as another. */
-export function closeSession(draft: SessionDraft, { names, sessions, report }: BfdWorld): void {
+export function closeSession(draft: SessionDraft, { names, sessions, report }: BfdConfigDraft): void {
   const {
     name: { text: name, mark },
     owner,

@@ -12,7 +12,7 @@ const quotation = /(?<![^\s(])'.*?'(?=[\s,.:;)]|$)/g
 /** Matches a piece of a word. keepalived cuts words at many characters, so a sentence may contain any such piece of a secret. */
 const piece = /[\w\x80-\u2025\u2027-\uffff]+\u2026?/g
 /** Matches a word with digits or capitals inside. The fixed texts of the diagnostics have none. */
-const odd = /^(?=.{4})(?=.*[a-z]).+(?:[\dA-Z]|[^ -~])|^\d+[a-z].{2}/
+const passwordLikeWord = /^(?=.{4})(?=.*[a-z]).+(?:[\dA-Z]|[^ -~])|^\d+[a-z].{2}/
 /** Maximum number of related positions of a problem that are shown. */
 const placeLimit = 20
 
@@ -45,7 +45,7 @@ export function conceal<Found extends Diagnostic<string, Phrase>>(diagnostic: Fo
   const hideOdd = (sentence: string) =>
     known
       .reduce((shown, secret) => shown.replaceAll(secret, hidden), sentence)
-      .replace(piece, word => (odd.test(word) && isSecret(word) ? hidden : word))
+      .replace(piece, word => (passwordLikeWord.test(word) && isSecret(word) ? hidden : word))
   const hide = (sentence: string) =>
     hideOdd(
       sentence.replace(

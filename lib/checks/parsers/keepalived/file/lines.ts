@@ -1,12 +1,12 @@
 /** Looks up the lines of keepalived.conf that diagnostics point to, and shows them without their secrets. */
 
 import { decodeBytes } from '#core/bytes.ts'
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import { renderSnippet } from '#core/snippet.ts'
 import { type ConfigFiles, listFiles } from '../sources.ts'
 import { expand } from '../syntax/expand.ts'
 import { columnOf } from '../syntax/text-line.ts'
-import { findForeignPart, findSecretLines } from './secret-lines.ts'
+import { findSecretInUnknownLine, findSecretLines } from './secret-lines.ts'
 import { hidden, maskSecrets, type TextRange } from './secrets.ts'
 
 /** A line of a file, as bytes. */
@@ -23,7 +23,7 @@ export interface Line {
 
 /** Finds the lines that marks point to, and knows the secrets that must not be shown. */
 export interface Lines {
-  find(mark: Mark): Line | undefined
+  find(mark: LineMark): Line | undefined
   /** The passwords and keys that keepalived uses, longest first. */
   readonly secrets: readonly string[]
 }
@@ -45,7 +45,7 @@ const repetitionLimit = 1_000
 export function createLines(
   configs: readonly Files[],
   secrets: readonly string[],
-  strangers: readonly Mark[],
+  strangers: readonly LineMark[],
 ): Lines {
   const unknown = new Map(strangers.map(each => [`${each.line} ${each.file}`, each]))
   const all = configs.flatMap(({ sources }) => listFiles(sources))
@@ -68,7 +68,7 @@ export function createLines(
     if (text === undefined) return undefined
     const written = file.secretIn(at)
     const stranger = unknown.get(place)
-    const foreign = stranger && findForeignPart(text, stranger)
+    const foreign = stranger && findSecretInUnknownLine(text, stranger)
     let secret = foreign && foreign.start < (written?.start ?? text.length) ? foreign : written
     const parts = [split(text, secret).map(decodeBytes)]
     // Definitions and includes can move any text to the position of a secret.
@@ -120,7 +120,7 @@ function split(text: string, secret: TextRange | undefined): string[] {
 }
 
 /** Returns the line of a mark without its secrets, and a line with carets below the mark. */
-export function showLine(mark: Mark, lines: Lines): readonly string[] {
+export function showLine(mark: LineMark, lines: Lines): readonly string[] {
   const found = lines.find(mark)
   if (found === undefined) return []
   const text = found.text.endsWith('\r') ? found.text.slice(0, -1) : found.text

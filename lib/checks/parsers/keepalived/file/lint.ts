@@ -6,7 +6,7 @@
 import { count, quote, quoteWord } from '@lvs/plugin/text'
 import { fix, inspect, runCommand } from '#core/action.ts'
 import { decodeBytes } from '#core/bytes.ts'
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import { keepFirst } from '../merge.ts'
 import type { fileRules } from '../rules/file.ts'
@@ -57,7 +57,7 @@ function lintFile(file: SourceFile, changes: Changes): Diagnostic[] {
   if (whole !== undefined) return [whole]
   const found = new Map<Rule, Diagnostic[]>()
   const seen = { found, ignoresBroken: changes.has('ignoresBrokenLines'), crlf: 0, lines: 0 }
-  if (file.text.startsWith('\xef\xbb\xbf')) note(found, ...describeByteOrderMark(file))
+  if (file.text.startsWith('\xef\xbb\xbf')) addDiagnostic(found, ...describeByteOrderMark(file))
   for (let start = 0; start < file.text.length; ) {
     const newline = file.text.indexOf('\n', start)
     const end = newline < 0 ? file.text.length : newline
@@ -67,11 +67,11 @@ function lintFile(file: SourceFile, changes: Changes): Diagnostic[] {
     lintLine(file, text, seen)
     start = end + 1
   }
-  if (seen.crlf > 0) note(found, 'crlf', describeCrlf(file, seen.crlf, seen.lines))
+  if (seen.crlf > 0) addDiagnostic(found, 'crlf', describeCrlf(file, seen.crlf, seen.lines))
   return [...found.values()].flatMap(limitPlaces)
 }
 
-function note(found: Map<Rule, Diagnostic[]>, rule: Rule, about: Omit<Diagnostic, 'rule'>): void {
+function addDiagnostic(found: Map<Rule, Diagnostic[]>, rule: Rule, about: Omit<Diagnostic, 'rule'>): void {
   const list = found.getOrInsert(rule, [])
   // Beyond the limit, only the length of the list matters.
   list.push(list[placesLimit] ?? { rule, ...about })
@@ -89,7 +89,7 @@ function limitPlaces(diagnostics: readonly Diagnostic[]): Diagnostic[] {
     )
 }
 
-interface Seen {
+interface FileLintState {
   readonly found: Map<Rule, Diagnostic[]>
   /** True if this version of keepalived ignores lines that are too long or contain a NUL. */
   readonly ignoresBroken: boolean
@@ -100,23 +100,24 @@ interface Seen {
 /** Matches a line of printable ASCII. Such a line needs no further check if it has no comment. */
 const plain = /^[\t -~]*$/
 
-function lintLine(file: SourceFile, text: string, seen: Seen): void {
+function lintLine(file: SourceFile, text: string, seen: FileLintState): void {
   const cr = text.indexOf('\r')
-  if (cr >= 0) note(seen.found, 'carriage-return', describeCarriageReturn(file, seen.lines, cr))
+  if (cr >= 0) addDiagnostic(seen.found, 'carriage-return', describeCarriageReturn(file, seen.lines, cr))
   else if (text.length > bufferLimit - (seen.ignoresBroken ? 1 : 0))
-    note(seen.found, 'long-line', describeLongLine(file, text, seen))
+    addDiagnostic(seen.found, 'long-line', describeLongLine(file, text, seen))
   const isPlain = plain.test(text)
   if (isPlain && !/[!#]/.test(text)) return
   const nul = text.indexOf('\0')
-  if (nul >= 0) note(seen.found, 'nul-byte', describeNulByte(file, seen, nul))
+  if (nul >= 0) addDiagnostic(seen.found, 'nul-byte', describeNulByte(file, seen, nul))
   const { comment, backslash } = findComment(text)
   const cut = findCutWord(text, comment) ?? describeEscapedComment(text, backslash)
-  if (cut !== undefined) note(seen.found, 'comment-in-word', { ...cut, mark: mark(file, seen.lines, cut) })
+  if (cut !== undefined)
+    addDiagnostic(seen.found, 'comment-in-word', { ...cut, mark: mark(file, seen.lines, cut) })
   if (isPlain) return
   for (const pasted of keepFirst(findPasted(text).found, ({ character, rule }) => character + rule)) {
     const { rule, name, start, bytes } = pasted
     if (rule === undefined) continue
-    note(seen.found, rule, {
+    addDiagnostic(seen.found, rule, {
       text: `the line contains ${name}, which keepalived reads as a letter`,
       mark: mark(file, seen.lines, { start, length: bytes.length }),
       hint: [fixPasted(pasted, file, seen.lines)],
@@ -124,14 +125,18 @@ function lintLine(file: SourceFile, text: string, seen: Seen): void {
   }
 }
 
-function mark(file: SourceFile, line: number, at: { readonly start: number; readonly length: number }): Mark {
+function mark(
+  file: SourceFile,
+  line: number,
+  at: { readonly start: number; readonly length: number },
+): LineMark {
   return { file: file.path, line, column: at.start + 1, length: at.length }
 }
 
 function describeLongLine(
   file: SourceFile,
   text: string,
-  { lines, ignoresBroken }: Seen,
+  { lines, ignoresBroken }: FileLintState,
 ): Omit<Diagnostic, 'rule'> {
   // A version that ignores broken lines drops each part that fills its buffer, and uses only the last part.
   const start = ignoresBroken ? text.length - (text.length % bufferLimit) : bufferLimit
@@ -156,7 +161,7 @@ function describeLongLine(
 
 function describeNulByte(
   file: SourceFile,
-  { lines, ignoresBroken }: Seen,
+  { lines, ignoresBroken }: FileLintState,
   at: number,
 ): Omit<Diagnostic, 'rule'> {
   const effect = ignoresBroken ? 'ignores the whole line' : 'reads nothing after it'

@@ -17,7 +17,7 @@ const ruleOfKind = {
   visible: 'typographic-character',
 } as const
 
-export interface Pasted extends Lookalike {
+export interface LineLookalike extends Lookalike {
   /** Byte offset of the character in the line. */
   readonly start: number
   readonly bytes: string
@@ -54,12 +54,12 @@ function breaksArguments(before: string, text: string, { kind, index }: Lookalik
  * Returns the lookalikes of a line, and the line with ASCII in their place.
  * Ignores comments, texts in double quotes, the punctuation of Chinese words, and full-width characters in secrets.
  */
-export function findPasted(line: string): { readonly found: Pasted[]; readonly corrected: string } {
+export function findPasted(line: string): { readonly found: LineLookalike[]; readonly corrected: string } {
   const end: number = Math.min(findComment(line).comment, maxLength)
   const written: string = decodeBytes(line.slice(0, end))
   // This byte is the no-break space of Latin-1.
   const text: string = written.replaceAll('\udca0', '\u00a0')
-  const found: Pasted[] = []
+  const found: LineLookalike[] = []
   let [corrected, next, start] = ['', 0, 0]
   for (const lookalike of findLookalikes(text).take(maxPerLine)) {
     const { kind, character, index, isInText } = lookalike
@@ -135,7 +135,7 @@ function findRanges(file: SourceFile): Map<string, LineRange> {
  * Returns the hint that corrects a lookalike.
  * It has a sed command only for characters that no name or Chinese text needs, because the command is unsafe for others.
  */
-export function fixPasted(pasted: Pasted, file: SourceFile, line: number): Action {
+export function fixPasted(pasted: LineLookalike, file: SourceFile, line: number): Action {
   const { character, bytes, ascii } = pasted
   const advice: string = writeFix(pasted)
   if (fullWidth.test(character)) return fix(advice)
@@ -145,14 +145,14 @@ export function fixPasted(pasted: Pasted, file: SourceFile, line: number): Actio
   return fix(advice, `sed -i ${quoteWord(script)} ${quoteWord(file.identity)}`)
 }
 
-function isStructure({ ascii }: Pasted): boolean {
+function isBraceOrCommentSign({ ascii }: LineLookalike): boolean {
   return /[{}#]/.test(ascii)
 }
 
-interface Suspect {
+interface LookalikeSuspect {
   readonly file: SourceFile
   readonly line: number
-  readonly pasted: Pasted
+  readonly pasted: LineLookalike
 }
 
 /**
@@ -166,13 +166,13 @@ export function blamePasted(
   diagnose: (sources: Sources) => readonly Diagnostic[],
 ): readonly Diagnostic[] {
   if (diagnostics.length === 0) return diagnostics
-  const suspects = new Map<string, Suspect>()
+  const suspects = new Map<string, LookalikeSuspect>()
   const correct = (file: SourceFile): SourceFile => {
     const lines: string[] = file.text.split('\n').map((text, at) => {
       // Nobody has read the file that a corrected include would name.
       if (!/[\x80-\xff]/.test(text) || /^\s*include\w?[ \t]/.test(text)) return text
       const { found, corrected } = findPasted(text)
-      const pasted: Pasted | undefined = found.find(isStructure) ?? found[0]
+      const pasted: LineLookalike | undefined = found.find(isBraceOrCommentSign) ?? found[0]
       if (pasted === undefined || suspects.size >= maxSuspects) return text
       suspects.set(`${file.path}:${at + 1}`, { file, line: at + 1, pasted })
       return corrected
@@ -185,19 +185,21 @@ export function blamePasted(
   const remaining = new Set(diagnose(correctedSources).map(each => each.rule + placeOf(each)))
   const caused = new Set(diagnostics.filter(each => !remaining.has(each.rule + placeOf(each))))
   // A lookalike in a name is probably not the cause, unless a problem points at it.
-  const likely = new Set(suspects.values().filter(({ pasted }) => pasted.rule ?? isStructure(pasted)))
+  const likely = new Set(
+    suspects.values().filter(({ pasted }) => pasted.rule ?? isBraceOrCommentSign(pasted)),
+  )
   for (const each of caused) {
-    const suspect: Suspect | undefined = suspects.get(placeOf(each))
+    const suspect: LookalikeSuspect | undefined = suspects.get(placeOf(each))
     const { column = 0, length = 0 } = each.mark ?? {}
     if (suspect && suspect.pasted.start + 1 >= column && suspect.pasted.start < column + length)
       likely.add(suspect)
   }
-  const causes: Suspect[] = [...(likely.size > 0 ? likely : suspects.values())]
+  const causes: LookalikeSuspect[] = [...(likely.size > 0 ? likely : suspects.values())]
   return diagnostics.map(each => {
     if (!caused.has(each)) return each
     const { mark } = each
     // A problem of a whole block, such as a missing brace, has its mark before its cause.
-    const cause: Suspect | undefined =
+    const cause: LookalikeSuspect | undefined =
       causes.find(({ file, line }) => file.path === mark?.file && line === mark.line) ??
       causes.find(({ file, line }) => file.path === mark?.file && line > mark.line) ??
       causes.at(-1)

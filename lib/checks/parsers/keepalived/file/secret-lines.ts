@@ -4,12 +4,12 @@
  */
 
 import { decodeBytes } from '#core/bytes.ts'
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import { guessKeyword, looksLikeKeyword, withoutAccents } from './known-words.ts'
 import { findSecret, type TextRange } from './secrets.ts'
 
 /** What the preceding lines show about a line: it is in a block with secrets, or it continues a secret. */
-type Context = 'block' | 'continued'
+type SecretContext = 'block' | 'continued'
 
 const heading = /(?<![\w/.$-])(?:authenti\w{0,12}|auth_hmac)\b/i
 /** Matches the settings of an auth_hmac block that contain no secret. */
@@ -18,7 +18,7 @@ const plain =
 
 /** Returns a function that finds the secret in one of the lines, given its index. */
 export function findSecretLines(lines: readonly string[]): (at: number) => TextRange | undefined {
-  let contexts: ReadonlyMap<number, Context> | undefined
+  let contexts: ReadonlyMap<number, SecretContext> | undefined
   return at => {
     contexts ??= listContexts(lines)
     const line = lines[at] ?? ''
@@ -47,7 +47,7 @@ const gluedKeyword = /^([\w.-]+)(?:[:=;,\x80-\xff]+|$)/
  * Returns the part to mask in a line with an unknown keyword.
  * Such a line may come from anywhere, so only a keyword-like word and plain values are printed.
  */
-export function findForeignPart(line: string, { column, length }: Mark): TextRange | undefined {
+export function findSecretInUnknownLine(line: string, { column, length }: LineMark): TextRange | undefined {
   // A mark ends with the first byte of its last character.
   const marked: number = column - 1 + length
   const end: number = marked + line.slice(marked, marked + 3).search(/[^\x80-\xbf]|$/)
@@ -76,8 +76,8 @@ function isGluedSetting(word: string): boolean {
   return guessKeyword(name) === name && findSecret(`${name} ${value}`) === undefined
 }
 
-function listContexts(lines: readonly string[]): ReadonlyMap<number, Context> {
-  const contexts = new Map<number, Context>()
+function listContexts(lines: readonly string[]): ReadonlyMap<number, SecretContext> {
+  const contexts = new Map<number, SecretContext>()
   let isInBlock = false
   let previous = ''
   for (const [at, line] of lines.entries()) {
@@ -90,7 +90,7 @@ function listContexts(lines: readonly string[]): ReadonlyMap<number, Context> {
       (lines[at + 1]?.trim() === '{' && looksLikeBlock(content))
     )
       isInBlock = false
-    if (continues(previous, content, contexts.get(at - 1))) contexts.set(at, 'continued')
+    if (continuesSecret(previous, content, contexts.get(at - 1))) contexts.set(at, 'continued')
     else if (isInBlock) contexts.set(at, 'block')
     isInBlock = (isInBlock || heading.test(content.split(/[#!]/, 1)[0] ?? '')) && !content.endsWith(' }')
     previous = content
@@ -106,7 +106,7 @@ function looksLikeBlock(content: string): boolean {
  * True if the line continues a secret of the previous line.
  * People break long lines as in a shell, although keepalived does not allow it.
  */
-function continues(previous: string, content: string, context: Context | undefined): boolean {
+function continuesSecret(previous: string, content: string, context: SecretContext | undefined): boolean {
   const isBroken =
     previous.endsWith('\\') ||
     content.startsWith('-') ||

@@ -2,7 +2,7 @@ import type { Diagnostic } from '../diagnostic.ts'
 import { globalKeywords } from '../keywords/global.ts'
 import type { GlobalModel, Script } from '../model.ts'
 import { readLines } from '../reader.ts'
-import { collect } from '../report.ts'
+import { createDiagnosticCollector } from '../report.ts'
 import type { Tree } from '../tree.ts'
 import type { GlobalDraft } from './draft.ts'
 
@@ -24,7 +24,7 @@ export function readGlobals(tree: Tree, version: string): Globals {
     again: 'global-twice',
     deprecated: 'global-deprecated',
   } as const
-  const { diagnostics, report } = collect(rules, version)
+  const { diagnostics, report } = createDiagnosticCollector(rules, version)
   const draft: GlobalDraft = { owner: '', taken: new Map(), report, scripts: [] }
   readLines(tree.statements, globalKeywords, draft)
   checkGlobals(tree, draft)

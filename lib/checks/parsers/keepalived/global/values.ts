@@ -139,7 +139,7 @@ export const processors: Value<GlobalDraft> = {
 }
 
 /** Returns the parser of an on/off setting that keepalived before 2.3.0 turns on, whatever word follows it. */
-export function lateSwitch(into?: 'strict'): Value<GlobalDraft> {
+export function versionDependentSwitch(into?: 'strict'): Value<GlobalDraft> {
   const later = onOff<GlobalDraft>(into)
   return {
     ...later,

@@ -1,5 +1,5 @@
 import {
-  type BfdWorld,
+  type BfdConfigDraft,
   closeSession,
   neighbour,
   openSession,
@@ -36,7 +36,7 @@ const session: Keywords<SessionDraft> = {
   checker: {},
 }
 
-export const bfdKeywords: RootKeywords<BfdWorld> = {
+export const bfdKeywords: RootKeywords<BfdConfigDraft> = {
   bfd_instance: {
     processes: ['vrrp', 'checker', 'bfd'],
     missing: 'exits',

@@ -114,7 +114,7 @@ const harmless: readonly string[] = [
 ]
 
 /** True if the word is an obsolete keyword whose line keepalived can ignore without any loss. */
-export function isHarmless(word: string): boolean {
+export function isIgnorableKeyword(word: string): boolean {
   return harmless.includes(word)
 }
 

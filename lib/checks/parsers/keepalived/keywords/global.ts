@@ -5,7 +5,6 @@ import {
   emailAddresses,
   includeCheck,
   ipvsNamespace,
-  lateSwitch,
   multicastGroup,
   nftablesForIpvs,
   nftablesTable,
@@ -15,6 +14,7 @@ import {
   smtpServer,
   startScript,
   umask,
+  versionDependentSwitch,
 } from '../global/values.ts'
 import { exitsWithout, ignoredWithout, type Keywords, type RootKeywords } from '../keyword.ts'
 import { block } from '../reader.ts'
@@ -105,8 +105,8 @@ const globalDefinitions: Keywords<GlobalDraft> = {
   nftables_priority: exitsWithout(signed(-signedMax - 1, signedMax)),
   nftables_ifindex: {},
   vrrp_check_unicast_src: {},
-  vrrp_skip_check_adv_addr: { value: lateSwitch() },
-  vrrp_strict: { value: lateSwitch('strict') },
+  vrrp_skip_check_adv_addr: { value: versionDependentSwitch() },
+  vrrp_strict: { value: versionDependentSwitch('strict') },
   vrrp_priority: processPriority,
   vrrp_no_swap: {},
   vrrp_rt_priority: realtimePriority,

@@ -1,7 +1,7 @@
 import { ignoredWithout, type Keywords, type RootKeyword, type RootKeywords } from '../keyword.ts'
 import { block } from '../reader.ts'
 import { text } from '../value.ts'
-import type { World } from '../vrrp/draft.ts'
+import type { VrrpProcessDraft } from '../vrrp/draft.ts'
 import { closeWatched, initialFile, openTracked, type TrackedDraft, trackedWeight } from '../vrrp/tracked.ts'
 
 /** Keywords of a track_file block: add_track_file_keywords() of keepalived's track_file.c. */
@@ -11,13 +11,13 @@ const lines: Keywords<TrackedDraft> = {
   init_file: { value: initialFile },
 }
 
-const trackFile: RootKeyword<World> = {
+const trackFile: RootKeyword<VrrpProcessDraft> = {
   processes: ['vrrp', 'checker'],
   missing: 'exits',
   ...block(lines, openTracked(1), closeWatched('file')),
 }
 
-export const trackFileKeywords: RootKeywords<World> = {
+export const trackFileKeywords: RootKeywords<VrrpProcessDraft> = {
   track_file: { since: '2.1.0', ...trackFile },
   /** The name of track_file before 2.1.0. */
   vrrp_track_file: trackFile,

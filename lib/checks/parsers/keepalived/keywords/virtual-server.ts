@@ -22,7 +22,7 @@ import {
   weight,
 } from '../virtual-server/balance.ts'
 import type {
-  CheckerWorld,
+  CheckerProcessDraft,
   RealServerDraft,
   TimingDraft,
   VirtualServerDraft,
@@ -44,7 +44,7 @@ function reportSecond({ taken, report }: BlockDraft, { keyword, words }: Stateme
   report('second-ssl', words[0].mark, text, 'Remove one of the two', noteFirst(first))
 }
 
-function openSsl(world: CheckerWorld, statement: Statement): BlockDraft {
+function openSsl(world: CheckerProcessDraft, statement: Statement): BlockDraft {
   reportSecond(world, statement)
   return { owner: 'SSL', taken: new Map(), report: world.report }
 }
@@ -136,7 +136,7 @@ const processes = ['checker'] as const
  * Keywords that only the checker process reads. If the value after `virtual_server group` or `virtual_server
  * fwmark` is missing, keepalived crashes (SIGSEGV), even with -t.
  */
-export const virtualServerKeywords: RootKeywords<CheckerWorld> = {
+export const virtualServerKeywords: RootKeywords<CheckerProcessDraft> = {
   SSL: { processes, ...block(tls, openSsl) },
   virtual_server_group: {
     processes,

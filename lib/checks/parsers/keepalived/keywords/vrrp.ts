@@ -4,7 +4,7 @@ import { flag, garpInterfaces, oneOf, onOff, seconds, single, text, whole } from
 import { signedMax, unsignedMax } from '../values/numbers.ts'
 import { notify } from '../values/scripts.ts'
 import { excludedAddresses, virtualAddresses } from '../vrrp/address-line.ts'
-import type { GroupDraft, HmacDraft, InstanceDraft, World } from '../vrrp/draft.ts'
+import type { GroupDraft, HmacDraft, InstanceDraft, VrrpProcessDraft } from '../vrrp/draft.ts'
 import { members, openGroup } from '../vrrp/group.ts'
 import { hmacKey, hmacMode, openHmac } from '../vrrp/hmac.ts'
 import {
@@ -15,7 +15,7 @@ import {
   nativeIpv6,
   openInstance,
   state,
-  strictly,
+  storeForStrictMode,
   syncDaemon,
   version,
 } from '../vrrp/instance.ts'
@@ -48,7 +48,7 @@ import {
   trackedUser,
   trackedWeight,
 } from '../vrrp/tracked.ts'
-import { asksForUnicast, multicastGroup, peers, source } from '../vrrp/unicast.ts'
+import { impliesUnicast, multicastGroup, peers, source } from '../vrrp/unicast.ts'
 import { ipvlan, vmac, vrf } from '../vrrp/vmac.ts'
 
 const script = exitsWithout(notify('script-refused'), { script: true, repeated: 'first' })
@@ -77,17 +77,17 @@ const instance: Keywords<InstanceDraft> = {
   use_vmac_addr: { since: '2.2.0', value: flag('vmacForAll') },
   vmac_xmit_base: { value: flag('transmitBase') },
   use_ipvlan: { repeated: 'first', value: ipvlan },
-  unicast_peer: { shape: 'values', value: asksForUnicast(peers) },
-  unicast_fault_no_peer: { since: '2.2.5', value: asksForUnicast(flag('faultWithoutPeers')) },
-  check_unicast_src: { since: '2.1.0', value: asksForUnicast(flag()) },
-  old_unicast_checksum: { value: asksForUnicast(oneOf(['never'])) },
+  unicast_peer: { shape: 'values', value: impliesUnicast(peers) },
+  unicast_fault_no_peer: { since: '2.2.5', value: impliesUnicast(flag('faultWithoutPeers')) },
+  check_unicast_src: { since: '2.1.0', value: impliesUnicast(flag()) },
+  old_unicast_checksum: { value: impliesUnicast(oneOf(['never'])) },
   native_ipv6: { value: nativeIpv6 },
   state: exitsWithout(state),
   interface: exitsWithout(device),
   vrf: exitsWithout(vrf, { since: '2.2.5' }),
   dont_track_primary: {},
   mcast_src_ip: exitsWithout(source),
-  unicast_src_ip: exitsWithout(asksForUnicast(source)),
+  unicast_src_ip: exitsWithout(impliesUnicast(source)),
   mcast_dst_ip: exitsWithout(multicastGroup, { since: '2.2.5' }),
   track_src_ip: {},
   virtual_router_id: exitsWithout(whole(1, 255, 'routerId'), { strict: true }),
@@ -121,9 +121,9 @@ const instance: Keywords<InstanceDraft> = {
   garp_master_refresh: exitsWithout(whole(0, unsignedMax)),
   garp_master_repeat: garpRepeat,
   garp_master_refresh_repeat: garpRepeat,
-  garp_lower_prio_delay: exitsWithout(whole(0, 4294, strictly)),
-  garp_lower_prio_repeat: exitsWithout(whole(0, signedMax, strictly)),
-  down_timer_adverts: exitsWithout(whole(1, 100, strictly), { since: '2.2.3' }),
+  garp_lower_prio_delay: exitsWithout(whole(0, 4294, storeForStrictMode)),
+  garp_lower_prio_repeat: exitsWithout(whole(0, signedMax, storeForStrictMode)),
+  down_timer_adverts: exitsWithout(whole(1, 100, storeForStrictMode), { since: '2.2.3' }),
   timer_expired_backup: { since: '2.2.8', value: expiredTimer, strict: true },
   thread_timer_expired: {
     since: '2.3.2',
@@ -133,8 +133,8 @@ const instance: Keywords<InstanceDraft> = {
   },
   garp_extra_if: { since: '2.2.3', value: garpInterfaces(0) },
   vmac_garp_intvl: { since: '2.2.0', deprecated: 'Write garp_extra_if', value: garpInterfaces(0) },
-  lower_prio_no_advert: { value: onOff(strictly) },
-  higher_prio_send_advert: { value: onOff(strictly) },
+  lower_prio_no_advert: { value: onOff(storeForStrictMode) },
+  higher_prio_send_advert: { value: onOff(storeForStrictMode) },
   owner_ignore_adverts: { since: '2.3.3', value: onOff('ignoresAdverts') },
   kernel_rx_buf_size: ignoredWithout(single(whole(0, unsignedMax)), { strict: true }),
   auth_hmac: {
@@ -207,7 +207,7 @@ const garpGroup: Keywords<GarpDraft> = {
 const processes = ['vrrp'] as const
 
 /** Keywords that only the VRRP process reads. garp_group needs no name, and keepalived ignores one. */
-export const vrrpKeywords: RootKeywords<World> = {
+export const vrrpKeywords: RootKeywords<VrrpProcessDraft> = {
   track_group: {
     processes,
     refuse: refuseUnnamed,

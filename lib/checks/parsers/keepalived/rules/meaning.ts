@@ -4,7 +4,7 @@ import type { ConfigRules } from '../config-rule.ts'
  * Rules for valid settings that cannot have the effect that the administrator expects:
  * lib/checks/parsers/keepalived/lint-model.ts.
  */
-export const meaningRules = {
+export const semanticRules = {
   'empty-configuration': {
     state: 'CRITICAL',
     breaks: ['holder', 'table'],

@@ -5,18 +5,18 @@
 
 import { count, quote } from '@lvs/plugin/text'
 import { type Action, fix, inspect } from '#core/action.ts'
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import { getOwn } from '#core/own-value.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { KeywordBlocks, Keywords, RootKeywords } from '../keyword.ts'
 import { textOf } from '../tree.ts'
-import { type Mistake, titleOf, titleOfStatement } from './cause.ts'
+import { type SyntaxMistake, titleOf, titleOfStatement } from './cause.ts'
 import { splitWords } from './lex.ts'
-import { collectStrangers, extraBrace } from './misplaced-keywords.ts'
-import type { Reading } from './reading.ts'
+import { collectUnknownKeywords, extraBrace } from './misplaced-keywords.ts'
+import type { ProcessParseResult } from './reading.ts'
 import { columnOf, markOf, type TextLine } from './text-line.ts'
 
-export function findUnopenedBlocks({ braces }: Reading): Mistake[] {
+export function findUnopenedBlocks({ braces }: ProcessParseResult): SyntaxMistake[] {
   return braces.flatMap(({ at, kind, mark, header }) => {
     if (kind !== 'missing-open' || header === undefined) return []
     const title = titleOfStatement(header)
@@ -31,7 +31,7 @@ export function findUnopenedBlocks({ braces }: Reading): Mistake[] {
 }
 
 /** Reports an unexpected brace that is the consequence of another mistake. */
-export function describeOddBrace(kind: 'unexpected' | 'extra', mark: Mark): Diagnostic {
+export function describeOddBrace(kind: 'unexpected' | 'extra', mark: LineMark): Diagnostic {
   if (kind === 'extra') return { ...extraBrace, mark }
   const text = 'unexpected opening brace: keepalived ignores it'
   return { rule: 'unexpected-brace', text, mark }
@@ -43,10 +43,10 @@ export function describeOddBrace(kind: 'unexpected' | 'extra', mark: Mark): Diag
  */
 export function describeStrayBrace(
   at: number,
-  mark: Mark,
+  mark: LineMark,
   before: TextLine | undefined,
   places: KeywordBlocks,
-): Mistake {
+): SyntaxMistake {
   const last = /(?<![^ \t"])[^ \t"]+$/.exec(before?.text ?? '')?.[0]
   const hint =
     last !== undefined && before?.text !== last && places.has(last)
@@ -64,12 +64,12 @@ export function describeStrayBrace(
  */
 export function findUnclosedBlocks(
   lines: readonly TextLine[],
-  readings: readonly Reading[],
+  readings: readonly ProcessParseResult[],
   root: RootKeywords,
-): Mistake[] {
+): SyntaxMistake[] {
   const unclosed = Math.max(0, ...readings.map(each => each.unclosed))
-  const lost = findLost(lines, readings, root)
-  const strangers = collectStrangers(readings).filter(each => each.opens)
+  const lost = findLostBlocks(lines, readings, root)
+  const strangers = collectUnknownKeywords(readings).filter(each => each.opens)
   if (unclosed === 0 && lost.length === 0 && strangers.length === 0) return []
   const harm = [...lost, ...strangers.map(each => each.at)]
   const harmful = findUnclosed(lines, root).filter(({ seen }) => unclosed > 0 || harm.some(at => at >= seen))
@@ -84,7 +84,7 @@ export function findUnclosedBlocks(
   })
 }
 
-function describeOpenEnd(lines: readonly TextLine[], unclosed: number): Mistake {
+function describeOpenEnd(lines: readonly TextLine[], unclosed: number): SyntaxMistake {
   const last = lines.at(-1)
   const diagnostic: Diagnostic = {
     rule: 'missing-brace',
@@ -96,7 +96,11 @@ function describeOpenEnd(lines: readonly TextLine[], unclosed: number): Mistake 
 }
 
 /** Finds top-level blocks that a process needs, but does not recognise as the beginning of a block. */
-function findLost(lines: readonly TextLine[], readings: readonly Reading[], root: RootKeywords): number[] {
+function findLostBlocks(
+  lines: readonly TextLine[],
+  readings: readonly ProcessParseResult[],
+  root: RootKeywords,
+): number[] {
   return lines.flatMap((line, at) => {
     if (lines[at + 1]?.text !== '{') return []
     const word = /^[^ \t"]+/.exec(line.text)?.[0] ?? ''
@@ -120,7 +124,7 @@ function findLost(lines: readonly TextLine[], readings: readonly Reading[], root
  * start.
  */
 function describeReload(
-  { title }: Suspect,
+  { title }: UnclosedBlock,
   swallowed: TextLine | undefined,
   lost: readonly number[],
 ): Action[] {
@@ -133,10 +137,10 @@ function describeReload(
 }
 
 function describeMissingBrace(
-  suspect: Suspect,
+  suspect: UnclosedBlock,
   lines: readonly TextLine[],
   lost: readonly number[],
-): Mistake {
+): SyntaxMistake {
   const seen = lines[suspect.seen]
   const first = lost[0] ?? (seen === undefined || seen.text === '}' ? undefined : suspect.seen)
   const swallowed = first === undefined ? undefined : lines[first]
@@ -167,7 +171,7 @@ function describeMissingBrace(
  * A block whose closing brace seems to be missing, judged by indentation and by where keywords belong.
  * keepalived only counts braces, so it closes such a block with the brace of another one.
  */
-interface Suspect {
+interface UnclosedBlock {
   /** Index of the line that begins the block. */
   readonly at: number
   /**
@@ -177,10 +181,10 @@ interface Suspect {
   readonly seen: number
   /** The text before the opening brace, such as `virtual_server 192.0.2.10 80`. */
   readonly title: string
-  readonly mark: Mark
+  readonly mark: LineMark
 }
 
-interface Open extends Omit<Suspect, 'seen'> {
+interface OpenBlock extends Omit<UnclosedBlock, 'seen'> {
   readonly indent: number
   /** The keywords that the block allows. Undefined for an unknown block, which may contain any word. */
   readonly keywords: Keywords | undefined
@@ -191,9 +195,9 @@ const depthLimit = 20
 const suspectLimit = 50
 
 /** Finds blocks whose closing brace seems to be missing, in the order in which the lines show it. */
-function findUnclosed(lines: readonly TextLine[], root: Keywords): Suspect[] {
-  const suspects: Suspect[] = []
-  const stack: Open[] = []
+function findUnclosed(lines: readonly TextLine[], root: Keywords): UnclosedBlock[] {
+  const suspects: UnclosedBlock[] = []
+  const stack: OpenBlock[] = []
   const addSuspects = (from: number, seen: number) => {
     for (const { at, title, mark } of stack.splice(from)) {
       if (suspects.length < suspectLimit) suspects.push({ at, seen, title, mark })
@@ -203,11 +207,11 @@ function findUnclosed(lines: readonly TextLine[], root: Keywords): Suspect[] {
     if (line.text === '}') close(lines, at, stack, addSuspects)
     else if (line.text !== '{' && lines[at + 1]?.text === '{') {
       const open = readHead(line, at)
-      const [home, keywords] = findHome(stack, root, open.name)
+      const [home, keywords] = findDepthOfBlock(stack, root, open.name)
       if (home !== undefined) addSuspects(home, at)
       stack.push({ ...open, keywords })
     } else if (line.text !== '{' && stack.length > 0) {
-      const home = findHomeOfLine(stack, line)
+      const home = findDepthOfLine(stack, line)
       if (home !== undefined) addSuspects(home, at)
     }
   }
@@ -225,8 +229,8 @@ function readHead(line: TextLine, at: number) {
  * Finds where a block belongs by its keyword: how many open blocks enclose it, and which keywords it may
  * contain. Both are undefined for an unknown block, which stays where it is.
  */
-function findHome(
-  stack: readonly Open[],
+function findDepthOfBlock(
+  stack: readonly OpenBlock[],
   root: Keywords,
   name: string,
 ): [number | undefined, Keywords | undefined] {
@@ -242,7 +246,7 @@ function findHome(
  * Returns how many open blocks enclose a line, judged by its keyword. undefined if no open block knows the
  * keyword, or if an unknown block is in between.
  */
-function findHomeOfLine(stack: readonly Open[], line: TextLine): number | undefined {
+function findDepthOfLine(stack: readonly OpenBlock[], line: TextLine): number | undefined {
   const name = /^[^ \t"]+/.exec(line.text)?.[0] ?? ''
   for (let depth = stack.length; depth > Math.max(0, stack.length - depthLimit); depth--) {
     const keywords = stack[depth - 1]?.keywords
@@ -259,7 +263,7 @@ function findHomeOfLine(stack: readonly Open[], line: TextLine): number | undefi
 function close(
   lines: readonly TextLine[],
   at: number,
-  stack: Open[],
+  stack: OpenBlock[],
   addSuspects: (from: number, seen: number) => void,
 ): void {
   const line = lines[at]

@@ -7,14 +7,14 @@ import type { Note } from '../report.ts'
 import { type Statement, textOf } from '../tree.ts'
 
 /** A mistake, the index of its line, and its consequences. */
-export interface Mistake {
+export interface SyntaxMistake {
   readonly at: number
   readonly diagnostic: Diagnostic
   readonly related: Note[]
 }
 
 /** Adds a consequence to a cause, at most one for each place. */
-export function addNote({ related }: Mistake, { text, mark }: Diagnostic): void {
+export function addNote({ related }: SyntaxMistake, { text, mark }: Diagnostic): void {
   if (mark === undefined) return
   const { file, line, column } = mark
   const known = related.some(({ mark: at }) => at.line === line && at.column === column && at.file === file)
@@ -22,7 +22,7 @@ export function addNote({ related }: Mistake, { text, mark }: Diagnostic): void 
 }
 
 /** Returns the diagnostic of a cause with all its consequences, in the order of the lines. */
-export function toDiagnostic({ diagnostic, related }: Mistake): Diagnostic {
+export function toDiagnostic({ diagnostic, related }: SyntaxMistake): Diagnostic {
   const all = [...(diagnostic.related ?? []), ...related]
   if (all.length === 0) return diagnostic
   const inOrder = all.toSorted(({ mark: a }, { mark: b }) =>

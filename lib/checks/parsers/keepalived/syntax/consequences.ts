@@ -1,14 +1,14 @@
 /** Folds the diagnostics that follow from a missing closing brace into the diagnostic of that brace. */
 
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import type { Diagnostic } from '../diagnostic.ts'
-import type { Parsed } from '../parse.ts'
+import type { ParsedSyntax } from '../parse.ts'
 import type { Note } from '../report.ts'
 import type { ParserRule } from '../rules.ts'
 import { mapFiles, type SourceFile, type Sources } from '../sources.ts'
 
 /** The lines that a missing brace moves into another block. */
-interface Region {
+interface DisplacedRegion {
   readonly cause: Diagnostic
   readonly file: string
   readonly first: number
@@ -38,7 +38,7 @@ const ignoredLines: readonly ParserRule[] = ['unknown-keyword', 'no-effect', 'fo
  * @param repaired those that disappear with the brace
  */
 export function foldConsequences(
-  parsed: Parsed,
+  parsed: ParsedSyntax,
   all: readonly Diagnostic[],
   repaired: ReadonlySet<Diagnostic>,
 ): readonly Diagnostic[] {
@@ -63,12 +63,12 @@ export function foldConsequences(
   })
 }
 
-function isIn({ file, line }: Mark, region: Region): boolean {
+function isIn({ file, line }: LineMark, region: DisplacedRegion): boolean {
   return file === region.file && line >= region.first && line <= region.last
 }
 
 /** Returns the lines of the top-level blocks around the place where the brace is missing. */
-function toRegion(cause: Diagnostic, { trees }: Parsed): Region[] {
+function toRegion(cause: Diagnostic, { trees }: ParsedSyntax): DisplacedRegion[] {
   const { from } = cause
   if (from === undefined) return []
   const { file } = from

@@ -33,7 +33,7 @@ export function readDefinition(text: string): { name: string; definition: Defini
   return { name, definition: { lines: first === '' ? [] : [first], multiline: true } }
 }
 
-interface Use {
+interface DefinitionUse {
   readonly start: number
   readonly end: number
   readonly name: string
@@ -44,7 +44,7 @@ interface Use {
 /** Matches `$NAME` before a blank, `,`, `)` or the end of the line, and `${NAME}` anywhere. */
 const use = /\$(?:\{([A-Za-z_][A-Za-z0-9_]*)((?: [ \w]*)?)\}|([A-Za-z_][A-Za-z0-9_]*)(?=[ \t,)]|$))/g
 
-function findUse(text: string, from: number): Use | undefined {
+function findUse(text: string, from: number): DefinitionUse | undefined {
   use.lastIndex = from
   const found = use.exec(text)
   if (found === null) return undefined
@@ -57,7 +57,7 @@ function findUse(text: string, from: number): Use | undefined {
   }
 }
 
-export interface Substituted {
+export interface SubstitutionResult {
   readonly line: TextLine
   /** The further lines of a multi-line definition that was at the end of the line. */
   readonly more: readonly string[]
@@ -72,7 +72,7 @@ export function substitute(
   line: TextLine,
   definitions: Definitions,
   builtIn: (name: string, parameters: string) => string | undefined,
-): Substituted {
+): SubstitutionResult {
   let current = line
   let [from, changed, cost] = [0, false, 0]
   let more: readonly string[] = []
@@ -100,7 +100,7 @@ export function substitute(
   return { line: { ...line, text: '' }, more: [], changed: true, cost, diagnostics: [describeLoop(line)] }
 }
 
-function describeTooLong(line: TextLine, { start, end, name }: Use): Diagnostic {
+function describeTooLong(line: TextLine, { start, end, name }: DefinitionUse): Diagnostic {
   return {
     rule: 'substitution-too-long',
     text: `keepalived does not replace ${quote(`$${name}`)}: the line would have more than ${lineLimit} characters`,

@@ -6,16 +6,22 @@
 import { quote, quoteWord } from '@lvs/plugin/text'
 import { fix, inspect, runCommand } from '#core/action.ts'
 import { expandBraces } from '#core/brace-list.ts'
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import { baseName } from '../../host/processes.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import { type IncludeRequest, includeKey, isEmptied, type SourceFile, type Sources } from '../sources.ts'
 import { type Changes, changesOf, newestVersion } from '../version.ts'
 import { budgetFor, costOfKeeping, costOfReading } from './budget.ts'
-import { describeLoop, findUndefined, readDefinition, type Substituted, substitute } from './definitions.ts'
-import { depthLimit, openFile, readFrame, report, type State, spend } from './frames.ts'
+import {
+  describeLoop,
+  findUndefined,
+  readDefinition,
+  type SubstitutionResult,
+  substitute,
+} from './definitions.ts'
+import { depthLimit, type ExpansionState, openFile, readFrame, report, spendBudget } from './frames.ts'
 import { splitAtBrace } from './lex.ts'
-import { findEarlyLimit, readSequence } from './sequence.ts'
+import { findUnsupportedSequence, readSequence } from './sequence.ts'
 import { columnOf, markOf, sliceLine, type TextLine, trimStart } from './text-line.ts'
 
 /** The configuration as all of keepalived's processes read it: each line is one statement or one brace. */
@@ -36,7 +42,7 @@ const recheckLimit = 100
  * limited.
  */
 export function expand(sources: Sources, configId: string, version: string = newestVersion): Expansion {
-  const state: State = {
+  const state: ExpansionState = {
     sources,
     configId,
     changes: changesOf(version),
@@ -60,7 +66,7 @@ export function expand(sources: Sources, configId: string, version: string = new
 }
 
 /** Processes one line: it may define a name, open other lines to read, or add lines to the result. */
-function processLine(state: State, read: TextLine): void {
+function processLine(state: ExpansionState, read: TextLine): void {
   if (state.open !== undefined && state.frames.at(-1)?.kind === 'file') {
     continueDefinition(state, state.open, read)
     return
@@ -72,13 +78,13 @@ function processLine(state: State, read: TextLine): void {
     const ready = prepare(state, rest, rest !== read)
     if (ready === undefined) return
     const split = splitAtBrace(ready)
-    if (!spend(state, read, costOfKeeping(split.line) + ready.text.length)) return
+    if (!spendBudget(state, read, costOfKeeping(split.line) + ready.text.length)) return
     if (split.line.text !== '') state.lines.push(split.line)
     rest = split.rest
   }
 }
 
-function continueDefinition(state: State, name: string, line: TextLine): void {
+function continueDefinition(state: ExpansionState, name: string, line: TextLine): void {
   const definition = state.definitions.get(name)
   const continues = line.text.endsWith('\\')
   const text = continues ? line.text.slice(0, -1).replace(/(?<![ \t])[ \t]+$/, '') : line.text
@@ -89,7 +95,7 @@ function continueDefinition(state: State, name: string, line: TextLine): void {
 }
 
 /** Returns the line with its definitions replaced, or undefined if nothing is left to parse. */
-function prepare(state: State, given: TextLine, isAfterBrace: boolean): TextLine | undefined {
+function prepare(state: ExpansionState, given: TextLine, isAfterBrace: boolean): TextLine | undefined {
   let line: TextLine | undefined = given
   for (let round = 0; ; round++) {
     line = applyCondition(state, line)
@@ -104,7 +110,7 @@ function prepare(state: State, given: TextLine, isAfterBrace: boolean): TextLine
     if (isAfterBrace || !line.text.includes('$') || line.text.startsWith('~')) break
     const replaced = replaceDefinitions(state, line)
     report(state, replaced.diagnostics)
-    if (!spend(state, given, replaced.cost)) return undefined
+    if (!spendBudget(state, given, replaced.cost)) return undefined
     if (!replaced.changed) break
     line = replaced.line
     if (replaced.more.length > 0 && !openDefinition(state, replaced.more, given)) return undefined
@@ -119,7 +125,7 @@ function prepare(state: State, given: TextLine, isAfterBrace: boolean): TextLine
 }
 
 /** Queues the further lines of a multi-line definition. The first one is already in the line that uses it. */
-function openDefinition(state: State, texts: readonly string[], use: TextLine): boolean {
+function openDefinition(state: ExpansionState, texts: readonly string[], use: TextLine): boolean {
   if (state.frames.length > depthLimit) {
     report(state, [describeLoop(use)])
     return false
@@ -129,7 +135,7 @@ function openDefinition(state: State, texts: readonly string[], use: TextLine): 
 }
 
 /** Handles `@id rest` and `@^id rest`. Returns the rest if the id is (or is not) the config id. */
-function applyCondition(state: State, line: TextLine): TextLine | undefined {
+function applyCondition(state: ExpansionState, line: TextLine): TextLine | undefined {
   if (line.text[0] !== '@') return line
   const [whole = '', not = '', id = ''] = /^@(\^?)([^ \t]*)(?=[ \t])/.exec(line.text) ?? []
   if (whole === '') return undefined
@@ -139,9 +145,9 @@ function applyCondition(state: State, line: TextLine): TextLine | undefined {
   return applies ? trimStart(sliceLine(line, whole.length)) : undefined
 }
 
-function startSequence(state: State, line: TextLine): boolean {
+function startSequence(state: ExpansionState, line: TextLine): boolean {
   if (line.text.startsWith('~LST') && !state.changes.has('readsLists')) return false
-  if (!state.changes.has('readsLists')) report(state, findEarlyLimit(line))
+  if (!state.changes.has('readsLists')) report(state, findUnsupportedSequence(line))
   const found = readSequence(withParameters(state, line))
   if (found === undefined) return false
   if ('rule' in found) report(state, [found])
@@ -154,7 +160,7 @@ function startSequence(state: State, line: TextLine): boolean {
  * Replaces definitions inside the brackets of a sequence. Those after the brackets are replaced at each
  * repetition.
  */
-function withParameters(state: State, line: TextLine): TextLine {
+function withParameters(state: ExpansionState, line: TextLine): TextLine {
   const end = line.text.indexOf(')')
   if (end < 0 || !line.text.slice(0, end).includes('$')) return line
   const replaced = replaceDefinitions(state, sliceLine(line, 0, end))
@@ -168,7 +174,7 @@ function withParameters(state: State, line: TextLine): TextLine {
   return { ...line, text, columns }
 }
 
-function replaceDefinitions(state: State, line: TextLine): Substituted {
+function replaceDefinitions(state: ExpansionState, line: TextLine): SubstitutionResult {
   return substitute(line, state.definitions, (name, parameters) => builtIn(state, name, parameters))
 }
 
@@ -176,7 +182,7 @@ function replaceDefinitions(state: State, line: TextLine): Substituted {
  * Returns the value of one of keepalived's built-in definitions.
  * `_RANDOM` cannot be predicted, so it gives its smallest possible value.
  */
-function builtIn(state: State, name: string, parameters: string): string | undefined {
+function builtIn(state: ExpansionState, name: string, parameters: string): string | undefined {
   // The environment of keepalived is unknown here. Its value is a word that is neither a path nor a number.
   if (name === '_ENV' && parameters !== '' && state.changes.has('readsEnvironment'))
     return `ENVIRONMENT:${parameters}`
@@ -198,20 +204,20 @@ function builtIn(state: State, name: string, parameters: string): string | undef
 }
 
 /** Opens the files that an include names. Returns false if the line is not an include. */
-function openInclude(state: State, line: TextLine): boolean {
+function openInclude(state: ExpansionState, line: TextLine): boolean {
   const found = readInclude(line, state.changes)
   if (found === undefined) return false
   const frame = state.frames.findLast(each => each.kind === 'file')
   const request = { folder: frame?.file.folder ?? '', pattern: found.pattern }
   const files = state.sources.includes.get(includeKey(request))
   if (files === undefined) {
-    if (spend(state, line, costOfKeeping(line))) state.wanted.set(includeKey(request), request)
+    if (spendBudget(state, line, costOfKeeping(line))) state.wanted.set(includeKey(request), request)
     return true
   }
   const open = new Set(state.frames.flatMap(each => (each.kind === 'file' ? [each.file.identity] : [])))
   report(state, describeInclude(found, files, open))
   const newFiles = files.filter(file => !open.has(file.identity))
-  if (!spend(state, line, 10 * costOfReading('') * files.length)) return true
+  if (!spendBudget(state, line, 10 * costOfReading('') * files.length)) return true
   if (open.size > depthLimit) report(state, [describeTooDeep(line)])
   else for (const file of newFiles.toReversed()) openFile(state, file)
   return true
@@ -232,7 +238,7 @@ interface Include {
   readonly keyword: string
   /** The rest of the line. keepalived treats quotes and blanks as parts of the path. */
   readonly pattern: string
-  readonly mark: Mark
+  readonly mark: LineMark
 }
 
 /** Reads an include line. Returns undefined for any other line. */

@@ -37,7 +37,7 @@ export type Frame =
   | { readonly kind: 'definition'; readonly texts: readonly string[]; readonly use: TextLine; at: number }
 
 /** The state of expand(). */
-export interface State {
+export interface ExpansionState {
   readonly sources: Sources
   readonly configId: string
   readonly changes: Changes
@@ -54,23 +54,26 @@ export interface State {
 }
 
 /** Opens a file as the next one to read. Files that keepalived skips are not opened. */
-export function openFile(state: State, file: SourceFile): void {
+export function openFile(state: ExpansionState, file: SourceFile): void {
   if (file.status === 'read')
     state.frames.push({ kind: 'file', file, at: 0, line: 1, start: 0, end: lineEnd(file.text, 0) })
 }
 
 /** Returns the next line of the last opened frame. Removes frames that have no more lines. */
-export function readFrame(state: State): TextLine | undefined {
+export function readFrame(state: ExpansionState): TextLine | undefined {
   for (;;) {
     const frame = state.frames.at(-1)
     if (frame === undefined) return undefined
-    const line = frame.kind === 'file' ? readPhysical(state, frame) : readMade(state, frame)
-    if (line !== undefined) return spend(state, line, costOfReading(line.text)) ? line : undefined
+    const line = frame.kind === 'file' ? readPhysical(state, frame) : readGeneratedLine(state, frame)
+    if (line !== undefined) return spendBudget(state, line, costOfReading(line.text)) ? line : undefined
     state.frames.splice(state.frames.lastIndexOf(frame), 1)
   }
 }
 
-function readMade(state: State, frame: Exclude<Frame, { kind: 'file' }>): TextLine | undefined {
+function readGeneratedLine(
+  state: ExpansionState,
+  frame: Exclude<Frame, { kind: 'file' }>,
+): TextLine | undefined {
   const at = frame.at++
   if (frame.kind === 'definition') {
     const text = frame.texts[at]
@@ -87,12 +90,12 @@ function readMade(state: State, frame: Exclude<Frame, { kind: 'file' }>): TextLi
 }
 
 /** Adds diagnostics, unless `diagnosticLimit` is reached. */
-export function report(state: State, diagnostics: readonly Diagnostic[]): void {
+export function report(state: ExpansionState, diagnostics: readonly Diagnostic[]): void {
   if (state.diagnostics.length < diagnosticLimit) state.diagnostics.push(...diagnostics)
 }
 
 /** Takes from the budget. If it is used up, stops reading, reports that, and returns false. */
-export function spend(state: State, line: TextLine, cost: number): boolean {
+export function spendBudget(state: ExpansionState, line: TextLine, cost: number): boolean {
   state.left -= cost
   if (state.left >= 0) return true
   if (state.frames.length === 0) return false
@@ -110,7 +113,7 @@ export function spend(state: State, line: TextLine, cost: number): boolean {
  * Reads one line of a file without its comment. A line longer than keepalived's buffer is read in several
  * parts.
  */
-function readPhysical(state: State, frame: FileFrame): TextLine | undefined {
+function readPhysical(state: ExpansionState, frame: FileFrame): TextLine | undefined {
   const { text, path } = frame.file
   if (frame.at >= text.length) return undefined
   const cut = Math.min(frame.end, frame.at + bufferLimit)

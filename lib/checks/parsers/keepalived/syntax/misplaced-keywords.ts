@@ -8,15 +8,15 @@ import { type Action, fix, inspect } from '#core/action.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import { guessKeyword } from '../file/known-words.ts'
 import type { KeywordBlocks } from '../keyword.ts'
-import { adviseForeign, adviseOlder, isHarmless } from '../keywords/foreign.ts'
+import { adviseForeign, adviseOlder, isIgnorableKeyword } from '../keywords/foreign.ts'
 import { keepFirst } from '../merge.ts'
 import { changes, isNewer, newestVersion } from '../version.ts'
-import { type Mistake, titleOfStatement } from './cause.ts'
+import { type SyntaxMistake, titleOfStatement } from './cause.ts'
 import { beginsComment, describeForeignComment } from './foreign-comment.ts'
-import type { Reading, Stranger } from './reading.ts'
+import type { ProcessParseResult, UnknownKeywordLine } from './reading.ts'
 
 /** Returns the unknown keywords that any of keepalived's processes finds, one for each line, in the order of the lines. */
-export function collectStrangers(readings: readonly Reading[]): Stranger[] {
+export function collectUnknownKeywords(readings: readonly ProcessParseResult[]): UnknownKeywordLine[] {
   const all = readings.flatMap(each => each.strangers)
   return keepFirst(all, ({ at }) => at).sort((a, b) => a.at - b.at)
 }
@@ -25,14 +25,14 @@ export function collectStrangers(readings: readonly Reading[]): Stranger[] {
  * True for a keyword of another block, a value of a list, or a brace. An earlier mistake has moved such a line
  * here.
  */
-export function isDisplaced(stranger: Stranger, places: KeywordBlocks): boolean {
+export function isDisplaced(stranger: UnknownKeywordLine, places: KeywordBlocks): boolean {
   const { word } = stranger
   if (findSince(stranger) !== undefined) return false
   return word.text === '}' || places.has(word.text) || isValue(word.text)
 }
 
 /** Returns the first version of keepalived that knows the word in this place. */
-function findSince({ word: { text }, keywords, version }: Stranger): string | undefined {
+function findSince({ word: { text }, keywords, version }: UnknownKeywordLine): string | undefined {
   return Object.hasOwn(keywords, text) ? keywords[text]?.since : findLaterSyntax(text, version)
 }
 
@@ -55,16 +55,16 @@ export const extraBrace = {
 } as const
 
 /** True if the line looks like a setting with a translated keyword. A translated web page turns `priority 100` into `优先级 100`. */
-function isTranslated({ word, words: [, value] }: Stranger): boolean {
+function isTranslated({ word, words: [, value] }: UnknownKeywordLine): boolean {
   return /^[^ -~]/.test(word.text) && /^[ -~]+$/.test(value?.text ?? '')
 }
 
-export function describeUnknownKeyword(stranger: Stranger, places: KeywordBlocks): Diagnostic {
+export function describeUnknownKeyword(stranger: UnknownKeywordLine, places: KeywordBlocks): Diagnostic {
   const { word, path } = stranger
   if (word.text === '}') return { ...extraBrace, mark: word.mark }
   if (beginsComment(word.text) && !isTranslated(stranger)) return describeForeignComment(word)
   return {
-    rule: isHarmless(word.text) ? 'no-effect' : 'unknown-keyword',
+    rule: isIgnorableKeyword(word.text) ? 'no-effect' : 'unknown-keyword',
     text: `unknown keyword ${quote(word.text)} ${describePlace(path)}${describeSince(stranger)}: keepalived ignores this line`,
     mark: word.mark,
     hint: [suggest(stranger, places)],
@@ -72,7 +72,7 @@ export function describeUnknownKeyword(stranger: Stranger, places: KeywordBlocks
   }
 }
 
-export function describeRedundantLine({ word, path }: Stranger): Diagnostic {
+export function describeRedundantLine({ word, path }: UnknownKeywordLine): Diagnostic {
   return {
     rule: 'no-effect',
     text: `${word.text} has no effect ${describePlace(path)}, but the block where it belongs has the same line`,
@@ -86,7 +86,7 @@ export function describeRedundantLine({ word, path }: Stranger): Diagnostic {
  * Reports an unknown keyword with a block after it. keepalived ignores the keyword, and reads the block as part
  * of the enclosing block.
  */
-export function describeUnknownBlock(stranger: Stranger, places: KeywordBlocks): Mistake {
+export function describeUnknownBlock(stranger: UnknownKeywordLine, places: KeywordBlocks): SyntaxMistake {
   const { word, path, at } = stranger
   const outer = path.at(-1)
   const effect =
@@ -98,13 +98,13 @@ export function describeUnknownBlock(stranger: Stranger, places: KeywordBlocks):
   return { at, diagnostic: { rule: 'unknown-block', text, ...facts }, related: [] }
 }
 
-function describeSince(stranger: Stranger): string {
+function describeSince(stranger: UnknownKeywordLine): string {
   const since = findSince(stranger)
   if (since === undefined || isNewer(since, newestVersion)) return ''
   return ` (new in keepalived ${since}, this is ${stranger.version})`
 }
 
-function describePlace(path: Stranger['path']): string {
+function describePlace(path: UnknownKeywordLine['path']): string {
   const block = path.at(-1)
   return block === undefined ? 'at the top level' : `in ${titleOfStatement(block)}`
 }
@@ -113,7 +113,7 @@ function listPlaces(blocks: readonly string[]): string {
   return blocks.map(block => (block === '' ? 'at the top level' : `in ${block}`)).join(' or ')
 }
 
-function suggest(stranger: Stranger, places: KeywordBlocks): Action {
+function suggest(stranger: UnknownKeywordLine, places: KeywordBlocks): Action {
   const { word, keywords, version } = stranger
   const here = Object.keys(keywords).filter(name => !isNewer(keywords[name]?.since, version))
   const since = findSince(stranger)

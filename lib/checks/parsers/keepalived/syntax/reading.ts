@@ -5,26 +5,26 @@
 
 import { quote } from '@lvs/plugin/text'
 import { fix, inspect } from '#core/action.ts'
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import { getOwn } from '#core/own-value.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import { looksLikeKeyword } from '../file/known-words.ts'
 import type { Keyword, Keywords, RootKeywords } from '../keyword.ts'
 import { adviseForeign } from '../keywords/foreign.ts'
 import type { ParserRule } from '../rules.ts'
-import type { Block, Process, Statement, Word } from '../tree.ts'
+import type { Block, KeepalivedProcessRole, Statement, Word } from '../tree.ts'
 import { changes, isNewer, newestVersion, noteSince } from '../version.ts'
 import { unmatchedQuote, type WordLine } from './lex.ts'
 import { markOf, type TextLine } from './text-line.ts'
 
 /** A diagnostic with the index of its line. */
-export interface Remark {
+export interface LineDiagnostic {
   readonly at: number
   readonly diagnostic: Diagnostic
 }
 
 /** A line whose first word is not a keyword of the enclosing block. */
-export interface Stranger {
+export interface UnknownKeywordLine {
   readonly at: number
   readonly word: Word
   /** All words of its line. */
@@ -39,16 +39,16 @@ export interface Stranger {
 }
 
 /** The configuration as one of keepalived's processes reads it. */
-export interface Reading {
-  readonly process: Process
+export interface ProcessParseResult {
+  readonly process: KeepalivedProcessRole
   readonly statements: readonly Statement[]
-  readonly remarks: readonly Remark[]
-  readonly strangers: readonly Stranger[]
+  readonly remarks: readonly LineDiagnostic[]
+  readonly strangers: readonly UnknownKeywordLine[]
   /** Unexpected braces, and blocks without an opening brace. */
   readonly braces: readonly {
     readonly at: number
     readonly kind: 'unexpected' | 'extra' | 'missing-open'
-    readonly mark: Mark
+    readonly mark: LineMark
     readonly header: Statement | undefined
   }[]
   /** Lines that the process recognised as the beginning of a block. */
@@ -64,13 +64,13 @@ const remarkLimit = 500
 
 type Mutable<T> = { -readonly [Name in keyof T]: T[Name] }
 
-interface State {
+interface BlockParserState {
   readonly lines: readonly WordLine[]
-  readonly process: Process
+  readonly process: KeepalivedProcessRole
   readonly version: string
-  readonly remarks: Remark[]
-  readonly strangers: Stranger[]
-  readonly braces: Reading['braces'][number][]
+  readonly remarks: LineDiagnostic[]
+  readonly strangers: UnknownKeywordLine[]
+  readonly braces: ProcessParseResult['braces'][number][]
   readonly heads: Set<number>
   readonly refused: Set<number>
   readonly seen: Set<string>
@@ -88,13 +88,13 @@ interface Line extends WordLine {
 }
 
 /** Reads the lines as process_stream() of keepalived's lib/parser.c does, for one process. */
-export function readAs(
-  process: Process,
+export function parseAsProcess(
+  process: KeepalivedProcessRole,
   lines: readonly WordLine[],
   keywords: RootKeywords,
   version: string,
-): Reading {
-  const state: State = {
+): ProcessParseResult {
+  const state: BlockParserState = {
     lines,
     process,
     version,
@@ -116,7 +116,7 @@ export function readAs(
 }
 
 /** Returns the next line that has words, and counts the braces on the way. */
-function readNext(state: State): Line | undefined {
+function readNext(state: BlockParserState): Line | undefined {
   for (;;) {
     const line = state.lines[++state.at]
     if (line === undefined) return undefined
@@ -124,25 +124,25 @@ function readNext(state: State): Line | undefined {
     if (text.text === '{') state.depth++
     else if (text.text === '}' && state.depth-- < 1) {
       state.depth = 0
-      note(state.braces, { at: state.at, kind: 'extra', mark: markOf(text), header: undefined })
+      pushWithLimit(state.braces, { at: state.at, kind: 'extra', mark: markOf(text), header: undefined })
     }
-    if (unmatched) note(state.remarks, { at: state.at, diagnostic: unmatchedQuote(text) })
+    if (unmatched) pushWithLimit(state.remarks, { at: state.at, diagnostic: unmatchedQuote(text) })
     if (words[0] !== undefined) return line as Line
   }
 }
 
-function note<T>(list: T[], item: T): void {
+function pushWithLimit<T>(list: T[], item: T): void {
   if (list.length < remarkLimit) list.push(item)
 }
 
 /** How a block ended: at its closing brace, at the end of the configuration, or skipped. */
 interface End {
-  readonly close?: Mark
+  readonly close?: LineMark
   readonly skipped: boolean
 }
 
 function readStatements(
-  state: State,
+  state: BlockParserState,
   keywords: Keywords,
   path: readonly Statement[],
   into: Statement[],
@@ -164,9 +164,14 @@ function readStatements(
     if (needsBrace) {
       needsBrace = false
       if (first.text === '{') continue
-      note(state.braces, { at: state.at, kind: 'missing-open', mark: first.mark, header: path.at(-1) })
+      pushWithLimit(state.braces, {
+        at: state.at,
+        kind: 'missing-open',
+        mark: first.mark,
+        header: path.at(-1),
+      })
     } else if (first.text === '{') {
-      note(state.braces, { at: state.at, kind: 'unexpected', mark: first.mark, header: path.at(-1) })
+      pushWithLimit(state.braces, { at: state.at, kind: 'unexpected', mark: first.mark, header: path.at(-1) })
       continue
     }
     if (first.text === '}' && path.length > 0) return { close: first.mark, skipped: false }
@@ -179,7 +184,7 @@ function readStatements(
  * Skips a line. Returns `line`, `block` if the skipped block ends with this line, or `none` if no block
  * follows.
  */
-function skipLine(state: State, line: Line): 'line' | 'block' | 'none' {
+function skipLine(state: BlockParserState, line: Line): 'line' | 'block' | 'none' {
   const [first] = line.words
   if (state.skip < 0) {
     state.skip = first.text === '{' ? 1 : 0
@@ -194,18 +199,18 @@ function skipLine(state: State, line: Line): 'line' | 'block' | 'none' {
 }
 
 /** Skips the block that follows this line, if there is one. The enclosing block continues after it. */
-function skipOwnBlock(state: State): void {
+function skipOwnBlock(state: BlockParserState): void {
   if (!opensBlock(state)) return
   const { depth } = state
   while (readNext(state) !== undefined && state.depth > depth);
 }
 
-function opensBlock({ lines, at }: State): boolean {
+function opensBlock({ lines, at }: BlockParserState): boolean {
   return lines[at + 1]?.text.text === '{'
 }
 
 function readStatement(
-  state: State,
+  state: BlockParserState,
   keywords: Keywords,
   path: readonly Statement[],
   into: Statement[],
@@ -214,12 +219,12 @@ function readStatement(
   const [word] = words
   const keyword = getOwn(keywords, word.text)
   if (keyword === undefined && state.remarks.length < remarkLimit && mayBeLaterKeyword(word, state.version)) {
-    note(state.remarks, { at: state.at, diagnostic: describeLaterKeyword(word, state.version) })
+    pushWithLimit(state.remarks, { at: state.at, diagnostic: describeLaterKeyword(word, state.version) })
     skipOwnBlock(state)
     return
   }
   if (keyword === undefined || isNewer(keyword.since, state.version)) {
-    note(state.strangers, {
+    pushWithLimit(state.strangers, {
       at: state.at,
       word,
       words,
@@ -238,10 +243,10 @@ function readStatement(
   const statement: Mutable<Statement> = { keyword: word.text, words, raw: text.text }
   into.push(statement)
   const at = state.at
-  remarkWords(state, keyword, words, unmatched)
+  checkWordCount(state, keyword, words, unmatched)
   const refusal = keyword.refuse?.(words, state.seen, path)
   if (refusal !== undefined) {
-    note(state.remarks, { at, diagnostic: refusal })
+    pushWithLimit(state.remarks, { at, diagnostic: refusal })
     state.skip = -1
     state.refusing = true
   }
@@ -255,16 +260,24 @@ function readStatement(
     statement.block = readValues(state, keyword, text)
 }
 
-function isFor(keyword: Keyword & { readonly processes?: unknown }, process: Process): boolean {
+function isFor(keyword: Keyword & { readonly processes?: unknown }, process: KeepalivedProcessRole): boolean {
   return Array.isArray(keyword.processes) && keyword.processes.includes(process)
 }
 
 /** Reports a keyword without its value, and words before the brace of a list of values. */
-function remarkWords(state: State, keyword: Keyword, words: Line['words'], unmatched: boolean): void {
+function checkWordCount(
+  state: BlockParserState,
+  keyword: Keyword,
+  words: Line['words'],
+  unmatched: boolean,
+): void {
   const { missing, shape, named, script } = keyword
   const [{ text, mark }, first, second] = words
   const report = (rule: ParserRule, sentence: string, hint: string) =>
-    note(state.remarks, { at: state.at, diagnostic: { rule, text: sentence, mark, hint: [fix(hint)] } })
+    pushWithLimit(state.remarks, {
+      at: state.at,
+      diagnostic: { rule, text: sentence, mark, hint: [fix(hint)] },
+    })
   if (first === undefined && missing === 'exits' && !(unmatched && script === true))
     report(
       'missing-parameter',
@@ -286,7 +299,7 @@ function remarkWords(state: State, keyword: Keyword, words: Line['words'], unmat
  * Reads all lines up to the next closing brace as values, as alloc_value_block() of keepalived's lib/parser.c
  * does.
  */
-function readValues(state: State, keyword: Keyword, header: TextLine): Block {
+function readValues(state: BlockParserState, keyword: Keyword, header: TextLine): Block {
   const head = state.at
   const statements: Statement[] = []
   let first = true
@@ -300,10 +313,13 @@ function readValues(state: State, keyword: Keyword, header: TextLine): Block {
         state.heads.add(head)
         continue
       }
-      note(state.remarks, { at: state.at, diagnostic: describeMissingBrace(header, keyword.named === true) })
+      pushWithLimit(state.remarks, {
+        at: state.at,
+        diagnostic: describeMissingBrace(header, keyword.named === true),
+      })
     }
     if (skipsIncluded && text.file !== header.file && words.at(-1)?.text !== '}') {
-      if (!isReported) note(state.remarks, { at: head, diagnostic: describeIncludeInList(header) })
+      if (!isReported) pushWithLimit(state.remarks, { at: head, diagnostic: describeIncludeInList(header) })
       isReported = true
       continue
     }

@@ -33,7 +33,7 @@ export function readSequence(line: TextLine): Sequence | Diagnostic | undefined 
  * Reports a ~SEQ that the first versions with sequences misread: hexadecimal ones, definitions as limits, braces, and
  * addresses in a list.
  */
-export function findEarlyLimit(line: TextLine): Diagnostic[] {
+export function findUnsupportedSequence(line: TextLine): Diagnostic[] {
   if (!/^~SEQ(?:x|[^)]*\$|.*[{}]|[^)]*\)\s*[\dA-Fa-f]*[.:])/s.test(line.text)) return []
   const text = `this sequence does not work ${noteSince('readsLists')}: keepalived misreads the line`
   return [{ rule: 'bad-sequence', text, mark: markOf(line), hint: [fix('Write each line without ~SEQ')] }]

@@ -6,13 +6,13 @@ import { type Statement, textOf } from '../tree.ts'
 import { describeOddBrace, describeStrayBrace, findUnclosedBlocks, findUnopenedBlocks } from './braces.ts'
 import { addNote, toDiagnostic } from './cause.ts'
 import {
-  collectStrangers,
+  collectUnknownKeywords,
   describeRedundantLine,
   describeUnknownBlock,
   describeUnknownKeyword,
   isDisplaced,
 } from './misplaced-keywords.ts'
-import type { Reading, Stranger } from './reading.ts'
+import type { ProcessParseResult, UnknownKeywordLine } from './reading.ts'
 import type { TextLine } from './text-line.ts'
 
 /**
@@ -22,10 +22,10 @@ import type { TextLine } from './text-line.ts'
  */
 export function explainStructure(
   lines: readonly TextLine[],
-  readings: readonly Reading[],
+  readings: readonly ProcessParseResult[],
   root: RootKeywords,
 ): Diagnostic[] {
-  const strangers = collectStrangers(readings)
+  const strangers = collectUnknownKeywords(readings)
   const opened = new Set(strangers.filter(each => each.opens).map(each => each.at + 1))
   const odd = readings.flatMap(each => each.braces)
   // Only mistakes need the index, and it takes long to build.
@@ -40,7 +40,7 @@ export function explainStructure(
   // block is not a cause.
   const unknownBlocks = strangers.filter(each => each.opens && !isDisplaced(each, places))
   const first = Math.min(...[...braces, ...unknownBlocks].map(each => each.at))
-  const isCause = (each: Stranger) => each.opens && !(each.at > first && isDisplaced(each, places))
+  const isCause = (each: UnknownKeywordLine) => each.opens && !(each.at > first && isDisplaced(each, places))
   const found = [...braces, ...strangers.filter(isCause).map(each => describeUnknownBlock(each, places))]
   found.sort((a, b) => a.at - b.at)
   const causes = keepFirst(found, ({ diagnostic }) => identifyDiagnostic(diagnostic))
@@ -68,14 +68,14 @@ export function explainStructure(
     readings.every(({ remarks }) => remarks.length === 0) &&
     loose.every(({ rule }) => rule !== 'unknown-keyword')
   const others = mergeDiagnostics(loose)
-  return [...causes.map(toDiagnostic), ...(isIntact ? others.map(excuseExtraBrace) : others)]
+  return [...causes.map(toDiagnostic), ...(isIntact ? others.map(downgradeExtraBrace) : others)]
 }
 
 /**
  * Downgrades an extra closing brace to `no-effect`. A brace that ends a block too early displaces the following lines.
  * If no line is displaced, the brace is only superfluous.
  */
-function excuseExtraBrace(diagnostic: Diagnostic): Diagnostic {
+function downgradeExtraBrace(diagnostic: Diagnostic): Diagnostic {
   if (diagnostic.rule !== 'extra-brace') return diagnostic
   const text = 'this closing brace ends no block: keepalived ignores it'
   return { rule: 'no-effect', text, mark: diagnostic.mark, hint: [fix('Remove it')] }
@@ -85,7 +85,11 @@ function excuseExtraBrace(diagnostic: Diagnostic): Diagnostic {
  * True if a line is in the wrong block, but each block that it may be meant for has the same line. These are the blocks
  * that know its keyword, within the nearest enclosing block that has any.
  */
-function isRedundant(stranger: Stranger, places: KeywordBlocks, readings: readonly Reading[]): boolean {
+function isRedundant(
+  stranger: UnknownKeywordLine,
+  places: KeywordBlocks,
+  readings: readonly ProcessParseResult[],
+): boolean {
   const homes: readonly string[] = places.get(stranger.word.text) ?? []
   if (homes.length === 0) return false
   const listHomes = (statements: readonly Statement[]): Statement[] =>

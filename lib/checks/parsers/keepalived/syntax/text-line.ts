@@ -1,5 +1,5 @@
 import { decodeParts } from '#core/bytes.ts'
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 
 /**
  * A line while it is being read. The reader removes comments, replaces definitions and splits lines at braces.
@@ -21,7 +21,7 @@ export function columnOf(line: TextLine, at: number): number {
 }
 
 /** The mark of the characters from `start` up to `end`. */
-export function markOf(line: TextLine, start = 0, end = line.text.length): Mark {
+export function markOf(line: TextLine, start = 0, end = line.text.length): LineMark {
   const column = columnOf(line, start)
   const length = end > start ? Math.max(1, columnOf(line, end - 1) - column + 1) : 1
   return { file: line.file, line: line.line, column, length }

@@ -7,7 +7,7 @@ import { readUnsigned } from './numbers.ts'
  * Reads an address as inet_pton(3) does: without zone, brackets or leading zeros. Returns undefined if it is
  * invalid.
  */
-export function parsePlain(text: string): Address | undefined {
+export function parseAddressWithoutZone(text: string): Address | undefined {
   return text.includes('%') ? undefined : parseAddress(text)
 }
 
@@ -16,7 +16,7 @@ export function parsePlain(text: string): Address | undefined {
  */
 export function parseSocketAddress(text: string): Address | undefined {
   const end = endOfAddress(text)
-  return parsePlain(text.slice(0, end))
+  return parseAddressWithoutZone(text.slice(0, end))
 }
 
 function endOfAddress(text: string): number {

@@ -7,7 +7,7 @@ import type { Word } from '../tree.ts'
  * A number as keepalived reads it. `problem` is a clause that quotes the word, such as `'256' is not between 1
  * and 255`. A number with too many decimals has both a value and a problem.
  */
-export interface NumberReading {
+export interface NumberParseResult {
   readonly value?: number
   readonly problem?: string
   /**
@@ -38,7 +38,7 @@ function readDigits(text: string): { value: number; rest: string } {
 /**
  * Reads an unsigned decimal as read_unsigned() of keepalived's lib/parser.c does. Empty text (in quotes) is 0.
  */
-export function readUnsigned(word: Word, min: number, max: number): NumberReading {
+export function readUnsigned(word: Word, min: number, max: number): NumberParseResult {
   const text = word.text.replace(blanks, '')
   const { value, rest } = readDigits(text)
   if (text.startsWith('-')) return { problem: `${quote(word.text)} is negative` }
@@ -46,12 +46,12 @@ export function readUnsigned(word: Word, min: number, max: number): NumberReadin
 }
 
 /** Reads a signed decimal as read_int() of keepalived's lib/parser.c does. Empty text (in quotes) is 0. */
-export function readInt(word: Word, min: number, max: number): NumberReading {
+export function readInt(word: Word, min: number, max: number): NumberParseResult {
   const { value, rest } = readDigits(word.text)
   return judge(word, value, rest, min, Math.min(max, signedMax))
 }
 
-function judge(word: Word, value: number, rest: string, min: number, max: number): NumberReading {
+function judge(word: Word, value: number, rest: string, min: number, max: number): NumberParseResult {
   const fits = value >= min && value <= max
   if (rest !== '') {
     const problem = `${quote(word.text)} is not a number`
@@ -66,7 +66,7 @@ function judge(word: Word, value: number, rest: string, min: number, max: number
  * word.
  * @param places how many digits may follow the point; more are reported and rounded
  */
-export function readDecimal(word: Word, min: number, max: number, places: number): NumberReading {
+export function readDecimal(word: Word, min: number, max: number, places: number): NumberParseResult {
   const { text } = word
   if (text.startsWith('-')) return { problem: `${quote(text)} is negative` }
   const point = text.indexOf('.')

@@ -9,7 +9,7 @@ export function nameBlock({ words }: Pick<Statement, 'words'>): string {
 }
 
 /** Reports parts of an address and port that keepalived does not read as they are written. */
-export function remarkSocketAddress(place: SocketAddress, { words }: Statement, draft: Owner): void {
+export function checkSocketAddressWords(place: SocketAddress, { words }: Statement, draft: Owner): void {
   const [, address, port, ...extra] = words
   if (place.problem !== undefined) {
     const text = `port ${place.problem}: keepalived uses ${place.port}${inBlock(draft)}`

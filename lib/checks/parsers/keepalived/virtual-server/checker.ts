@@ -62,7 +62,7 @@ export function newChecker(
 }
 
 /** Drops the check, as keepalived does at the end of its block. */
-export function drop(draft: CheckerDraft, statement: Statement, why: string, hint: string): void {
+export function dropChecker(draft: CheckerDraft, statement: Statement, why: string, hint: string): void {
   if (draft.dropped) return
   draft.dropped = true
   const text = `${draft.owner} ${why}: keepalived removes the whole check`
@@ -75,7 +75,12 @@ export function drop(draft: CheckerDraft, statement: Statement, why: string, hin
  */
 export function checkLinkLocal(draft: CheckerDraft, statement: Statement): void {
   if (draft.bindInterface || !/^fe[89ab]/.test(draft.address ?? '')) return
-  drop(draft, statement, `connects to the link-local address ${draft.address} without bind_if`, 'Add bind_if')
+  dropChecker(
+    draft,
+    statement,
+    `connects to the link-local address ${draft.address} without bind_if`,
+    'Add bind_if',
+  )
 }
 
 // Lines about the connection of a check: check_api.c of keepalived.

@@ -1,7 +1,7 @@
 /** Parses the lines that belong to one kind of health check, and validates each kind at the end of its block. */
 
 import { count } from '@lvs/plugin/text'
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import type { BlockDraft, Value, Written } from '../keyword.ts'
 import { endOf, quoted } from '../report.ts'
 import { type Statement, textOf } from '../tree.ts'
@@ -15,7 +15,7 @@ import {
   reportLostArguments,
   runAs,
 } from '../values/scripts.ts'
-import { checkLinkLocal, drop, newChecker } from './checker.ts'
+import { checkLinkLocal, dropChecker, newChecker } from './checker.ts'
 import type { CheckerDraft } from './draft.ts'
 
 // HTTP_GET and SSL_GET: check_http.c of keepalived.
@@ -81,7 +81,7 @@ export function closeHttp(draft: CheckerDraft, statement: Statement): void {
     // After keepalived 2.2.7 drops the check, it reads the connection of the previous one, even if this was the first.
     const survives = draft.report.changes.has('dropsEmptyChecks') || draft.server.world.queue.at(-1) === true
     const crash = survives ? '' : ', and keepalived crashes on it'
-    drop(
+    dropChecker(
       draft,
       statement,
       `has no url${crash}`,
@@ -107,7 +107,7 @@ export function closeSmtp(draft: CheckerDraft, statement: Statement): void {
   const hasConnection =
     [draft.address, draft.bindFamily, draft.timeout].some(each => each !== undefined) || port.value !== 0
   const loops = report.changes.has('loopsAtSmtpHosts') && !report.changes.has('readsSmtpHosts')
-  if (loops && hosts.length > 0 && (hasConnection || hosts.length > 1 || hosts.some(connects))) {
+  if (loops && hosts.length > 0 && (hasConnection || hosts.length > 1 || hosts.some(hasConnectionSettings))) {
     const text = `keepalived reads the host block of ${draft.owner} for ever: it balances no service`
     const hint = 'Write an SMTP_CHECK with connect_ip for each host, or install keepalived 2.3.4'
     report('endless-host', draft.mark, text, hint)
@@ -125,7 +125,7 @@ export function closeSmtp(draft: CheckerDraft, statement: Statement): void {
 const connectionKeywords = ['connect_ip', 'connect_port', 'connect_timeout', 'bindto', 'bind_port', 'bind_if']
 
 /** True if the block has its own connection settings. */
-function connects({ taken }: CheckerDraft): boolean {
+function hasConnectionSettings({ taken }: CheckerDraft): boolean {
   return connectionKeywords.some(keyword => taken.has(keyword))
 }
 
@@ -211,13 +211,13 @@ export const miscPath: Value<CheckerDraft> = {
 }
 
 /** Stores misc_timeout. 0 means the time of delay_loop. */
-export function takeMiscTimeout(draft: CheckerDraft, value: number, mark: Mark): void {
+export function takeMiscTimeout(draft: CheckerDraft, value: number, mark: LineMark): void {
   draft.timeout = value === 0 ? undefined : { value, mark }
 }
 
 export function closeMisc(draft: CheckerDraft, statement: Statement): void {
   if (draft.subject === undefined)
-    drop(draft, statement, 'has no misc_path', 'Add misc_path "PROGRAM ARGUMENTS"')
+    dropChecker(draft, statement, 'has no misc_path', 'Add misc_path "PROGRAM ARGUMENTS"')
   const user = draft.taken.get('user')
   if (draft.script !== undefined && user !== undefined)
     draft.script = { ...draft.script, ...runAs(accountIn(user)) }
@@ -251,7 +251,7 @@ export const fileWeight: Value<CheckerDraft> = {
 
 export function closeFile(draft: CheckerDraft, statement: Statement): void {
   draft.dynamic ??= { value: true, mark: draft.mark }
-  if (draft.subject === undefined) drop(draft, statement, 'has no track_file', 'Add track_file NAME')
+  if (draft.subject === undefined) dropChecker(draft, statement, 'has no track_file', 'Add track_file NAME')
 }
 
 export const bfdName: Value<CheckerDraft> = {
@@ -278,6 +278,7 @@ export const bfdName: Value<CheckerDraft> = {
 }
 
 export function closeBfd(draft: CheckerDraft, statement: Statement): void {
-  if (draft.subject === undefined) drop(draft, statement, 'has no name', 'Add name NAME of a bfd_instance')
+  if (draft.subject === undefined)
+    dropChecker(draft, statement, 'has no name', 'Add name NAME of a bfd_instance')
   else if (!draft.dropped) draft.server.bound.add(draft.subject)
 }

@@ -3,7 +3,7 @@
  * keepalived.conf is parsed.
  */
 
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import type { Protocol } from '#core/service.ts'
 import type { Tunnel } from '#core/tunnel.ts'
 import type { BlockDraft, Written } from '../keyword.ts'
@@ -20,7 +20,7 @@ export type GroupEntry =
       readonly port: number
       /** As written. */
       readonly name: string
-      readonly mark: Mark
+      readonly mark: LineMark
     }
   | {
       readonly kind: 'fwmark'
@@ -28,12 +28,12 @@ export type GroupEntry =
       readonly family: 4 | 6 | undefined
       readonly fwmark: number
       readonly name: string
-      readonly mark: Mark
+      readonly mark: LineMark
     }
 
 export interface Group {
   readonly name: string
-  readonly mark: Mark
+  readonly mark: LineMark
   /** Addresses before firewall marks: keepalived processes them in this order. */
   readonly entries: readonly GroupEntry[]
   readonly has4: boolean
@@ -41,11 +41,11 @@ export interface Group {
 }
 
 /** Collects everything that the checker process reads, block by block. */
-export interface CheckerWorld extends BlockDraft {
+export interface CheckerProcessDraft extends BlockDraft {
   readonly virtualServers: VirtualServerDraft[]
   readonly groups: Map<string, Group>
   /** Groups that keepalived removes at the end of their block. */
-  readonly removed: Map<string, Mark>
+  readonly removed: Map<string, LineMark>
   /** The names of track_file blocks above that have a file. */
   readonly files: Set<string>
   /** The names of bfd_instance blocks above that report to the checkers. */
@@ -68,24 +68,24 @@ export interface TimingDraft extends BlockDraft {
 }
 
 /** The traffic that a virtual server balances: an address and a port, a firewall mark, or a virtual_server_group. */
-export type Front =
+export type VirtualServerSelector =
   | { readonly kind: 'address'; readonly address: string; readonly family: 4 | 6; readonly port: number }
   | { readonly kind: 'fwmark'; readonly fwmark: number }
   | { readonly kind: 'group'; readonly group: string }
 
 /** A virtual server as its block describes it, before keepalived completes all of them. */
 export interface VirtualServerDraft extends TimingDraft {
-  readonly world: CheckerWorld
+  readonly world: CheckerProcessDraft
   readonly name: string
-  readonly mark: Mark
+  readonly mark: LineMark
   readonly statement: Statement
-  readonly front: Front
+  readonly front: VirtualServerSelector
   /** The group that it names; set after all blocks are read. */
   group?: Group | undefined
   readonly scripts: Script[]
   family?: 4 | 6 | undefined
   /** The place that decided the family of a firewall mark or group. */
-  familyMark?: Mark
+  familyMark?: LineMark
   protocol?: Written<Protocol>
   scheduler?: Written<string>
   onePacket?: Written<boolean>
@@ -111,7 +111,7 @@ export interface VirtualServerDraft extends TimingDraft {
 export interface ServerDraft {
   /** As written: `192.0.2.21 80`. */
   readonly name: string
-  readonly mark: Mark
+  readonly mark: LineMark
   readonly family: 4 | 6
   readonly address: string
   /** As written; 0 if it is missing. */
@@ -126,7 +126,7 @@ export interface SorryDraft extends ServerDraft {
 
 /** A real server with only its own settings. It inherits the others. */
 export interface RealServerDraft extends ServerDraft, TimingDraft {
-  readonly world: CheckerWorld
+  readonly world: CheckerProcessDraft
   readonly scripts: Script[]
   notifiesDown?: true
   weight?: Written<number>
@@ -159,7 +159,7 @@ export type PageDraft = Omit<Page, 'tlsName'>
 export interface CheckerDraft extends TimingDraft {
   readonly type: string
   readonly kind: CheckerKind
-  readonly mark: Mark
+  readonly mark: LineMark
   /** The real server that contains it, without inherited settings. */
   readonly server: RealServerDraft
   family?: 4 | 6 | undefined
@@ -194,7 +194,7 @@ export interface CheckerDraft extends TimingDraft {
 }
 
 /** Sets the family, unless an earlier line has decided it. */
-export function setFamily(draft: VirtualServerDraft, family: 4 | 6, mark: Mark): void {
+export function setFamily(draft: VirtualServerDraft, family: 4 | 6, mark: LineMark): void {
   if (draft.family !== undefined) return
   draft.family = family
   draft.familyMark = mark

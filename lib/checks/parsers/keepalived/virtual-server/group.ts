@@ -3,13 +3,13 @@ import type { Value } from '../keyword.ts'
 import { endOf, noteFirst } from '../report.ts'
 import { textOf, type Word } from '../tree.ts'
 import { inBlock, type Owner, takeNumber } from '../value.ts'
-import { fromBits, parsePlain, readSocketAddress, toBits } from '../values/address.ts'
+import { fromBits, parseAddressWithoutZone, readSocketAddress, toBits } from '../values/address.ts'
 import { readUnsigned, unsignedMax } from '../values/numbers.ts'
 import { noteSince } from '../version.ts'
-import type { CheckerWorld, GroupEntry } from './draft.ts'
+import type { CheckerProcessDraft, GroupEntry } from './draft.ts'
 
 /** Parses a virtual_server_group. keepalived removes an unusable one at the end of its block: vsg_handler() of check_parser.c. */
-export const groupEntries: Value<CheckerWorld> = {
+export const groupEntries: Value<CheckerProcessDraft> = {
   expected: 'ADDRESS PORT, ADDRESS-LAST PORT, ADDRESS/PREFIX PORT or fwmark NUMBER, a line each',
   take: ({ groups, removed, report }, statement) => {
     const [{ mark }, name, ...first] = statement.words
@@ -63,7 +63,7 @@ function readEntry([word, value, ...extra]: readonly Word[], owner: Owner): Grou
     const text = `port ${place.problem}: keepalived uses ${place.port} for ${quote(name)}${inBlock(owner)}`
     owner.report('misread-number', value?.mark, text, 'Write a number from 1 to 65535')
   }
-  remarkIgnored(owner, extra)
+  reportIgnoredWords(owner, extra)
   const written = owner.report.changes.has('readsWholeRanges') ? word.text : cutRange(word.text, place.family)
   const range = readRange(written, toBits(place.address), place.family)
   const isCut = written !== word.text
@@ -83,7 +83,7 @@ function refuseEntry(owner: Owner, { mark }: Word, name: string, problem: string
   owner.report('invalid-group-entry', mark, text, hint)
 }
 
-function remarkIgnored(owner: Owner, extra: readonly Word[]): void {
+function reportIgnoredWords(owner: Owner, extra: readonly Word[]): void {
   const [first] = extra
   if (first === undefined) return
   const text = `keepalived ignores ${quote(textOf(extra))} after an entry${inBlock(owner)}`
@@ -100,7 +100,7 @@ function readMark(
   const fwmark = takeNumber(owner, 'fwmark', value, readUnsigned(value, 0, unsignedMax))
   if (fwmark === undefined) return undefined
   if (family !== undefined && !owner.report.changes.has('mixesFamilies')) {
-    remarkIgnored(owner, [family, ...extra])
+    reportIgnoredWords(owner, [family, ...extra])
     return { kind: 'fwmark', family: undefined, fwmark, name, mark }
   }
   if (family !== undefined && !['inet', 'inet6'].includes(family.text))
@@ -110,7 +110,7 @@ function readMark(
       `${name} ${family.text}`,
       `${quote(family.text)} is neither inet nor inet6`,
     )
-  remarkIgnored(owner, extra)
+  reportIgnoredWords(owner, extra)
   if (fwmark === 0) {
     const text = `the entry fwmark 0 has no effect: no packet carries the mark 0${inBlock(owner)}`
     owner.report('zero-mark', value.mark, text, 'Use a mark from 1 on')
@@ -152,7 +152,7 @@ function readPrefix(text: string, first: bigint, family: 4 | 6): AddressRange {
 
 function readEnd(text: string, first: bigint, family: 4 | 6): AddressRange {
   const cut = /^[^-/]*/.exec(text)?.[0] ?? text
-  const end = parsePlain(cut)
+  const end = parseAddressWithoutZone(cut)
   if (end === undefined) return { problem: `the end of the range ${quote(text)} is not an IP address` }
   if (end.family !== family) return { problem: 'the ends of the range are of different families' }
   const last = toBits(end.text)

@@ -2,18 +2,18 @@
 
 import { quote } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import { type Statement, textOf } from '../tree.ts'
 import { inBlock, takeNumber } from '../value.ts'
 import { readSocketAddress } from '../values/address.ts'
 import { readUnsigned, unsignedMax } from '../values/numbers.ts'
-import { nameBlock, remarkSocketAddress } from './block-name.ts'
-import type { CheckerWorld, Front, VirtualServerDraft } from './draft.ts'
+import { checkSocketAddressWords, nameBlock } from './block-name.ts'
+import type { CheckerProcessDraft, VirtualServerDraft, VirtualServerSelector } from './draft.ts'
 
 /** Returns the reason if keepalived skips a whole virtual_server block, like alloc_vs() of check_data.c. */
 export function refuseVirtualServer(words: Statement['words']): Diagnostic | undefined {
-  const front = readFront(words)
+  const front = readVirtualServerSelector(words)
   if (front === undefined || !('refused' in front)) return undefined
   return {
     rule: 'invalid-virtual-server',
@@ -26,9 +26,9 @@ export function refuseVirtualServer(words: Statement['words']): Diagnostic | und
 }
 
 /** Reads the words before the block, like alloc_vs() of check_data.c. */
-function readFront([, first, second]: Statement['words']):
-  | Front
-  | { readonly refused: string; readonly mark: Mark }
+function readVirtualServerSelector([, first, second]: Statement['words']):
+  | VirtualServerSelector
+  | { readonly refused: string; readonly mark: LineMark }
   | undefined {
   if (first === undefined) return undefined
   const { text, mark } = first
@@ -48,9 +48,12 @@ function readFront([, first, second]: Statement['words']):
 }
 
 /** Creates the draft of a virtual_server. Returns undefined if keepalived refuses it, which the parser has reported. */
-export function openVirtualServer(world: CheckerWorld, statement: Statement): VirtualServerDraft | undefined {
+export function openVirtualServer(
+  world: CheckerProcessDraft,
+  statement: Statement,
+): VirtualServerDraft | undefined {
   const { words } = statement
-  const front = readFront(words)
+  const front = readVirtualServerSelector(words)
   if (front === undefined || 'refused' in front) return undefined
   const name = nameBlock(statement)
   const draft: VirtualServerDraft = {
@@ -67,19 +70,19 @@ export function openVirtualServer(world: CheckerWorld, statement: Statement): Vi
     flags: new Set(),
     realServers: [],
   }
-  remarkFront(draft)
+  checkSelectorWords(draft)
   world.virtualServers.push(draft)
   return draft
 }
 
 /** Reports words before the block that keepalived does not read as they are written. */
-function remarkFront(draft: VirtualServerDraft): void {
+function checkSelectorWords(draft: VirtualServerDraft): void {
   const { front, statement } = draft
   const [, first, second, ...extra] = statement.words
   if (first === undefined) return
   if (front.kind === 'address') {
     const place = readSocketAddress(first, second)
-    if ('address' in place) remarkSocketAddress(place, statement, draft)
+    if ('address' in place) checkSocketAddressWords(place, statement, draft)
     return
   }
   if (front.kind === 'fwmark' && second !== undefined)

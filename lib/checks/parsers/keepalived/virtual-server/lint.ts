@@ -5,12 +5,12 @@ import type { VirtualServerDraft } from './draft.ts'
 import { suggestCheck } from './suggest-check.ts'
 
 /** Reports settings that keepalived accepts without a message, although nobody can have intended them. */
-export function reportDoubts(draft: VirtualServerDraft, made: VirtualServer): void {
+export function lintVirtualServer(draft: VirtualServerDraft, made: VirtualServer): void {
   const { owner, report, engine, granularity } = draft
   reportUnchecked(draft, made)
   reportSlow(draft, made.realServers)
   reportCopied(draft, made.realServers)
-  reportNarrow(draft, made.realServers)
+  reportLowUpperThreshold(draft, made.realServers)
   for (const server of made.realServers) reportServer(server, draft)
   if (engine !== undefined && made.persistence === undefined) {
     const text = `persistence_engine has no effect: the virtual server is not persistent (${owner})`
@@ -74,22 +74,25 @@ function reportCopied({ report, owner }: VirtualServerDraft, servers: readonly R
 }
 
 /** The lowest plausible uthreshold. A browser opens six connections, and IPVS counts closed ones for two more minutes. */
-const min = 6
+const minUpperThreshold = 6
 
-function reportNarrow({ report, mark, owner }: VirtualServerDraft, servers: readonly RealServer[]): void {
-  if (servers.length === 0 || !servers.every(({ upper }) => upper > 0 && upper < min)) return
+function reportLowUpperThreshold(
+  { report, mark, owner }: VirtualServerDraft,
+  servers: readonly RealServer[],
+): void {
+  if (servers.length === 0 || !servers.every(({ upper }) => upper > 0 && upper < minUpperThreshold)) return
   const max = servers.reduce((sum, { upper }) => sum + upper, 0)
   const text = `uthreshold limits all real servers together to ${count(max, 'connection')}: IPVS refuses further clients (${owner})`
   report('low-threshold', mark, text, 'Raise uthreshold, or remove it')
 }
 
 /** Maximum seconds for which a failed real server may get clients. The defaults of keepalived need less than five minutes. */
-const patience = 900
+const maxDetectionSeconds = 900
 
 function reportSlow(draft: VirtualServerDraft, servers: readonly RealServer[]): void {
   const checked = servers.filter(({ checkers }) => checkers.length > 0)
   const longest = Math.max(0, ...checked.map(({ checkers }) => Math.min(...checkers.map(timeToFail))))
-  if (longest <= patience) return
+  if (longest <= maxDetectionSeconds) return
   const minutes = Math.round(longest / 60)
   const text = `a real server that fails gets clients for up to ${minutes} minutes, because its health check runs too rarely (${draft.owner})`
   const hint = 'Write a shorter delay_loop, such as 6'

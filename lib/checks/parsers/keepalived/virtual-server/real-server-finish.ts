@@ -2,7 +2,7 @@
 
 import type { Written } from '../keyword.ts'
 import { keepFirst } from '../merge.ts'
-import type { Checker, CheckerSource, Method, Page, Question, RealServer } from '../model.ts'
+import type { Checker, CheckerSource, HealthCheckRequest, Method, Page, RealServer } from '../model.ts'
 import { noteFirst } from '../report.ts'
 import type {
   CheckerDraft,
@@ -56,7 +56,7 @@ export function finishRealServer(
 }
 
 /** The highest weight that a dynamic MISC_CHECK can set: the exit code 255, minus 2. */
-const highestOfScript: number = 253
+const maxScriptWeight: number = 253
 
 /**
  * Returns whether health checks change the weight of the real server, and the maximum if only scripts do.
@@ -69,8 +69,8 @@ function describeDynamicWeight(
   const dynamic: CheckerDraft[] = checkers.filter(each => each.dynamic?.value)
   if (dynamic.length === 0) return { dynamicWeight: false }
   if (dynamic.some(({ type }) => type !== 'MISC_CHECK')) return { dynamicWeight: true }
-  const sum: number = weight + dynamic.length * (highestOfScript - weight)
-  return { dynamicWeight: true, weightLimit: Math.max(highestOfScript, sum) }
+  const sum: number = weight + dynamic.length * (maxScriptWeight - weight)
+  return { dynamicWeight: true, weightLimit: Math.max(maxScriptWeight, sum) }
 }
 
 export function weightOf(draft: RealServerDraft, outer: VirtualServerDraft): number {
@@ -130,7 +130,7 @@ function questionOf(
   checker: CheckerDraft,
   server: RealServerDraft,
   outer: VirtualServerDraft,
-): Question | undefined {
+): HealthCheckRequest | undefined {
   const { protocol, pages, script, dynamic, payload, reply, minimum, maximum } = checker
   switch (checker.type) {
     case 'HTTP_GET':

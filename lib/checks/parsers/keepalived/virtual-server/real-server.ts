@@ -3,7 +3,7 @@ import { fix } from '#core/action.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { Statement } from '../tree.ts'
 import { readSocketAddress } from '../values/address.ts'
-import { nameBlock, remarkSocketAddress } from './block-name.ts'
+import { checkSocketAddressWords, nameBlock } from './block-name.ts'
 import type { RealServerDraft, VirtualServerDraft } from './draft.ts'
 import { fitsFamily } from './family.ts'
 
@@ -55,7 +55,7 @@ export function openRealServer(outer: VirtualServerDraft, statement: Statement):
     checkBlocks: 0,
     bound: new Set(),
   }
-  remarkSocketAddress(place, statement, draft)
+  checkSocketAddressWords(place, statement, draft)
   return draft
 }
 

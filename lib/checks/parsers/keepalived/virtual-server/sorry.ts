@@ -3,7 +3,7 @@ import type { Value } from '../keyword.ts'
 import type { Statement } from '../tree.ts'
 import { inBlock } from '../value.ts'
 import { readSocketAddress } from '../values/address.ts'
-import { nameBlock, remarkSocketAddress } from './block-name.ts'
+import { checkSocketAddressWords, nameBlock } from './block-name.ts'
 import type { SorryDraft, VirtualServerDraft } from './draft.ts'
 import { takeMethod } from './forwarding.ts'
 
@@ -20,7 +20,7 @@ export const sorryServer: Value<VirtualServerDraft> = {
       draft.report('invalid-sorry-server', mark, text, 'Write sorry_server ADDRESS PORT, both in numbers')
       return false
     }
-    remarkSocketAddress(place, statement, { ...draft, owner: `sorry server ${name} of ${draft.owner}` })
+    checkSocketAddressWords(place, statement, { ...draft, owner: `sorry server ${name} of ${draft.owner}` })
     const { family, address, port: number } = place
     const { method, tunnel } = draft
     draft.sorry = { name, mark, family, address, port: number, method, tunnel, inhibit: false }

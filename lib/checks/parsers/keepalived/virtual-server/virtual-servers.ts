@@ -10,12 +10,12 @@ import { virtualServerKeywords } from '../keywords/virtual-server.ts'
 import { keepFirst } from '../merge.ts'
 import type { GlobalModel, RealServer, Script, Target, VirtualServer } from '../model.ts'
 import { readLines } from '../reader.ts'
-import { collect, noteFirst, type Report } from '../report.ts'
+import { createDiagnosticCollector, noteFirst, type Report } from '../report.ts'
 import type { Statement, Tree } from '../tree.ts'
 import { fromBits, toBits } from '../values/address.ts'
-import type { CheckerWorld, Group, GroupEntry, VirtualServerDraft } from './draft.ts'
+import type { CheckerProcessDraft, Group, GroupEntry, VirtualServerDraft } from './draft.ts'
 import { finishVirtualServer } from './finish.ts'
-import { reportDoubts } from './lint.ts'
+import { lintVirtualServer } from './lint.ts'
 
 export interface VirtualServers {
   /** The virtual servers that keepalived adds to the kernel, in the order of their blocks. Duplicates are merged. */
@@ -32,14 +32,14 @@ function has({ block }: Statement, keyword: string, words: number): boolean {
  * Records the name of a track_file block. Health checks only need the names of tracked files and BFD instances.
  * Other processes read the rest.
  */
-const trackedFile: Value<CheckerWorld> = {
+const trackedFile: Value<CheckerProcessDraft> = {
   take: ({ files }, statement) => {
     const [, name] = statement.words
     if (name !== undefined && has(statement, 'file', 2)) files.add(name.text)
   },
 }
 
-const bfdInstance: Value<CheckerWorld> = {
+const bfdInstance: Value<CheckerProcessDraft> = {
   take: ({ bfds }, statement) => {
     const [, name] = statement.words
     const isForCheckers = has(statement, 'checker', 1) || !has(statement, 'vrrp', 1)
@@ -47,7 +47,7 @@ const bfdInstance: Value<CheckerWorld> = {
   },
 }
 
-const keywords: Keywords<CheckerWorld> = {
+const keywords: Keywords<CheckerProcessDraft> = {
   ...virtualServerKeywords,
   track_file: { shape: 'block', missing: 'exits', value: trackedFile },
   vrrp_track_file: { shape: 'block', missing: 'exits', value: trackedFile },
@@ -66,8 +66,8 @@ export function readVirtualServers(
     deprecated: 'old-setting',
     silent: { extra: 'ignored-words', replaced: 'repeated-setting' },
   } as const
-  const { diagnostics, report } = collect(rules, version)
-  const world: CheckerWorld = {
+  const { diagnostics, report } = createDiagnosticCollector(rules, version)
+  const world: CheckerProcessDraft = {
     owner: '',
     taken: new Map(),
     report,
@@ -89,9 +89,9 @@ export function readVirtualServers(
     )
     if (finished === undefined) continue
     const targets = findTargets(draft, pool, finished.protocol)
-    reportDoubts(draft, { ...finished, targets })
+    lintVirtualServer(draft, { ...finished, targets })
     const { name, mark, ...rest } = finished
-    made.push({ name, mark, targets, ...rest, realServers: collapse(finished.realServers, draft) })
+    made.push({ name, mark, targets, ...rest, realServers: dropPortDuplicates(finished.realServers, draft) })
   }
   const scripts = world.virtualServers.flatMap(draft => [
     ...draft.scripts,
@@ -146,7 +146,7 @@ function isZeroMark({ front, statement, mark, owner, report }: VirtualServerDraf
 }
 
 /** Removes real servers that become duplicates because keepalived changes their port. The kernel keeps the first. */
-function collapse(
+function dropPortDuplicates(
   servers: readonly RealServer[],
   { owner, report }: VirtualServerDraft,
 ): readonly RealServer[] {

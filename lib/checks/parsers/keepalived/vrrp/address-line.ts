@@ -7,7 +7,7 @@ import type { Value, Written } from '../keyword.ts'
 import { quoted, type Report } from '../report.ts'
 import { beginsComment, reportForeignComment } from '../syntax/foreign-comment.ts'
 import type { Statement, Word } from '../tree.ts'
-import { parsePlain } from '../values/address.ts'
+import { parseAddressWithoutZone } from '../values/address.ts'
 import { readUnsigned, unsignedMax } from '../values/numbers.ts'
 import { type ChangeName, noteSince } from '../version.ts'
 import type { AddressLine, InstanceDraft } from './draft.ts'
@@ -52,12 +52,17 @@ function drop(
 }
 
 /** Reports a problem with an address that keepalived still uses. */
-function remark({ report, title }: LineDraft, word: Word, problem: string, hint?: string): undefined {
+function reportOptionProblem(
+  { report, title }: LineDraft,
+  word: Word,
+  problem: string,
+  hint?: string,
+): undefined {
   report('vip-option', word.mark, `${problem} (address ${title})`, hint)
 }
 
 /** Reports an option that has no meaning for this address. */
-function remarkIdle({ report, title }: LineDraft, word: Word, problem: string): void {
+function reportIneffectiveOption({ report, title }: LineDraft, word: Word, problem: string): void {
   report('no-effect', word.mark, `${problem} (address ${title})`, 'Remove it')
 }
 
@@ -66,7 +71,7 @@ function readBroadcast(draft: LineDraft, value: Word): 'drop' | undefined {
     return drop(draft, value, 'is IPv6 and has a broadcast address', 'Remove the broadcast address')
   draft.broadcast = true
   draft.isComputed = value.text === '+' || value.text === '-'
-  if (draft.isComputed || parsePlain(value.text)?.family === 4) return undefined
+  if (draft.isComputed || parseAddressWithoutZone(value.text)?.family === 4) return undefined
   return drop(draft, value, `has the invalid broadcast address ${quoted(value)}`, 'Write: brd +')
 }
 
@@ -78,7 +83,12 @@ const options: Readonly<Record<string, Option>> = {
   },
   scope(draft, value) {
     if (!scopes.includes(value.text) && readUnsigned(value, 0, 255).value === undefined)
-      return remark(draft, value, `unknown scope ${quoted(value)}`, `Write one of ${scopes.join(', ')}`)
+      return reportOptionProblem(
+        draft,
+        value,
+        `unknown scope ${quoted(value)}`,
+        `Write one of ${scopes.join(', ')}`,
+      )
     draft.scope = value.text !== 'global' && value.text !== '0'
     return undefined
   },
@@ -92,27 +102,27 @@ const options: Readonly<Record<string, Option>> = {
   },
   peer(draft, value) {
     if (draft.peer) {
-      remark(draft, value, `second peer address ${quoted(value)}`, 'Write peer once')
+      reportOptionProblem(draft, value, `second peer address ${quoted(value)}`, 'Write peer once')
       return 'again'
     }
-    const peer = parsePlain(value.text)
+    const peer = parseAddressWithoutZone(value.text)
     if (peer?.family !== draft.family)
-      return remark(draft, value, `peer ${quoted(value)} is not an IPv${draft.family} address`)
-    if (draft.prefix !== full(draft.family))
-      remarkIdle(draft, value, 'the prefix length has no effect beside a peer address')
+      return reportOptionProblem(draft, value, `peer ${quoted(value)} is not an IPv${draft.family} address`)
+    if (draft.prefix !== fullPrefixLength(draft.family))
+      reportIneffectiveOption(draft, value, 'the prefix length has no effect beside a peer address')
     draft.peer = true
-    draft.prefix = full(draft.family)
+    draft.prefix = fullPrefixLength(draft.family)
     return undefined
   },
   preferred_lft(draft, value) {
     const { problem } = readUnsigned(value, 0, unsignedMax)
     draft.preferred = value.text
     if (value.text === 'forever' || problem === undefined) return undefined
-    return remark(draft, value, `preferred_lft ${problem}`, 'Write seconds or forever')
+    return reportOptionProblem(draft, value, `preferred_lft ${problem}`, 'Write seconds or forever')
   },
 }
 
-function full(family: 4 | 6): number {
+function fullPrefixLength(family: 4 | 6): number {
   return family === 4 ? 32 : 128
 }
 
@@ -128,7 +138,7 @@ export function readAddressLine(
 ): AddressLine | undefined {
   const family = familyOf(word.text)
   const draft: LineDraft = { report, title: quoted(word), family, prefix: readPrefix(word, family, report) }
-  const address = parsePlain(word.text.split('/', 1)[0] ?? '')
+  const address = parseAddressWithoutZone(word.text.split('/', 1)[0] ?? '')
   if (address?.family !== family) {
     const text = `${quoted(word)} is not an IP address: keepalived ignores it`
     report('vip-refused', word.mark, text, 'Write an address, such as 192.0.2.10/32, not the name of a host')
@@ -151,12 +161,12 @@ export function readAddressLine(
 
 function readPrefix(word: Word, family: 4 | 6, report: Report): number {
   const slash = word.text.indexOf('/')
-  if (slash < 0) return full(family)
-  const reading = readUnsigned({ ...word, text: word.text.slice(slash + 1) }, 0, full(family))
-  const value = reading.value ?? reading.lenient ?? full(family)
+  if (slash < 0) return fullPrefixLength(family)
+  const reading = readUnsigned({ ...word, text: word.text.slice(slash + 1) }, 0, fullPrefixLength(family))
+  const value = reading.value ?? reading.lenient ?? fullPrefixLength(family)
   if (reading.problem !== undefined) {
     const text = `prefix length ${reading.problem}: keepalived uses /${value} (address ${quoted(word)})`
-    report('vip-option', word.mark, text, `Write: ${word.text.slice(0, slash)}/${full(family)}`)
+    report('vip-option', word.mark, text, `Write: ${word.text.slice(0, slash)}/${fullPrefixLength(family)}`)
   }
   return value
 }
@@ -169,7 +179,12 @@ function readOptions(draft: LineDraft, words: readonly Word[], groups?: Readonly
     if (word === undefined || flags.includes(word.text)) continue
     const change = laterWords.get(word.text)
     if (change !== undefined && !draft.report.changes.has(change)) {
-      remark(draft, word, `keepalived ignores ${word.text} ${noteSince(change)}`, 'Upgrade, or remove it')
+      reportOptionProblem(
+        draft,
+        word,
+        `keepalived ignores ${word.text} ${noteSince(change)}`,
+        'Upgrade, or remove it',
+      )
       if (Object.hasOwn(options, word.text)) at++
       continue
     }
@@ -179,8 +194,8 @@ function readOptions(draft: LineDraft, words: readonly Word[], groups?: Readonly
       if (groups === undefined && word.text === 'use_vmac') draft.vmac = true
       else if (at === comment) reportForeignComment(draft.report, word)
       else if (comment < 0 || at < comment) {
-        const isAddress: boolean = parsePlain(word.text.split('/', 1)[0] ?? '') !== undefined
-        remark(
+        const isAddress: boolean = parseAddressWithoutZone(word.text.split('/', 1)[0] ?? '') !== undefined
+        reportOptionProblem(
           draft,
           word,
           `unknown word ${quoted(word)}`,
@@ -195,7 +210,7 @@ function readOptions(draft: LineDraft, words: readonly Word[], groups?: Readonly
       return false
     }
     if (isGroup && draft.group !== undefined) {
-      remark(draft, value, `second track_group ${quoted(value)}`)
+      reportOptionProblem(draft, value, `second track_group ${quoted(value)}`)
       return true
     }
     if (isGroup && groups.has(value.text)) draft.group = value
@@ -212,12 +227,12 @@ function readOptions(draft: LineDraft, words: readonly Word[], groups?: Readonly
 
 function finish(draft: LineDraft, word: Word): void {
   if (draft.broadcast && draft.peer)
-    remarkIdle(draft, word, 'the broadcast address has no effect beside a peer address')
+    reportIneffectiveOption(draft, word, 'the broadcast address has no effect beside a peer address')
   else if (draft.isComputed && draft.prefix > 30)
-    remarkIdle(draft, word, `prefix length ${draft.prefix} is too long for a broadcast address`)
+    reportIneffectiveOption(draft, word, `prefix length ${draft.prefix} is too long for a broadcast address`)
   if (draft.family === 4) return
-  if (draft.scope) remarkIdle(draft, word, 'an IPv6 address takes no scope')
-  if (draft.label !== undefined) remarkIdle(draft, word, 'an IPv6 address takes no label')
+  if (draft.scope) reportIneffectiveOption(draft, word, 'an IPv6 address takes no scope')
+  if (draft.label !== undefined) reportIneffectiveOption(draft, word, 'an IPv6 address takes no label')
 }
 
 /** Parses virtual_ipaddress: the VIPs in the adverts. All must have the same family. */

@@ -3,14 +3,20 @@
  * and trackers.
  */
 
-import { type Candidate, listTrackers, maxTrackers, plainProgram, type Watch } from '../candidate.ts'
+import {
+  type DetailedTracker,
+  type ElectionSettings,
+  listTrackers,
+  maxTrackers,
+  plainProgram,
+} from '../candidate.ts'
 import type { Written } from '../keyword.ts'
 import type { Script, VrrpInstance } from '../model.ts'
 import { findSoughtProgram } from '../sought-program.ts'
 import type { Statement } from '../tree.ts'
-import { owner } from './complete-setting.ts'
-import { type Defaults, readConduct } from './conduct.ts'
-import type { GroupDraft, InstanceDraft, StateDraft, World } from './draft.ts'
+import { addressOwnerPriority } from './complete-setting.ts'
+import { type ElectionDefaults, readElectionSettings } from './conduct.ts'
+import type { GroupDraft, InstanceDraft, StateDraft, VrrpProcessDraft } from './draft.ts'
 import type { LinkedGroup } from './group.ts'
 
 const startCommand = /^(?:systemctl (?:re)?start (\w[\w.-]{0,59})|service (\w[\w.-]{0,59}) (?:re)?start)$/
@@ -18,19 +24,19 @@ const startCommand = /^(?:systemctl (?:re)?start (\w[\w.-]{0,59})|service (\w[\w
 /** Adds `candidate`, the settings that decide its elections, to each instance. An instance with too many trackers gets none. */
 export function addCandidates(
   instances: readonly VrrpInstance[],
-  world: World,
+  world: VrrpProcessDraft,
   linked: readonly LinkedGroup[],
-  defaults: Defaults,
+  defaults: ElectionDefaults,
 ): VrrpInstance[] {
   const groups = new Map(linked.flatMap(each => each.members.map(({ instance }) => [instance, each.group])))
   const owned = new Set(
     world.instances.flatMap((draft, at) =>
-      instances[at]?.priority.value === owner ? (groups.get(draft) ?? []) : [],
+      instances[at]?.priority.value === addressOwnerPriority ? (groups.get(draft) ?? []) : [],
     ),
   )
   // Of two blocks with one name, the first counts.
   const scripts = new Map(world.scripts.toReversed().map(each => [each.name, each]))
-  const addTiming = (watch: Watch): Watch => {
+  const addTiming = (watch: DetailedTracker): DetailedTracker => {
     if (watch.kind === 'interface') return { ...watch, ...defaults.interfaceDelays.get(watch.name) }
     const found = watch.kind === 'script' ? scripts.get(watch.name) : undefined
     if (found === undefined) return watch
@@ -45,22 +51,22 @@ export function addCandidates(
     if (countTracked(draft) + countTracked(group) > maxTrackers) return instance
     const priority = instance.priority.value
     const hasOwner = group !== undefined && owned.has(group)
-    const watches = listWatches(draft, priority === owner, group, hasOwner).map(addTiming)
+    const watches = listWatches(draft, priority === addressOwnerPriority, group, hasOwner).map(addTiming)
     const mayWait = instance.state.value === 'BACKUP' && !instance.strict
-    const candidate: Candidate = {
+    const candidate: ElectionSettings = {
       priority,
       nopreempt: instance.nopreempt && true,
       preemptDelay: (mayWait && draft.preemptDelay?.value) || undefined,
       group: group?.name,
       trackers: listTrackers(watches),
       notify: findNotify([...draft.scripts, ...(group?.scripts ?? [])]),
-      conduct: { ...readConduct(draft, group, instance, defaults), watches },
+      conduct: { ...readElectionSettings(draft, group, instance, defaults), watches },
     }
     return { ...instance, candidate }
   })
 }
 
-function findNotify(scripts: readonly Script[]): Candidate['notify'] {
+function findNotify(scripts: readonly Script[]): ElectionSettings['notify'] {
   const [script] = ['notify_master', 'notify'].flatMap(name =>
     scripts.filter(({ keyword }) => keyword === name),
   )
@@ -98,15 +104,15 @@ function listWatches(
   isOwner: boolean,
   group: GroupDraft | undefined,
   hasOwner: boolean,
-): Watch[] {
+): DetailedTracker[] {
   const isUnweighted = group !== undefined && group.weighted === undefined
   const own = listWritten(draft)
     .filter(({ kind, name }) => kind !== 'interface' || name !== draft.interface?.value)
     .map(each => dropWeight(each, isOwner, isUnweighted))
   const shared = listWritten(group).map(
-    (each): Watch => ({ ...each, weight: hasOwner ? 0 : each.weight, isOfGroup: true }),
+    (each): DetailedTracker => ({ ...each, weight: hasOwner ? 0 : each.weight, isOfGroup: true }),
   )
-  const watches = new Map<string, Watch>()
+  const watches = new Map<string, DetailedTracker>()
   for (const watch of [...own, ...listImplied(draft), ...shared]) {
     const key = `${watch.kind} ${watch.name}`
     // keepalived keeps a tracker without weight. Otherwise the later one counts.
@@ -115,7 +121,7 @@ function listWatches(
   return [...watches.values()]
 }
 
-function listWritten(draft: StateDraft | undefined): Watch[] {
+function listWritten(draft: StateDraft | undefined): DetailedTracker[] {
   return kinds.flatMap(kind =>
     (draft?.tracks[kind] ?? []).map(
       ({ name, weight, isReversed, path, looksFor, mark, weightMark, downDelay, upDelay }) => ({
@@ -137,7 +143,7 @@ function listWritten(draft: StateDraft | undefined): Watch[] {
  * Marks a tracker that keepalived ignores because of priority 255 or a sync group, or sets the default weight of a file to
  * 0. `checkWeights` reports these cases.
  */
-function dropWeight(watch: Watch, isOwner: boolean, isUnweighted: boolean): Watch {
+function dropWeight(watch: DetailedTracker, isOwner: boolean, isUnweighted: boolean): DetailedTracker {
   const { kind, weight, isReversed } = watch
   // keepalived logs that it ignores the weight of an interface in a sync group, but it has registered that weight before.
   const isDropped = isOwner || (isUnweighted && kind !== 'process' && kind !== 'interface')
@@ -148,7 +154,7 @@ function dropWeight(watch: Watch, isOwner: boolean, isUnweighted: boolean): Watc
 }
 
 /** Returns the interfaces that an instance tracks implicitly: its own, and those of its VIPs, routes and rules. */
-function listImplied({ interface: own, vmacName, statement }: InstanceDraft): Watch[] {
+function listImplied({ interface: own, vmacName, statement }: InstanceDraft): DetailedTracker[] {
   const lines = statement.block?.statements ?? []
   const tracksOwn = !lines.some(({ keyword }) => keyword === 'dont_track_primary')
   const others = lines.flatMap(list =>

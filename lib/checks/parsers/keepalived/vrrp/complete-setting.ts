@@ -3,17 +3,17 @@
  * ignores.
  */
 
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import type { Sourced, VrrpInstance } from '../model.ts'
 import { reportIgnored } from '../value.ts'
 import { isLinkLocal } from '../values/address.ts'
 import type { InstanceDraft } from './draft.ts'
 
 /** The priority of an instance that owns its addresses. */
-export const owner = 255
+export const addressOwnerPriority = 255
 
 /** An instance, with the values that its other settings depend on. */
-export interface Completing {
+export interface InstanceContext {
   readonly draft: InstanceDraft
   readonly family: 4 | 6
   readonly strict: boolean
@@ -36,9 +36,9 @@ export function completeVersion(
 
 type InitialState = Sourced<'MASTER' | 'BACKUP'>
 
-export function completeState({ draft, priority, strict }: Completing): InitialState {
+export function completeState({ draft, priority, strict }: InstanceContext): InitialState {
   const { state, report } = draft
-  const byPriority = priority === owner ? 'MASTER' : 'BACKUP'
+  const byPriority = priority === addressOwnerPriority ? 'MASTER' : 'BACKUP'
   if (state === undefined) return { value: byPriority }
   if (!strict || state.value === byPriority) return state
   const text = `state ${state.value} does not work with priority ${priority} in strict mode: keepalived uses ${byPriority} (${draft.owner})`
@@ -47,7 +47,7 @@ export function completeState({ draft, priority, strict }: Completing): InitialS
 }
 
 /** Returns the authentication that keepalived uses. It uses none with version 3 or in strict mode. */
-export function completeAuthentication(completing: Completing): VrrpInstance['authentication'] {
+export function completeAuthentication(completing: InstanceContext): VrrpInstance['authentication'] {
   const { draft, version, family, strict } = completing
   const { authType, authPass, report } = draft
   if (authType === undefined) return undefined
@@ -73,11 +73,11 @@ export function completeAuthentication(completing: Completing): VrrpInstance['au
 
 /** Changes state MASTER to BACKUP for auth_type AH: such an instance must receive an advert before it may become MASTER. */
 export function clearAhMaster(
-  { draft, priority }: Completing,
+  { draft, priority }: InstanceContext,
   type: string | undefined,
   state: InitialState,
 ): InitialState {
-  if (type !== 'AH' || priority === owner || state.value === 'BACKUP') return state
+  if (type !== 'AH' || priority === addressOwnerPriority || state.value === 'BACKUP') return state
   const text = `state MASTER does not work with auth_type AH: keepalived uses BACKUP (${draft.owner})`
   draft.report('vrrp-state', state.mark ?? draft.mark, text, 'Write: state BACKUP')
   return { ...state, value: 'BACKUP' }
@@ -85,14 +85,14 @@ export function clearAhMaster(
 
 /** Returns the place of nopreempt if it has an effect. Also checks preempt_delay. */
 export function completePreemption(
-  { draft, priority, strict }: Completing,
+  { draft, priority, strict }: InstanceContext,
   state: 'MASTER' | 'BACKUP',
-): Mark | undefined {
+): LineMark | undefined {
   const { report, preemptDelay } = draft
   let nopreempt = draft.nopreempt?.value ? draft.nopreempt.mark : undefined
-  if (nopreempt !== undefined && (priority === owner || state === 'MASTER')) {
+  if (nopreempt !== undefined && (priority === addressOwnerPriority || state === 'MASTER')) {
     const [why, hint] =
-      draft.priority?.value === owner
+      draft.priority?.value === addressOwnerPriority
         ? ['priority 255', 'Give it a priority below 255']
         : ['state MASTER', 'Write: state BACKUP, on every director']
     const problem = `nopreempt does not work with ${why}`
@@ -113,9 +113,9 @@ export function completePreemption(
  * Returns the setting that makes keepalived drop packets to the VIPs, if there is one.
  * In strict mode, only an instance with priority 255 accepts them by default, and version 2 does not allow `accept`.
  */
-export function completeDrops({ draft, priority, version, strict }: Completing): VrrpInstance['drops'] {
+export function completeDrops({ draft, priority, version, strict }: InstanceContext): VrrpInstance['drops'] {
   const { accept, mark } = draft
-  if (priority === owner) return undefined
+  if (priority === addressOwnerPriority) return undefined
   const isAccepting = accept === undefined ? !strict : accept.value && !(strict && version === 2)
   if (isAccepting) return undefined
   const [first] = [...draft.vips, ...draft.excluded]
@@ -126,7 +126,7 @@ export function completeDrops({ draft, priority, version, strict }: Completing):
 }
 
 /** Returns the seconds between adverts. Version 2 can only send whole seconds, version 3 hundredths. */
-export function completeInterval({ draft, version }: Completing): Sourced<number> {
+export function completeInterval({ draft, version }: InstanceContext): Sourced<number> {
   const given = draft.advertInterval
   if (given === undefined) return { value: 1 }
   const [unit, max] = version === 2 ? [1, 255] : [0.01, 40.95]
@@ -143,7 +143,10 @@ export function completeInterval({ draft, version }: Completing): Sourced<number
 }
 
 /** Reports settings of later versions that have no effect without nopreempt or priority 255. */
-export function checkNeeds({ draft, priority }: Completing, nopreempt: Mark | undefined): void {
+export function checkPrerequisites(
+  { draft, priority }: InstanceContext,
+  nopreempt: LineMark | undefined,
+): void {
   const { expiredTimer, ignoresAdverts } = draft
   if (expiredTimer !== undefined && nopreempt === undefined) {
     const { keyword, words } = expiredTimer
@@ -156,7 +159,7 @@ export function checkNeeds({ draft, priority }: Completing, nopreempt: Mark | un
       'Write nopreempt and state BACKUP, or remove the line',
     )
   }
-  if (ignoresAdverts?.value === true && priority !== owner) {
+  if (ignoresAdverts?.value === true && priority !== addressOwnerPriority) {
     const problem = 'owner_ignore_adverts needs priority 255'
     reportIgnored(draft, 'no-effect', ignoresAdverts.mark, problem, 'Remove the line')
   }
@@ -175,9 +178,9 @@ const strictValues: Readonly<Record<string, number>> = {
  * Reports settings that keepalived ignores in strict mode (vrrp_strict, strict_mode), like vrrp_complete_instance() of
  * its vrrp.c.
  */
-export function checkStrict({ draft, priority, version }: Completing): void {
+export function checkStrict({ draft, priority, version }: InstanceContext): void {
   const { owner, report, vips, accept, vmacAddress, transmitBase } = draft
-  const undo = (mark: Mark, what: string) => {
+  const undo = (mark: LineMark, what: string) => {
     const problem = `strict mode does not allow ${what}`
     reportIgnored(draft, 'strict-conflict', mark, problem, 'Remove it')
   }

@@ -1,8 +1,8 @@
 import type { GlobalModel, Hmac, Vip, VrrpInstance } from '../model.ts'
 import { reportIgnored } from '../value.ts'
 import {
-  type Completing,
-  checkNeeds,
+  addressOwnerPriority,
+  checkPrerequisites,
   checkStrict,
   clearAhMaster,
   completeAuthentication,
@@ -11,7 +11,7 @@ import {
   completePreemption,
   completeState,
   completeVersion,
-  owner,
+  type InstanceContext,
 } from './complete-setting.ts'
 import type { AddressLine, InstanceDraft } from './draft.ts'
 import { completeHmac } from './hmac.ts'
@@ -26,7 +26,7 @@ export function completeInstance(draft: InstanceDraft, global: GlobalModel): Vrr
   const strict = draft.strict?.value ?? global.vrrpStrict
   const family = draft.family ?? 4
   const version = completeVersion(draft, family, strict, global.vrrpVersion)
-  const priority = draft.priority ?? { value: draft.state?.value === 'MASTER' ? owner : 100 }
+  const priority = draft.priority ?? { value: draft.state?.value === 'MASTER' ? addressOwnerPriority : 100 }
   const completing = { draft, family, strict, version: version.value, priority: priority.value }
   const hmac = completeHmac(draft, family, strict)
   checkVips(completing, hmac)
@@ -37,7 +37,7 @@ export function completeInstance(draft: InstanceDraft, global: GlobalModel): Vrr
   if (strict) checkStrict(completing)
   const master = clearAhMaster(completing, authentication?.type, state)
   const nopreempt = completePreemption(completing, master.value)
-  checkNeeds(completing, nopreempt)
+  checkPrerequisites(completing, nopreempt)
   const drops = completeDrops(completing)
   checkVmac(draft, family)
   const ownInterface = draft.vmacName ?? (draft.vmac && nameVmac(draft, family, global))
@@ -76,7 +76,7 @@ function groupOf({ multicastGroups }: GlobalModel, family: 4 | 6): string {
 }
 
 /** Checks the settings that every instance needs, and whether all VIPs fit into an advert in one Ethernet frame. */
-function checkVips({ draft, version, family, strict }: Completing, hmac: Hmac | undefined): void {
+function checkVips({ draft, version, family, strict }: InstanceContext, hmac: Hmac | undefined): void {
   const { owner: name, report, mark, vips } = draft
   const allowsNone = draft.withoutVips !== undefined && !strict
   const needsVip = !allowsNone && (version === 3 || family === 6 || strict)

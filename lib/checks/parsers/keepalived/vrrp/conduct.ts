@@ -3,7 +3,7 @@
  * and from each instance.
  */
 
-import { type Conduct, type Switch, switches, type Watch } from '../candidate.ts'
+import { type DetailedTracker, type InstanceBehaviour, type Switch, switches } from '../candidate.ts'
 import type { VrrpInstance } from '../model.ts'
 import type { Statement, Tree } from '../tree.ts'
 import { readBoolean } from '../values/numbers.ts'
@@ -11,16 +11,16 @@ import type { Changes } from '../version.ts'
 import type { GroupDraft, InstanceDraft } from './draft.ts'
 
 /** Settings outside of the instances that decide their elections. */
-export interface Defaults {
+export interface ElectionDefaults {
   readonly downAdverts: number
   readonly switches: ReadonlySet<Switch>
-  readonly interfaceDelays: ReadonlyMap<string, Pick<Watch, 'downDelay' | 'upDelay'>>
+  readonly interfaceDelays: ReadonlyMap<string, Pick<DetailedTracker, 'downDelay' | 'upDelay'>>
 }
 
 /** Options that are on whatever word follows them, even `off`. */
 const bare: readonly string[] = ['check_unicast_src', 'unicast_fault_no_peer', 'promote_secondaries']
 
-export function readDefaults(vrrp: Tree, parent: Tree | undefined, changes: Changes): Defaults {
+export function readDefaults(vrrp: Tree, parent: Tree | undefined, changes: Changes): ElectionDefaults {
   const lines = listLines(parent?.statements ?? [], 'global_defs')
   const isOn = (name: Switch): boolean => {
     const keyword = name === 'v3_checksum_as_v2' ? name : `vrrp_${name}`
@@ -40,12 +40,12 @@ export function readDefaults(vrrp: Tree, parent: Tree | undefined, changes: Chan
   }
 }
 
-export function readConduct(
+export function readElectionSettings(
   draft: InstanceDraft,
   group: GroupDraft | undefined,
   { strict, priority }: VrrpInstance,
-  defaults: Defaults,
-): Omit<Conduct, 'watches'> {
+  defaults: ElectionDefaults,
+): Omit<InstanceBehaviour, 'watches'> {
   const lines = draft.statement.block?.statements ?? []
   const isOn = (name: Switch): boolean => {
     if (strict && name === 'lower_prio_no_advert') return true

@@ -1,6 +1,6 @@
 /** Drafts of the VRRP blocks: the mutable objects that collect their settings while keepalived.conf is parsed. */
 
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import type { BlockDraft, Written } from '../keyword.ts'
 import type { NamedInterface, Script } from '../model.ts'
 import { nameOf } from '../report.ts'
@@ -13,7 +13,7 @@ export interface NamingDraft extends BlockDraft {
 }
 
 /** Collects everything that the VRRP process reads, block by block. */
-export interface World extends NamingDraft {
+export interface VrrpProcessDraft extends NamingDraft {
   readonly instances: InstanceDraft[]
   readonly groups: GroupDraft[]
   readonly scripts: TrackScript[]
@@ -31,7 +31,7 @@ export interface World extends NamingDraft {
 /** A vrrp_script, and the place of its name. */
 interface TrackScript {
   readonly name: string
-  readonly mark: Mark
+  readonly mark: LineMark
   readonly script: Script
   readonly interval: number
   readonly fall: number
@@ -48,25 +48,25 @@ export interface Weight {
   /** The name of a tracked process, if that is one plain word. */
   readonly looksFor?: string
   /** Where the weight is written. Absent if the weight is a default. */
-  readonly weightMark?: Mark
+  readonly weightMark?: LineMark
   /** terminate_delay and fork_delay of a tracked process. */
   readonly downDelay?: number
   readonly upDelay?: number
 }
 
 /** Something that an instance or a sync group tracks. */
-export interface Tracked extends Weight {
+export interface TrackedEntry extends Weight {
   readonly name: string
-  readonly mark: Mark
+  readonly mark: LineMark
 }
 export type TrackKind = 'script' | 'interface' | 'file' | 'process' | 'bfd'
 
 /** The common part of instances and sync groups: they track things and run scripts when their state changes. */
 export interface StateDraft extends NamingDraft {
-  readonly world: World
+  readonly world: VrrpProcessDraft
   readonly name: string
-  readonly mark: Mark
-  readonly tracks: Readonly<Record<TrackKind, Tracked[]>>
+  readonly mark: LineMark
+  readonly tracks: Readonly<Record<TrackKind, TrackedEntry[]>>
   /** The entries of its lists, such as `interface eth0` or `peer 192.0.2.3`. Searching the lists would need quadratic time. */
   readonly listed: Set<string>
   readonly scripts: Script[]
@@ -94,13 +94,13 @@ export interface AddressLine {
    * This is the default for an IPv6 address with /128.
    */
   readonly deprecated: boolean
-  readonly mark: Mark
+  readonly mark: LineMark
 }
 
 /** A key line of an auth_hmac block. It contains secrets. */
 export interface KeyLine {
   readonly id: number | undefined
-  readonly mark: Mark
+  readonly mark: LineMark
   /** Why keepalived refuses it. */
   readonly problem?: string
   /** All words after the keyword. */
@@ -111,7 +111,7 @@ export interface KeyLine {
 }
 
 export interface HmacDraft extends BlockDraft {
-  readonly mark: Mark
+  readonly mark: LineMark
   readonly keys: KeyLine[]
   activeKey?: Written<number>
   mode?: Written<string>
@@ -150,7 +150,7 @@ export interface InstanceDraft extends StateDraft {
   ipvlan?: Written<boolean> | undefined
   ipvlanAddress?: Written<string>
   vmacName?: string | undefined
-  vmacAddress?: Mark
+  vmacAddress?: LineMark
   /** use_vmac_addr: VIPs on other interfaces get a vmac too. */
   vmacForAll?: Written<boolean>
   transmitBase?: Written<boolean>
@@ -165,7 +165,10 @@ export interface InstanceDraft extends StateDraft {
 }
 
 /** Creates the draft of a vrrp_instance or vrrp_sync_group; returns undefined if it has no name. */
-export function newStateDraft(world: World, { words: [head, name] }: Statement): StateDraft | undefined {
+export function newStateDraft(
+  world: VrrpProcessDraft,
+  { words: [head, name] }: Statement,
+): StateDraft | undefined {
   if (name === undefined) return undefined
   return {
     owner: nameOf(name.text),

@@ -3,7 +3,7 @@
 import type { Value } from '../keyword.ts'
 import { endOf, quoted, type Report } from '../report.ts'
 import type { Statement, Word } from '../tree.ts'
-import { type GroupDraft, type InstanceDraft, newStateDraft, type World } from './draft.ts'
+import { type GroupDraft, type InstanceDraft, newStateDraft, type VrrpProcessDraft } from './draft.ts'
 
 export const members: Value<GroupDraft> = {
   expected: 'names of vrrp_instance blocks',
@@ -14,7 +14,7 @@ export const members: Value<GroupDraft> = {
   },
 }
 
-export function openGroup(world: World, statement: Statement): GroupDraft | undefined {
+export function openGroup(world: VrrpProcessDraft, statement: Statement): GroupDraft | undefined {
   const draft = newStateDraft(world, statement)
   if (draft !== undefined) world.groups.push(draft)
   return draft
@@ -30,7 +30,7 @@ export interface LinkedGroup {
  * Adds instances to groups, like vrrp_sync_set_group() of keepalived's vrrp_sync.c: each joins the first group that
  * names it. keepalived removes a group without members.
  */
-export function linkGroups({ groups, instances, report }: World): LinkedGroup[] {
+export function linkGroups({ groups, instances, report }: VrrpProcessDraft): LinkedGroup[] {
   const byName = new Map(instances.map(instance => [instance.name, instance]))
   const taken = new Map<string, GroupDraft>()
   return groups.flatMap(group => {

@@ -95,12 +95,12 @@ export function completeHmac(instance: InstanceDraft, family: 4 | 6, strict: boo
 }
 
 /** A key that keepalived does not use. */
-type Refused = Required<Pick<KeyLine, 'id' | 'mark' | 'problem'>>
+type RefusedHmacKey = Required<Pick<KeyLine, 'id' | 'mark' | 'problem'>>
 
 /** Splits the key lines into used and refused keys. The first valid line of each id counts. */
 function sortKeys({ keys: lines }: HmacDraft) {
   const keys = new Map<number, HmacKey>()
-  const refused: Refused[] = []
+  const refused: RefusedHmacKey[] = []
   for (const { id, mark, problem, bytes, file } of lines) {
     if (id === undefined) refused.push({ id, mark, problem: `${problem}` })
     else if (problem !== undefined) refused.push({ id, mark, problem: `key ${id} ${problem}` })
@@ -111,13 +111,16 @@ function sortKeys({ keys: lines }: HmacDraft) {
 }
 
 /** Returns the refused key that was meant to sign the adverts. */
-function findCause(refused: readonly Refused[], active: number | undefined): Refused | undefined {
+function findCause(
+  refused: readonly RefusedHmacKey[],
+  active: number | undefined,
+): RefusedHmacKey | undefined {
   return active === undefined ? undefined : refused.find(({ id }) => id === undefined || id === active)
 }
 
 function reportOff(
   { mark, activeKey, owner, report }: HmacDraft,
-  cause: Refused | undefined,
+  cause: RefusedHmacKey | undefined,
   other: number | undefined,
 ): void {
   const id = activeKey?.value

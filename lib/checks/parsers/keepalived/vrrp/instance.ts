@@ -2,15 +2,15 @@
 
 import { fix, rollOut } from '#core/action.ts'
 import { countBytes, cutBytes } from '#core/bytes.ts'
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import type { Value } from '../keyword.ts'
 import { endOf, quoted, valueMark } from '../report.ts'
 import type { Statement } from '../tree.ts'
 import { inBlock, oneWord, reportIgnored, takeNumber, whole } from '../value.ts'
 import { readInt } from '../values/numbers.ts'
-import { type InstanceDraft, newStateDraft, type World } from './draft.ts'
+import { type InstanceDraft, newStateDraft, type VrrpProcessDraft } from './draft.ts'
 
-export function openInstance(world: World, statement: Statement): InstanceDraft | undefined {
+export function openInstance(world: VrrpProcessDraft, statement: Statement): InstanceDraft | undefined {
   const draft = newStateDraft(world, statement)
   if (draft === undefined) return undefined
   const instance = { ...draft, statement, peers: [], strictly: new Map(), vips: [], excluded: [] }
@@ -19,7 +19,7 @@ export function openInstance(world: World, statement: Statement): InstanceDraft 
 }
 
 /** Checks what keepalived checks at the end of the block. */
-export function closeInstance(draft: InstanceDraft, _world: World, statement: Statement): void {
+export function closeInstance(draft: InstanceDraft, _world: VrrpProcessDraft, statement: Statement): void {
   const { owner, report, unicastTtl, peers } = draft
   const end = endOf(statement)
   const own = draft.vmac ?? draft.ipvlan
@@ -120,7 +120,12 @@ export const authPass = oneWord<InstanceDraft>('a password of at most 8 characte
 })
 
 /** Stores a value that only strict mode checks. */
-export function strictly(draft: InstanceDraft, value: number | boolean, mark: Mark, keyword: string): void {
+export function storeForStrictMode(
+  draft: InstanceDraft,
+  value: number | boolean,
+  mark: LineMark,
+  keyword: string,
+): void {
   draft.strictly.set(keyword, { value: Number(value), mark })
 }
 

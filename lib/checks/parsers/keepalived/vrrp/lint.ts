@@ -2,7 +2,7 @@ import type { GlobalModel, Vip, VrrpInstance } from '../model.ts'
 import { nameOf, type Report } from '../report.ts'
 import { isLinkLocal } from '../values/address.ts'
 import { noteSince } from '../version.ts'
-import type { AddressLine, InstanceDraft, World } from './draft.ts'
+import type { AddressLine, InstanceDraft, VrrpProcessDraft } from './draft.ts'
 import type { LinkedGroup } from './group.ts'
 
 /**
@@ -93,7 +93,7 @@ export function lintDoubleVips(instances: readonly VrrpInstance[], report: Repor
 
 /** Reports scripts that nothing tracks. keepalived logs them when it starts, and drops them. */
 export function lintUnusedScripts(
-  { instances, scripts, report }: World,
+  { instances, scripts, report }: VrrpProcessDraft,
   linked: readonly LinkedGroup[],
 ): void {
   if (instances.length === 0) return
@@ -106,7 +106,7 @@ export function lintUnusedScripts(
   }
 }
 
-export function lintSyncDaemon({ syncDaemon }: GlobalModel, { instances, report }: World): void {
+export function lintSyncDaemon({ syncDaemon }: GlobalModel, { instances, report }: VrrpProcessDraft): void {
   const name = syncDaemon?.value.instance
   if (name === undefined || instances.some(each => each.name === name)) return
   const text = `lvs_sync_daemon names ${nameOf(name)}, but this vrrp_instance does not exist: no sync daemon runs`

@@ -6,7 +6,7 @@ import type { Value } from '../keyword.ts'
 import { quoted, type Report } from '../report.ts'
 import type { Statement, Word } from '../tree.ts'
 import { joinChoices } from '../value.ts'
-import { parsePlain } from '../values/address.ts'
+import { parseAddressWithoutZone } from '../values/address.ts'
 import { readUnsigned, signedMax, unsignedMax } from '../values/numbers.ts'
 import { noteSince } from '../version.ts'
 import { type NamingDraft, noteInterfaces } from './draft.ts'
@@ -18,7 +18,7 @@ const laterWords = ['add', 'append', 'prepend', 'vrf']
 
 type Kind = 'route' | 'rule'
 
-interface Read {
+interface ParsedRouteLine {
   readonly found: ReadonlySet<string>
   readonly destination: Word | undefined
   readonly interfaces: readonly Word[]
@@ -31,7 +31,10 @@ const beforeInterface = ['dev', 'oif', 'iif']
  * Reads lines of virtual_routes, static_routes, virtual_rules or static_rules. It does not check what depends on the
  * host.
  */
-function lines(kind: Kind, check: (line: Statement, read: Read, report: Report) => void): Value<NamingDraft> {
+function lines(
+  kind: Kind,
+  check: (line: Statement, read: ParsedRouteLine, report: Report) => void,
+): Value<NamingDraft> {
   return {
     expected: `lines as ip ${kind} takes them`,
     take: (draft, statement) => {
@@ -91,7 +94,7 @@ function numberOf({ words }: Statement, names: readonly string[]): number {
 }
 
 /** Parses the words of a route or rule. If keepalived ignores the line, reports it and returns undefined. */
-function readWords({ words }: Statement, kind: Kind, report: Report): Read | undefined {
+function readWords({ words }: Statement, kind: Kind, report: Report): ParsedRouteLine | undefined {
   const known = kind === 'route' ? routeWords : ruleWords
   const found = new Set<string>()
   const families = new Set<4 | 6>()
@@ -147,7 +150,9 @@ function judge(value: Word, operand: Operand): string | undefined {
     case 'number':
       return readUnsigned(value, 0, operand.max).problem
     case 'address':
-      return parsePlain(value.text) === undefined ? `${quoted(value)} is not an IP address` : undefined
+      return parseAddressWithoutZone(value.text) === undefined
+        ? `${quoted(value)} is not an IP address`
+        : undefined
     case 'network':
       return parseNetwork(value.text) === undefined ? `${quoted(value)} is not a network` : undefined
     case 'one':
@@ -165,7 +170,7 @@ function parseNetwork(text: string): { family: 4 | 6 | undefined } | undefined {
   const [address = '', prefix] = text.split('/', 2)
   const longest = familyOf(address) === 6 ? 128 : 32
   const length = prefix === undefined ? longest : Number(prefix)
-  return length >= 0 && length <= longest ? parsePlain(address) : undefined
+  return length >= 0 && length <= longest ? parseAddressWithoutZone(address) : undefined
 }
 
 /** What must follow a word of a route or rule. */

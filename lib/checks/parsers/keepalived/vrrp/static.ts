@@ -8,9 +8,9 @@ import { endOf, quoted } from '../report.ts'
 import type { Statement, Word } from '../tree.ts'
 import { readDecimal } from '../values/numbers.ts'
 import { readAddressLine } from './address-line.ts'
-import { noteInterfaces, type World } from './draft.ts'
+import { noteInterfaces, type VrrpProcessDraft } from './draft.ts'
 
-export const staticAddresses: Value<World> = {
+export const staticAddresses: Value<VrrpProcessDraft> = {
   expected: 'addresses, each with dev and others if needed',
   take: (world, { keyword, block }) => {
     for (const line of block?.statements ?? []) {
@@ -20,7 +20,10 @@ export const staticAddresses: Value<World> = {
   },
 }
 
-export function openTrackGroup({ report, trackGroups }: World, { words: [, name] }: Statement): BlockDraft {
+export function openTrackGroup(
+  { report, trackGroups }: VrrpProcessDraft,
+  { words: [, name] }: Statement,
+): BlockDraft {
   if (name !== undefined) trackGroups.add(name.text)
   return { owner: '', taken: new Map(), report }
 }
@@ -31,22 +34,30 @@ export const trackMembers: Value<BlockDraft> = {
   take: (_draft, { block }) => block !== undefined && block.statements.length > 0,
 }
 
-export function closeTrackGroup({ taken, report }: BlockDraft, _world: World, statement: Statement): void {
+export function closeTrackGroup(
+  { taken, report }: BlockDraft,
+  _world: VrrpProcessDraft,
+  statement: Statement,
+): void {
   const [head, name] = statement.words
   if (taken.size > 0 || !statement.block?.statements.length) return
   report('vrrp-value', head.mark, `track_group ${name === undefined ? '' : quoted(name)} has no members`)
 }
 
 export interface GarpDraft extends BlockDraft {
-  readonly world: World
+  readonly world: VrrpProcessDraft
   interval?: Written<number>
 }
 
-export function openGarpGroup(world: World): GarpDraft {
+export function openGarpGroup(world: VrrpProcessDraft): GarpDraft {
   return { owner: 'garp_group', taken: new Map(), report: world.report, world }
 }
 
-export function closeGarpGroup({ interval, report }: GarpDraft, _world: World, statement: Statement): void {
+export function closeGarpGroup(
+  { interval, report }: GarpDraft,
+  _world: VrrpProcessDraft,
+  statement: Statement,
+): void {
   if (interval !== undefined) return
   const text = 'a garp_group has neither garp_interval nor gna_interval: keepalived removes it'
   report('vrrp-value', statement.words[0].mark, text, 'Write: garp_interval 0.001', ...endOf(statement))
@@ -82,7 +93,7 @@ export const garpInterfaceList: Value<GarpDraft> = {
 
 const linkbeatTypes = ['MII', 'ETHTOOL', 'IOCTL']
 
-export const linkbeatInterfaces: Value<World> = {
+export const linkbeatInterfaces: Value<VrrpProcessDraft> = {
   expected: `interfaces, each with ${linkbeatTypes.join(', ')} or nothing`,
   take: ({ report }, { keyword, block }) => {
     for (const { words } of block?.statements ?? []) {
@@ -94,7 +105,7 @@ export const linkbeatInterfaces: Value<World> = {
   },
 }
 
-export const interfaceDelays: Value<World> = {
+export const interfaceDelays: Value<VrrpProcessDraft> = {
   expected: 'interfaces, each with one or two delays from 0 to 255 seconds',
   take: ({ report }, { keyword, block }) => {
     for (const word of (block?.statements ?? []).flatMap(({ words }) => words.slice(1, 3))) {

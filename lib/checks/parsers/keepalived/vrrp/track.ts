@@ -5,7 +5,7 @@ import type { TrackedInterface, TrackedScript } from '../model.ts'
 import { quoted } from '../report.ts'
 import type { Statement } from '../tree.ts'
 import { readInt } from '../values/numbers.ts'
-import type { StateDraft, Tracked, TrackKind, Weight } from './draft.ts'
+import type { StateDraft, TrackedEntry, TrackKind, Weight } from './draft.ts'
 
 const definedBy: Readonly<Record<string, string>> = {
   script: 'vrrp_script',
@@ -55,11 +55,11 @@ function readTrack(line: Statement, kind: TrackKind, draft: StateDraft): void {
   known[kind].push({ ...own, name: word.text, mark: word.mark, weight, isReversed, weightMark })
 }
 
-export function toTrackedScript({ name, mark, isReversed }: Tracked): TrackedScript {
+export function toTrackedScript({ name, mark, isReversed }: TrackedEntry): TrackedScript {
   return { value: name, mark, isReversed }
 }
 
-export function toTrackedInterface({ name, mark, weight, isReversed }: Tracked): TrackedInterface {
+export function toTrackedInterface({ name, mark, weight, isReversed }: TrackedEntry): TrackedInterface {
   return { value: name, mark, causesFault: weight === 0 && !isReversed }
 }
 

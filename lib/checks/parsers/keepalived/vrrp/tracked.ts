@@ -1,6 +1,6 @@
 /** Parses the blocks that define what can be tracked: vrrp_script, vrrp_track_process and track_file. */
 
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import type { BlockDraft, Value, Written } from '../keyword.ts'
 import type { Account, Script } from '../model.ts'
 import { endOf, nameOf, quoted } from '../report.ts'
@@ -16,12 +16,12 @@ import {
   reportLostArguments,
   runAs,
 } from '../values/scripts.ts'
-import type { Weight, World } from './draft.ts'
+import type { VrrpProcessDraft, Weight } from './draft.ts'
 
 /** A vrrp_script, vrrp_track_process or track_file while it is read. */
 export interface TrackedDraft extends BlockDraft {
   readonly name: Word
-  readonly world: World
+  readonly world: VrrpProcessDraft
   weight: number
   /** True if `reverse` follows the weight. */
   isReversed: boolean
@@ -40,7 +40,7 @@ export interface TrackedDraft extends BlockDraft {
  * `weight` is the default weight.
  */
 export function openTracked(weight: number) {
-  return (world: World, { keyword, words: [, name] }: Statement): TrackedDraft | undefined => {
+  return (world: VrrpProcessDraft, { keyword, words: [, name] }: Statement): TrackedDraft | undefined => {
     if (name === undefined) return undefined
     const { report } = world
     const draft = { owner: `${keyword} ${nameOf(name.text)}`, taken: new Map(), report, world, name, weight }
@@ -107,12 +107,12 @@ export const trackedWeight: Value<TrackedDraft> = {
   },
 }
 
-export function takeQuorum(draft: TrackedDraft, value: number, mark: Mark): void {
+export function takeQuorum(draft: TrackedDraft, value: number, mark: LineMark): void {
   if (value <= draft.quorumMax) draft.quorum = value
   else refuseLine(draft, mark, `quorum ${value} is above quorum_max`)
 }
 
-export function takeQuorumMax(draft: TrackedDraft, value: number, mark: Mark): void {
+export function takeQuorumMax(draft: TrackedDraft, value: number, mark: LineMark): void {
   if ((value > 0 || draft.quorum > 1) && value < draft.quorum) {
     refuseLine(draft, mark, `quorum_max ${value} is below quorum`)
     return
@@ -163,7 +163,7 @@ function findNumber(taken: TrackedDraft['taken'], ...keywords: readonly string[]
 }
 
 /** Completes a vrrp_script. keepalived removes it if it has no program. */
-export function closeScript(draft: TrackedDraft, world: World, statement: Statement): void {
+export function closeScript(draft: TrackedDraft, world: VrrpProcessDraft, statement: Statement): void {
   const { name, owner, report, script, account } = draft
   if (script === undefined) {
     const text = `${owner} has no script: keepalived removes it`
@@ -192,7 +192,7 @@ export function closeScript(draft: TrackedDraft, world: World, statement: Statem
 
 /** Completes a vrrp_track_process or track_file. keepalived removes it if it has no process or file. */
 export function closeWatched(kind: 'process' | 'file') {
-  return (draft: TrackedDraft, world: World, statement: Statement): void => {
+  return (draft: TrackedDraft, world: VrrpProcessDraft, statement: Statement): void => {
     if (draft.subject !== undefined) {
       const { value } = draft.subject
       const looksFor: string | undefined = programName.test(value) ? value : undefined

@@ -11,7 +11,7 @@ import { noteSince } from '../version.ts'
 import type { InstanceDraft } from './draft.ts'
 
 /** Wraps the parser of a keyword that makes the instance send unicast. */
-export function asksForUnicast(value: Value<InstanceDraft>): Value<InstanceDraft> {
+export function impliesUnicast(value: Value<InstanceDraft>): Value<InstanceDraft> {
   return {
     ...value,
     take: (draft, statement, rules) => {

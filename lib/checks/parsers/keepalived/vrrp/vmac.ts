@@ -1,14 +1,14 @@
 /** Parses use_vmac and use_ipvlan, which give an instance a separate interface. See vrrp_parser.c of keepalived. */
 
 import { countBytes } from '#core/bytes.ts'
-import type { Mark } from '#core/mark.ts'
+import type { LineMark } from '#core/mark.ts'
 import type { Value } from '../keyword.ts'
 import type { GlobalModel } from '../model.ts'
 import { quoted } from '../report.ts'
 import type { ParserRule } from '../rules.ts'
 import type { Word } from '../tree.ts'
 import { oneWord, refuseWord, reportIgnored } from '../value.ts'
-import { parsePlain } from '../values/address.ts'
+import { parseAddressWithoutZone } from '../values/address.ts'
 import type { InstanceDraft } from './draft.ts'
 import { isInterfaceName } from './instance.ts'
 
@@ -33,7 +33,7 @@ export const ipvlan: Value<InstanceDraft> = {
     draft.ipvlan = { value: true, mark }
     let type: Word | undefined
     for (const word of words) {
-      const address = parsePlain(word.text.replace(/\/\d+$/, ''))
+      const address = parseAddressWithoutZone(word.text.replace(/\/\d+$/, ''))
       if (types.includes(word.text)) {
         if (type !== undefined) ignore(draft, 'given-twice', word, 'is a second type')
         type = word
@@ -113,7 +113,7 @@ function takeName(word: Word, draft: InstanceDraft, isValid: boolean): void {
  */
 export function checkVmac(draft: InstanceDraft, family: 4 | 6): void {
   const { owner, report, vmac, ipvlan, promoteSecondaries, transmitBase } = draft
-  const conflict = (mark: Mark, text: string, hint = 'Remove the line') =>
+  const conflict = (mark: LineMark, text: string, hint = 'Remove the line') =>
     report('vmac-conflict', mark, `${text} (${owner})`, hint)
   if ((vmac ?? ipvlan) !== undefined && promoteSecondaries !== undefined)
     conflict(promoteSecondaries.mark, 'promote_secondaries is always on with a vmac: keepalived ignores it')

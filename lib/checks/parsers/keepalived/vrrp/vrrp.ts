@@ -4,7 +4,7 @@ import { trackFileKeywords } from '../keywords/track-file.ts'
 import { vrrpKeywords } from '../keywords/vrrp.ts'
 import type { GlobalModel, NamedInterface, Script, SyncGroup, VrrpInstance } from '../model.ts'
 import { readLines } from '../reader.ts'
-import { collect } from '../report.ts'
+import { createDiagnosticCollector } from '../report.ts'
 import type { Tree } from '../tree.ts'
 import { readInt } from '../values/numbers.ts'
 import { addCandidates } from './candidate.ts'
@@ -18,7 +18,7 @@ import {
   checkRouterIds,
   checkWeights,
 } from './conflict.ts'
-import type { World } from './draft.ts'
+import type { VrrpProcessDraft } from './draft.ts'
 import { checkOwners, type LinkedGroup, linkGroups } from './group.ts'
 import { lintDoubleVips, lintInstance, lintSignature, lintSyncDaemon, lintUnusedScripts } from './lint.ts'
 import { toTrackedInterface, toTrackedScript } from './track.ts'
@@ -37,7 +37,7 @@ export interface Vrrp {
  * The keywords of the VRRP process. It uses only the name and weight of a bfd_instance, and the BFD process checks
  * them.
  */
-const keywords: Keywords<World> = {
+const keywords: Keywords<VrrpProcessDraft> = {
   ...vrrpKeywords,
   ...trackFileKeywords,
   bfd_instance: {
@@ -67,8 +67,8 @@ export function readVrrp(tree: Tree, global: GlobalModel, parent?: Tree): Vrrp {
     again: 'given-twice',
     deprecated: 'vrrp-deprecated',
   } as const
-  const { diagnostics, report } = collect(rules, global.version)
-  const world: World = {
+  const { diagnostics, report } = createDiagnosticCollector(rules, global.version)
+  const world: VrrpProcessDraft = {
     owner: '',
     taken: new Map(),
     report,
@@ -106,7 +106,7 @@ export function readVrrp(tree: Tree, global: GlobalModel, parent?: Tree): Vrrp {
  * Returns the interfaces that instances and groups name. keepalived looks them up with if_get_by_ifname() of its
  * vrrp_if.c.
  */
-function interfacesOf({ instances, groups }: World): NamedInterface[] {
+function interfacesOf({ instances, groups }: VrrpProcessDraft): NamedInterface[] {
   const own = instances.flatMap(({ owner, interface: main, vrf, vips, excluded }) =>
     [main, vrf, ...[...vips, ...excluded].map(({ device }) => device)].flatMap(each =>
       each === undefined ? [] : [{ name: each.value, by: owner, mark: each.mark }],
@@ -119,7 +119,7 @@ function interfacesOf({ instances, groups }: World): NamedInterface[] {
 }
 
 function checkTracking(
-  { instances: drafts }: World,
+  { instances: drafts }: VrrpProcessDraft,
   instances: readonly VrrpInstance[],
   linked: readonly LinkedGroup[],
 ): void {
@@ -137,7 +137,7 @@ function checkTracking(
   }
 }
 
-function scriptsOf({ instances, groups, scripts }: World): Script[] {
+function scriptsOf({ instances, groups, scripts }: VrrpProcessDraft): Script[] {
   return [
     ...scripts.map(({ script }) => script),
     ...[...groups, ...instances].flatMap(place => place.scripts),

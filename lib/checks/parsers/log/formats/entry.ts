@@ -16,7 +16,7 @@ export interface LogEntry {
 }
 
 /** The raw text of one entry, and the parsed entry. `entry` is undefined if the format is unknown. */
-export interface Row {
+export interface RawLogEntry {
   readonly raw: string
   readonly entry: LogEntry | undefined
 }

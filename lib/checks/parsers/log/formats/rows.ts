@@ -1,5 +1,5 @@
 import type { LogClock } from '../clock.ts'
-import { type Row, withoutColours } from './entry.ts'
+import { type RawLogEntry, withoutColours } from './entry.ts'
 import { type LogFields, readFields, readJsonFields } from './fields.ts'
 import { readStamp } from './stamp.ts'
 import { readTextLine, skimLine } from './text-line.ts'
@@ -20,7 +20,7 @@ const criPart = /^\S{20,40} (stdout|stderr) ([FP]) /
  * Splits a log into its entries. Each entry may have another format, because people change the format of a log.
  * With `skims`, only the time of the usual lines of other programs is parsed.
  */
-export function* readRows(text: string, clock: LogClock, skims: boolean): Generator<Row> {
+export function* readRows(text: string, clock: LogClock, skims: boolean): Generator<RawLogEntry> {
   // A crash or a rotation with copytruncate leaves zeros in a file.
   const rows = withoutColours(text.replace(/\0+/g, '')).split(text.includes('\r') ? /[\r\n]+/ : '\n')
   for (let at = 0; at < rows.length; ) {
@@ -38,7 +38,7 @@ export function hasBlocks(text: string): boolean {
   return /^(?:\{\r?$|__CURSOR=| {4}MESSAGE=)/m.test(text)
 }
 
-function readRow(row: string, clock: LogClock): Row['entry'] {
+function readRow(row: string, clock: LogClock): RawLogEntry['entry'] {
   // journalctl puts a word before each object with json-sse, and a separator with json-seq.
   const json = /^(?:data: |\W)?\{/.exec(row)
   if (json === null) return readTextLine(row.slice(0, maxLineLength), clock)
@@ -64,7 +64,7 @@ function findBlock(rows: readonly string[], start: number): readonly string[] | 
   return takeWhile((row, before) => criPart.exec(before)?.[2] === 'P' && criPart.exec(row)?.[1] === stream)
 }
 
-function readBlock(rows: readonly string[], clock: LogClock): Row {
+function readBlock(rows: readonly string[], clock: LogClock): RawLogEntry {
   const [first = '', ...others] = rows
   if (criPart.test(first)) {
     const raw = first + others.map(row => row.replace(criPart, '')).join('')

@@ -5,7 +5,7 @@ import { type LogClock, resolveTime } from '../clock.ts'
 import { monthNames } from './month-names.ts'
 
 /** The time at the beginning of a line, and the rest of the line. */
-export interface Stamped {
+export interface TimestampedLine {
   /**
    * Returns the time, or undefined for an unknown month or an invalid date.
    * It is computed on demand, because the times of other programs rarely matter.
@@ -55,7 +55,7 @@ const stamps: readonly RegExp[] = [
 /** Caches the last timestamp. In a flood, many lines have the same time. */
 let previous: { stamp: string; clock: LogClock; time: number | undefined } | undefined
 
-export function readStamp(line: string, clock: LogClock): Stamped | undefined {
+export function readStamp(line: string, clock: LogClock): TimestampedLine | undefined {
   let found = consoleStamp.exec(line)
   const isConsole = found !== null
   for (const pattern of stamps) found ??= pattern.exec(line)

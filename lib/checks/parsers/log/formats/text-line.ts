@@ -1,6 +1,6 @@
 import type { LogClock } from '../clock.ts'
 import { type LogEntry, readPid, readPriority, readTag } from './entry.ts'
-import { readStamp, type Stamped, withoutConsoleStamp } from './stamp.ts'
+import { readStamp, type TimestampedLine, withoutConsoleStamp } from './stamp.ts'
 
 /**
  * Matches the syslog tag of a line: `Keepalived_vrrp[31]: …`.
@@ -55,7 +55,7 @@ export function readOutput(text: string, time: LogEntry['time'], clock: LogClock
   return isKnown ? { ...entry, time } : { time, text }
 }
 
-function readRest({ time, style, rest }: Stamped, priority?: number): LogEntry {
+function readRest({ time, style, rest }: TimestampedLine, priority?: number): LogEntry {
   if (style === 'console') return { time, text: rest, isConsole: true }
   const found = (style === 'syslog' ? tagged : tagged5424).exec(rest)
   const { level, host, tag, pid } = found?.groups ?? {}

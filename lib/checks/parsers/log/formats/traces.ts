@@ -41,7 +41,7 @@ export function containsTag(text: string): boolean {
 }
 
 /** Whether text that the check has not understood seems to be from keepalived. */
-export function hasTraces(text: string): boolean {
+export function looksLikeKeepalivedText(text: string): boolean {
   return tag.test(text) || containsMessage(text)
 }
 

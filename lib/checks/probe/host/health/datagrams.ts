@@ -1,7 +1,7 @@
 /** Repeats the health checks of keepalived that use UDP: DNS_CHECK and UDP_CHECK. */
 
 import type { Deadline } from '@lvs/plugin'
-import type { Question } from '#parsers/keepalived/model.ts'
+import type { HealthCheckRequest } from '#parsers/keepalived/model.ts'
 import { matchesReply, usualUdpPayload } from '#parsers/keepalived/udp-check.ts'
 import type { UdpRequest } from '../../net/udp.ts'
 import type { Probes } from '../../probes.ts'
@@ -19,8 +19,8 @@ const dnsErrors: Readonly<Record<number, string>> = {
 }
 
 /** Sends the query of a DNS_CHECK, like dns_make_query() of check_dns.c. Any response without an error code passes. */
-export async function askDns(
-  { type, name }: Extract<Question, { kind: 'dns' }>,
+export async function runDnsCheck(
+  { type, name }: Extract<HealthCheckRequest, { kind: 'dns' }>,
   target: UdpTarget,
   probes: Pick<Probes, 'udp'>,
   deadline: Deadline,
@@ -46,8 +46,8 @@ export async function askDns(
 }
 
 /** Sends the datagram of a UDP_CHECK, and compares the response like check_udp_reply() of check_udp.c. */
-export async function askUdp(
-  { payload, reply }: Extract<Question, { kind: 'udp' }>,
+export async function runUdpCheck(
+  { payload, reply }: Extract<HealthCheckRequest, { kind: 'udp' }>,
   target: UdpTarget,
   probes: Pick<Probes, 'udp'>,
   deadline: Deadline,

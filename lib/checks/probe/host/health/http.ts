@@ -5,21 +5,21 @@ import { formatSize } from '@lvs/plugin/text'
 import { elsewhere, fix, inspect } from '#core/action.ts'
 import { formatEndpoint } from '#core/endpoint.ts'
 import { maskSecrets } from '#parsers/keepalived/file/secrets.ts'
-import type { Page, Question } from '#parsers/keepalived/model.ts'
+import type { HealthCheckRequest, Page } from '#parsers/keepalived/model.ts'
 import { maxHeadBytes, PageDigest } from '../../http/page-digest.ts'
 import type { Target } from '../../net/target.ts'
 import type { Probes } from '../../probes.ts'
 import { type FailedVerdict, failedWith, passed, unknown, type Verdict, wrongAnswer } from './verdict.ts'
 
-const maxAnswer = 4_000_000
+const maxResponseBytes = 4_000_000
 
 /**
  * Requests a page with exactly the bytes that keepalived sends (http_request() of check_http.c), and evaluates the response
  * like http_handle_response(). An HTTP library would send HTTP/1.1, to which some servers respond differently.
  */
-export async function askPage(
+export async function runHttpCheck(
   page: Page,
-  protocol: Extract<Question, { kind: 'http' }>['protocol'],
+  protocol: Extract<HealthCheckRequest, { kind: 'http' }>['protocol'],
   target: Target,
   probes: Pick<Probes, 'tcp'>,
   deadline: Deadline,
@@ -28,7 +28,12 @@ export async function askPage(
   const close = protocol === '1.0' ? '' : 'Connection: close\r\n'
   const version = protocol === '1.1' ? '1.1' : '1.0'
   const send = `GET ${page.path} HTTP/${version}\r\nUser-Agent: KeepAliveClient\r\n${close}Host: ${host}\r\n\r\n`
-  const verdict = await judgePage(page, { target, send, toEnd: true, maxBytes: maxAnswer }, probes, deadline)
+  const verdict = await judgePage(
+    page,
+    { target, send, toEnd: true, maxBytes: maxResponseBytes },
+    probes,
+    deadline,
+  )
   if (verdict.result !== 'failed') return verdict
   const scheme = target.tls === undefined ? 'http' : 'https'
   return {
@@ -100,7 +105,8 @@ async function judgePage(
       ? unknown('the answer was still arriving')
       : fail('answers too slowly', 'timeout')
   }
-  if (ended === 'limit') return unknown(`the answer is longer than the limit of ${formatSize(maxAnswer)}`)
+  if (ended === 'limit')
+    return unknown(`the answer is longer than the limit of ${formatSize(maxResponseBytes)}`)
   if (page.digest !== undefined && digest.finish() !== page.digest) {
     return {
       ...wrongAnswer(`${path} has changed: its digest differs from keepalived.conf`),

@@ -7,7 +7,8 @@ import type { Target } from '../../net/target.ts'
 import type { Probes } from '../../probes.ts'
 import { failedWith, passed, unknown, type Verdict, wrongAnswer } from './verdict.ts'
 
-type Asked = Pick<Checker, 'type' | 'question' | 'source'> & Partial<Pick<Checker, 'address' | 'port'>>
+type RepeatableChecker = Pick<Checker, 'type' | 'question' | 'source'> &
+  Partial<Pick<Checker, 'address' | 'port'>>
 
 type NeededProbes = Pick<Probes, 'tcp' | 'udp' | 'ping' | 'command'>
 
@@ -16,20 +17,20 @@ type NeededProbes = Pick<Probes, 'tcp' | 'udp' | 'ping' | 'command'>
  * Of several pages it requests only the first. `seconds` is the timeout, and replaces connect_timeout.
  */
 export async function repeatCheck(
-  checker: Asked,
+  checker: RepeatableChecker,
   seconds: number,
   probes: NeededProbes,
   deadline: Deadline,
 ): Promise<Verdict> {
-  const verdict = await askServer(checker, seconds, probes, withinSeconds(seconds, deadline))
+  const verdict = await runChecker(checker, seconds, probes, withinSeconds(seconds, deadline))
   // The address of bindto may be on the other director, as a VIP is.
   const isElsewhere =
     checker.source?.address !== undefined && 'code' in verdict && verdict.code === 'EADDRNOTAVAIL'
   return isElsewhere ? unknown('this host does not have the address of bindto') : verdict
 }
 
-async function askServer(
-  checker: Asked,
+async function runChecker(
+  checker: RepeatableChecker,
   seconds: number,
   probes: NeededProbes,
   own: Deadline,
@@ -48,19 +49,19 @@ async function askServer(
     case 'http': {
       const [page] = question.pages
       if (page === undefined) return unknown('the check has no page')
-      const { askPage } = await import('./http.ts')
+      const { runHttpCheck } = await import('./http.ts')
       const tls = type === 'SSL_GET' ? { serverName: page.tlsName ?? address, verify: false } : undefined
-      return askPage(page, question.protocol, { ...target, tls }, probes, own)
+      return runHttpCheck(page, question.protocol, { ...target, tls }, probes, own)
     }
     case 'smtp':
-      return greet(question.helo, target, probes, own)
+      return runSmtpCheck(question.helo, target, probes, own)
     case 'dns':
     case 'udp': {
-      const { askDns, askUdp } = await import('./datagrams.ts')
+      const { runDnsCheck, runUdpCheck } = await import('./datagrams.ts')
       const server = { address, port, source: source?.address }
       return question.kind === 'dns'
-        ? askDns(question, server, probes, own)
-        : askUdp(question, server, probes, own)
+        ? runDnsCheck(question, server, probes, own)
+        : runUdpCheck(question, server, probes, own)
     }
     default:
       return type === 'PING_CHECK' ? ping(checker, seconds, probes, own) : connect(target, probes, own)
@@ -73,7 +74,7 @@ async function connect(target: Target, probes: NeededProbes, deadline: Deadline)
 }
 
 async function ping(
-  checker: Asked,
+  checker: RepeatableChecker,
   seconds: number,
   probes: NeededProbes,
   deadline: Deadline,
@@ -82,19 +83,19 @@ async function ping(
   const wait = Math.max(1, Math.floor(seconds))
   const request = { ...singlePing(address, wait), source: source?.address }
   const reply = await probes.ping(request, deadline)
-  if (!reply.ok) return isOurFault(reply.kind) ? unknown(reply.text) : failedWith(reply)
+  if (!reply.ok) return isPingUnavailable(reply.kind) ? unknown(reply.text) : failedWith(reply)
   return reply.value.received > 0
     ? passed
     : { result: 'failed', kind: 'timeout', cause: 'no-ping', text: 'no answer to ping' }
 }
 
 /** True if ping is not installed, or if this user may not run it. */
-function isOurFault(kind: string): boolean {
+function isPingUnavailable(kind: string): boolean {
   return kind === 'missing' || kind === 'denied'
 }
 
 /** Runs the dialogue of an SMTP_CHECK. keepalived reads only the first line of each response. */
-async function greet(
+async function runSmtpCheck(
   helo: string,
   target: Target,
   probes: NeededProbes,

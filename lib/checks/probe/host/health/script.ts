@@ -1,5 +1,5 @@
 import type { Deadline } from '@lvs/plugin'
-import type { Question } from '#parsers/keepalived/model.ts'
+import type { HealthCheckRequest } from '#parsers/keepalived/model.ts'
 import type { Probes } from '../../probes.ts'
 import { passed, unknown, type Verdict, wrongAnswer } from './verdict.ts'
 
@@ -8,7 +8,7 @@ import { passed, unknown, type Verdict, wrongAnswer } from './verdict.ts'
  * keepalived. Another user runs it with its own permissions, so a failure may have another cause there.
  */
 export async function runScript(
-  { words, account, dynamic }: Extract<Question, { kind: 'script' }>,
+  { words, account, dynamic }: Extract<HealthCheckRequest, { kind: 'script' }>,
   probes: Pick<Probes, 'command' | 'door'>,
   deadline: Deadline,
 ): Promise<Verdict> {

@@ -22,7 +22,7 @@ export type FailureCause =
  * True if the cause is in the network.
  * A client may then get through by chance, so its success does not prove the health check wrong.
  */
-export function isProven(cause: string | undefined): boolean {
+export function isNetworkCause(cause: string | undefined): boolean {
   return /^(?:no-host|several-hosts|misdelivered|no-own-route|no-route-at-router)$/.test(cause ?? '')
 }
 
@@ -65,7 +65,7 @@ export function wrongAnswer(text: string, expected?: string): FailedVerdict {
 }
 
 /** Error codes that are caused by this host, each with a text and a next step. "It" in a text is the real server. */
-const ownErrors: Readonly<Record<string, readonly [text: string, action: Action]>> = {
+const localErrors: Readonly<Record<string, readonly [text: string, action: Action]>> = {
   EINVAL: [
     'this host has a blackhole route to it',
     inspect('Show the route', 'ip route show type blackhole'),
@@ -78,7 +78,7 @@ const ownErrors: Readonly<Record<string, readonly [text: string, action: Action]
 
 /** Converts the failure of a probe into the result of the health check. */
 export function failedWith({ kind, text, hint, cause, connection, code = '' }: Failure): Verdict {
-  const own = ownErrors[code]
+  const own = localErrors[code]
   if (own !== undefined) return { result: 'failed', kind, text: own[0], hint: [own[1]], code }
   const failed = { result: 'failed', kind, cause, text, hint } as const
   // The next two texts are replaced: the originals say how long the check waited, which depends on its deadline.

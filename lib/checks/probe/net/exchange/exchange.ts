@@ -3,30 +3,32 @@
 import { type Deadline, raceDeadline } from '@lvs/plugin'
 import { quote } from '@lvs/plugin/text'
 import { readSmtpGreeting } from '#parsers/exchange/smtp.ts'
-import { type Protocol, productNames, type Standing } from '#parsers/exchange/standing.ts'
+import { type HandshakeResult, type Protocol, productNames } from '#parsers/exchange/standing.ts'
 import { failure, type Outcome, success } from '../../outcome.ts'
 import { connect } from '../connection.ts'
 import type { ConnectionFacts, Timed } from '../connection-facts.ts'
 import { noAnswer } from '../socket-error.ts'
-import type { Exchange, Target } from '../target.ts'
-import { Line } from './line.ts'
-import { askMysql } from './mysql.ts'
-import { askPostgresql } from './postgresql.ts'
-import { askRedis } from './redis.ts'
+import type { HandshakeRequest, Target } from '../target.ts'
+import { HandshakeConnection } from './line.ts'
+import { runMysqlHandshake } from './mysql.ts'
+import { runPostgresqlHandshake } from './postgresql.ts'
+import { runRedisHandshake } from './redis.ts'
 
 /** For each protocol, the shortest harmless dialogue that shows whether a server serves its clients. */
-const dialogues: Readonly<Record<Protocol, (line: Line, exchange: Exchange) => Promise<Standing>>> = {
-  postgresql: askPostgresql,
-  mysql: askMysql,
-  redis: askRedis,
+const dialogues: Readonly<
+  Record<Protocol, (line: HandshakeConnection, exchange: HandshakeRequest) => Promise<HandshakeResult>>
+> = {
+  postgresql: runPostgresqlHandshake,
+  mysql: runMysqlHandshake,
+  redis: runRedisHandshake,
   smtp: line => line.read(heard => readSmtpGreeting(heard, line.ownAddress)),
 }
 
-export async function runExchange(
+export async function runProtocolHandshake(
   target: Target,
-  exchange: Exchange,
+  exchange: HandshakeRequest,
   deadline: Deadline,
-): Promise<Outcome<Timed & { readonly connection: ConnectionFacts; readonly standing: Standing }>> {
+): Promise<Outcome<Timed & { readonly connection: ConnectionFacts; readonly standing: HandshakeResult }>> {
   const { protocol, password } = exchange
   // Loading a client library takes longer than most responses, so it must not count as the time of the server.
   if (protocol === 'postgresql' && password !== undefined) await import('pg')
@@ -37,8 +39,8 @@ export async function runExchange(
   if (!opened.ok) return opened
   const { connectMs, tlsMs = 0 } = opened.value.facts
   const began: number = deadline.elapsed()
-  const line = new Line(opened.value, target, deadline)
-  const last = await raceDeadline<Outcome<Standing>>(
+  const line = new HandshakeConnection(opened.value, target, deadline)
+  const last = await raceDeadline<Outcome<HandshakeResult>>(
     deadline,
     () => noAnswer(deadline, line.facts),
     settle => {
@@ -51,7 +53,7 @@ export async function runExchange(
     },
   )
   const { served } = line
-  const outcome: Outcome<Standing> = last.ok || served === undefined ? last : success(served.standing)
+  const outcome: Outcome<HandshakeResult> = last.ok || served === undefined ? last : success(served.standing)
   const totalMs: number = connectMs + tlsMs + (served?.elapsed ?? deadline.elapsed()) - began - line.ownMs
   line.leave()
   if (line.distrust !== undefined) return line.distrust

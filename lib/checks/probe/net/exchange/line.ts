@@ -7,9 +7,9 @@ import type { Socket } from 'node:net'
 import { Duplex } from 'node:stream'
 import type { Deadline } from '@lvs/plugin'
 import { formatSize } from '@lvs/plugin/text'
-import type { Condition } from '#parsers/exchange/condition.ts'
-import type { Reader, Standing } from '#parsers/exchange/standing.ts'
-import { admitMessage } from '#parsers/foreign/admit.ts'
+import type { DatabaseHealth } from '#parsers/exchange/condition.ts'
+import type { HandshakeParser, HandshakeResult } from '#parsers/exchange/standing.ts'
+import { redactToolMessage } from '#parsers/foreign/admit.ts'
 import { type Failure, failure, overLimit } from '../../outcome.ts'
 import { pause, waitAtMost } from '../../pause.ts'
 import type { Connection, ConnectionFacts } from '../connection-facts.ts'
@@ -21,7 +21,7 @@ import type { Target } from '../target.ts'
  * An error whose message was written by this program.
  * It says why a response is not read further, and quotes nothing from the server.
  */
-export class OwnReason extends Error {}
+export class HandshakeAbortError extends Error {}
 
 /** The size limit for all responses of a handshake together. Real servers send less than a tenth. */
 const maxBytes = 16_384
@@ -30,14 +30,14 @@ const maxConditionBytes = 131_072
 const conditionMs = 3_000
 
 /** The connection of one protocol handshake. After a failure, its promises never settle, and `onFailure` ends the handshake. */
-export class Line {
+export class HandshakeConnection {
   facts: ConnectionFacts
   /** All that the server has sent since the last request. */
   heard: Buffer = Buffer.alloc(0)
   /** The result if the server closes the connection now. */
-  known: Standing | undefined
+  known: HandshakeResult | undefined
   /** Set when the server has served the check, with the time of that moment. No later failure changes this result. */
-  served: { readonly standing: Standing; readonly elapsed: number } | undefined
+  served: { readonly standing: HandshakeResult; readonly elapsed: number } | undefined
   /**
    * Set if the target demands TLS, but the server offers none, or none that this host trusts.
    * Such a server must get no password.
@@ -71,7 +71,7 @@ export class Line {
     this.#socket.write(words)
   }
 
-  read<T>(reader: Reader<T>): Promise<T> {
+  read<T>(reader: HandshakeParser<T>): Promise<T> {
     return new Promise(resolve => {
       this.#onData = () => {
         const value: T | undefined = reader(this.heard)
@@ -81,11 +81,14 @@ export class Line {
     })
   }
 
-  async addCondition(standing: Standing, ask: () => Promise<Condition>): Promise<Standing> {
-    const unread: Standing = { ...standing, condition: { isUnread: true } }
+  async addCondition(
+    standing: HandshakeResult,
+    ask: () => Promise<DatabaseHealth>,
+  ): Promise<HandshakeResult> {
+    const unread: HandshakeResult = { ...standing, condition: { isUnread: true } }
     this.known = unread
     this.served = { standing: unread, elapsed: this.#deadline.elapsed() }
-    const condition: Condition | undefined = await waitAtMost(conditionMs, ask())
+    const condition: DatabaseHealth | undefined = await waitAtMost(conditionMs, ask())
     return condition === undefined ? unread : { ...standing, condition }
   }
 
@@ -101,16 +104,16 @@ export class Line {
       return
     }
     const began: number = this.#deadline.elapsed()
-    const { prepare, secure, systemRoots } = await import('../tls.ts')
+    const { prepareTlsContext, upgradeToTls, systemRoots } = await import('../tls.ts')
     const ca: string | undefined = demanded?.verify ? (demanded.ca ?? systemRoots()) : undefined
     const request = { serverName: host, ...demanded, ca, verify: false }
-    const context = prepare(request)
+    const context = prepareTlsContext(request)
     this.ownMs = this.#deadline.elapsed() - began
     if (!context.ok) return this.#stop(context)
     if (this.#state === 'left') return this.#stop()
     this.#socket.off('data', this.#receive).off('close', this.#close)
     const plain: Connection = { socket: this.#socket, facts: this.facts }
-    const secured = await secure(plain, request, context.value, this.#deadline, closeCleanly)
+    const secured = await upgradeToTls(plain, request, context.value, this.#deadline, closeCleanly)
     if (secured === 'issuer unknown') throw new RangeError('an unverified certificate needs no issuer')
     if (!secured.ok) return this.#stop(secured)
     const { socket, facts } = secured.value
@@ -149,7 +152,7 @@ export class Line {
    */
   reportInvalid(error: unknown): void {
     const message: string = error instanceof Error ? error.message : 'an unknown error'
-    const reason: string = error instanceof OwnReason ? message : admitMessage(message)
+    const reason: string = error instanceof HandshakeAbortError ? message : redactToolMessage(message)
     this.onFailure(failure('malformed', `the answer is invalid (${reason})`, undefined, this.facts))
   }
 

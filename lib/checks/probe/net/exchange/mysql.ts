@@ -2,10 +2,10 @@ import type { ConnectionOptions, RowDataPacket } from 'mysql2'
 import { confirmStall } from '#parsers/exchange/condition.ts'
 import { classifyMysql, quit, readMysqlGreeting } from '#parsers/exchange/mysql.ts'
 import { askMysqlCondition, type Query } from '#parsers/exchange/mysql-condition.ts'
-import { describeError, type Standing, serves } from '#parsers/exchange/standing.ts'
+import { describeError, type HandshakeResult, handshakeOk } from '#parsers/exchange/standing.ts'
 import { answerBytes } from '#parsers/greeting/mysql.ts'
-import type { Exchange } from '../target.ts'
-import type { Line } from './line.ts'
+import type { HandshakeRequest } from '../target.ts'
+import type { HandshakeConnection } from './line.ts'
 
 /**
  * Dummy responses for authentication plugins with which mysql2 would abort the handshake.
@@ -21,16 +21,23 @@ const authPlugins: ConnectionOptions['authPlugins'] = Object.fromEntries(
  * Runs the MySQL handshake.
  * Without a password, the greeting is all that the server shows, and hang-up.ts completes the handshake.
  */
-export async function askMysql(line: Line, exchange: Exchange): Promise<Standing> {
-  const offer: boolean | Standing = await line.read(heard => readMysqlGreeting(heard, line.ownAddress))
+export async function runMysqlHandshake(
+  line: HandshakeConnection,
+  exchange: HandshakeRequest,
+): Promise<HandshakeResult> {
+  const offer: boolean | HandshakeResult = await line.read(heard => readMysqlGreeting(heard, line.ownAddress))
   if (typeof offer !== 'boolean') return offer
   if (!offer) await line.secure(false)
-  if (line.distrust !== undefined || (exchange.password ?? line.target.tls) === undefined) return serves
-  const standing: Standing = await logIn(line, exchange, offer)
-  return exchange.password === undefined && standing.kind === 'refuses us' ? serves : standing
+  if (line.distrust !== undefined || (exchange.password ?? line.target.tls) === undefined) return handshakeOk
+  const standing: HandshakeResult = await logIn(line, exchange, offer)
+  return exchange.password === undefined && standing.kind === 'refuses us' ? handshakeOk : standing
 }
 
-async function logIn(line: Line, exchange: Exchange, offersTls: boolean): Promise<Standing> {
+async function logIn(
+  line: HandshakeConnection,
+  exchange: HandshakeRequest,
+  offersTls: boolean,
+): Promise<HandshakeResult> {
   const { user = '', password, asksCondition } = exchange
   const { createConnection } = await import('mysql2')
   const [greeting, stream] = [line.heard, line.lend()]
@@ -52,7 +59,7 @@ async function logIn(line: Line, exchange: Exchange, offersTls: boolean): Promis
     new Promise((resolve, reject) => {
       connection.query<RowDataPacket[]>(statement, (error, rows) => (error ? reject(error) : resolve(rows)))
     })
-  const standing: Standing = await new Promise(resolve => {
+  const standing: HandshakeResult = await new Promise(resolve => {
     const fail = ({ errno, message }: Error & { errno?: number }): void =>
       resolve(errno ? classifyMysql(errno, message, line.ownAddress) : describeError('unclear', message))
     connection.on('error', fail).once('connect', () => {
@@ -62,7 +69,7 @@ async function logIn(line: Line, exchange: Exchange, offersTls: boolean): Promis
     connection.query<RowDataPacket[]>("SHOW GLOBAL VARIABLES LIKE 'read_only'", (error, rows) => {
       if (error) return fail(error)
       const flag: unknown = rows?.[0]?.Value
-      resolve({ ...serves, isReadOnly: flag === undefined ? undefined : `${flag}` !== 'OFF' })
+      resolve({ ...handshakeOk, isReadOnly: flag === undefined ? undefined : `${flag}` !== 'OFF' })
     })
     stream.emit('data', greeting)
   })

@@ -1,5 +1,5 @@
 import type { Client } from 'pg'
-import { type Condition, confirmStall } from '#parsers/exchange/condition.ts'
+import { confirmStall, type DatabaseHealth } from '#parsers/exchange/condition.ts'
 import {
   classifyPostgresql,
   isLoggedIn,
@@ -17,9 +17,9 @@ import {
   readPostgresqlCondition,
   replicasQuery,
 } from '#parsers/exchange/postgresql-condition.ts'
-import { describeError, type Standing, serves } from '#parsers/exchange/standing.ts'
-import type { Exchange } from '../target.ts'
-import { type Line, OwnReason } from './line.ts'
+import { describeError, type HandshakeResult, handshakeOk } from '#parsers/exchange/standing.ts'
+import type { HandshakeRequest } from '../target.ts'
+import { HandshakeAbortError, type HandshakeConnection } from './line.ts'
 
 /**
  * Queries whether the server is read-only.
@@ -28,17 +28,20 @@ import { type Line, OwnReason } from './line.ts'
 const readOnlyQuery: string = `SELECT pg_is_in_recovery() OR EXISTS (SELECT 1 FROM pg_settings
 WHERE name = 'default_transaction_read_only' AND setting = 'on' AND source NOT IN ('user', 'database user'))`
 
-export async function askPostgresql(line: Line, exchange: Exchange): Promise<Standing> {
+export async function runPostgresqlHandshake(
+  line: HandshakeConnection,
+  exchange: HandshakeRequest,
+): Promise<HandshakeResult> {
   const { password } = exchange
   const [user, database] = [exchange.user || 'lvs_checks', exchange.database ?? 'postgres']
   line.send(tlsRequest)
-  const offer: boolean | Standing = await line.read(readTlsOffer)
+  const offer: boolean | HandshakeResult = await line.read(readTlsOffer)
   if (typeof offer !== 'boolean') return offer
   await line.secure(offer)
-  if (line.distrust !== undefined) return serves
+  if (line.distrust !== undefined) return handshakeOk
   if (password !== undefined) return logIn(line, { ...exchange, user, password, database })
   line.send(writeStartup(user, database))
-  const first: Standing = await line.read(readLoginAnswer)
+  const first: HandshakeResult = await line.read(readLoginAnswer)
   if (!isLoggedIn(line.heard)) return first
   line.known = first
   line.lastWords = terminate
@@ -46,9 +49,9 @@ export async function askPostgresql(line: Line, exchange: Exchange): Promise<Sta
 }
 
 async function logIn(
-  line: Line,
-  { user, password = '', database, asksCondition }: Exchange,
-): Promise<Standing> {
+  line: HandshakeConnection,
+  { user, password = '', database, asksCondition }: HandshakeRequest,
+): Promise<HandshakeResult> {
   const { Client, DatabaseError } = await import('pg')
   const stream = Object.assign(line.lend(), {
     setNoDelay: () => undefined,
@@ -64,13 +67,13 @@ async function logIn(
   let challenges = 0
   // Each challenge costs up to 100,000 hashes.
   client.connection.prependListener('authenticationSASLContinue', () => {
-    if (++challenges > 1) throw new OwnReason('a second challenge for the password')
+    if (++challenges > 1) throw new HandshakeAbortError('a second challenge for the password')
   })
   try {
     await client.connect()
     line.lastWords = terminate
     const { rows } = await client.query({ text: readOnlyQuery, rowMode: 'array' })
-    const standing: Standing = { ...serves, isReadOnly: rows[0] && rows[0][0] === 't' }
+    const standing: HandshakeResult = { ...handshakeOk, isReadOnly: rows[0] && rows[0][0] === 't' }
     // No await here: errors of these queries must not reach the catch, because the server has already served the check.
     return asksCondition
       ? line.addCondition(standing, () =>
@@ -86,7 +89,7 @@ async function logIn(
   }
 }
 
-async function askCondition(client: Client): Promise<Condition> {
+async function askCondition(client: Client): Promise<DatabaseHealth> {
   const ask = async (text: string): Promise<Row[]> => (await client.query<Row>(text)).rows
   const [access] = await ask(accessQuery)
   if (access?.allowed !== 't')

@@ -7,7 +7,7 @@ import { thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import { macsOf, mayHaveMoved } from '#parsers/arp/round.ts'
 import { checkRealServer, findByMac, showAdverts } from '../../actions.ts'
-import type { AskedVip } from '../../asked-vip.ts'
+import type { ProbedVip } from '../../asked-vip.ts'
 import { instanceOf, type VipFacts } from '../../facts.ts'
 import {
   aboutRealServers,
@@ -25,13 +25,13 @@ import { report } from '../../rules.ts'
 import { judgeDirectors, judgeHeldHere } from './directors.ts'
 
 /** Reports what is wrong with the replies for a VIP. Returns nothing if one director alone responds. */
-export function judgeAnswers(asked: AskedVip): Finding[] {
+export function judgeAnswers(asked: ProbedVip): Finding[] {
   const findings = judgeOwners(asked)
   return findings.length > 0 || asked.round.gap === undefined ? findings : [explainGap(asked)]
 }
 
 /** Reports that a reply may have been missed, although the others show no problem. */
-function explainGap({ vip, round, names }: AskedVip): Finding {
+function explainGap({ vip, round, names }: ProbedVip): Finding {
   const isEarly = round.gap === 'first-answer'
   const reason = isEarly
     ? 'this arping ends at the first answer'
@@ -45,20 +45,20 @@ function explainGap({ vip, round, names }: AskedVip): Finding {
   })
 }
 
-function judgeOwners(asked: AskedVip): Finding[] {
+function judgeOwners(asked: ProbedVip): Finding[] {
   const { place, round, owners } = asked
   if (place.held) return judgeHeldHere(asked)
   if (owners.length === 0) return [explainSilence(asked)]
   if (owners.length > 1 && mayHaveMoved(round) && !owners.some(isRealServer)) return [explainMove(asked)]
   return [
     ...judgeRealServers(asked),
-    ...judgeStrangers(asked),
+    ...judgeUnknownHosts(asked),
     ...judgeDirectors(asked),
     ...judgeNeighbourEntry(asked),
   ]
 }
 
-function explainSilence({ vip, place, names }: AskedVip): Finding {
+function explainSilence({ vip, place, names }: ProbedVip): Finding {
   const sent = sumOf(vip.rounds ?? [], round => round.sent ?? 0)
   const text = `no host answers for ${names} on ${place.interface} after ${count(sent, 'request')}, expected one director`
   return report('vip-unanswered', text, {
@@ -67,7 +67,7 @@ function explainSilence({ vip, place, names }: AskedVip): Finding {
   })
 }
 
-function explainMove({ vip, owners, options, names }: AskedVip): Finding {
+function explainMove({ vip, owners, options, names }: ProbedVip): Finding {
   const rounds = vip.rounds?.length ?? 1
   const text = say`${listOwners(owners)} answered for ${names} one after the other: a failover, or two MASTERs`
   const showLogs = inspect(
@@ -81,7 +81,7 @@ function explainMove({ vip, owners, options, names }: AskedVip): Finding {
   return report('hand-over', text, { values: { macs: listMacs(owners), rounds }, actions })
 }
 
-function judgeRealServers({ vip, place, owners, facts, options, names }: AskedVip): Finding[] {
+function judgeRealServers({ vip, place, owners, facts, options, names }: ProbedVip): Finding[] {
   const servers = owners.filter(isRealServer)
   const [server] = servers
   if (server === undefined) return []
@@ -113,7 +113,7 @@ function adviseRealServer({ vip, family }: VipFacts): Action[] {
 }
 
 /** Reports responding hosts that are neither a director nor a real server, and virtual routers of other instances. */
-function judgeStrangers(asked: AskedVip): Finding[] {
+function judgeUnknownHosts(asked: ProbedVip): Finding[] {
   const { vip, place, owners, foreign, facts, names } = asked
   const strangers = owners.filter(({ kind }) => kind === 'unknown' || kind === 'this-host')
   const wrong = [...strangers, ...foreign]
@@ -142,7 +142,7 @@ function judgeStrangers(asked: AskedVip): Finding[] {
  * Evaluates a single responding host that may be any director.
  * This is only reported if --owner names a unicast peer whose MAC on this interface is unknown.
  */
-function judgeUnnamed(host: MacOwner, { place, facts, options, names }: AskedVip): Finding[] {
+function judgeUnnamed(host: MacOwner, { place, facts, options, names }: ProbedVip): Finding[] {
   const owner = facts.hosts.find(({ name, seenOn }) => name === options.owner && seenOn !== undefined)?.name
   if (owner === undefined) return []
   return [explainUnknown(host, names, `${clean(owner)}, whose MAC on ${place.interface} is`, place.interface)]
@@ -172,7 +172,7 @@ function describeWrong(
   return say`${listOwners([...wrong, ...right])} ${verb} for ${vips}, expected ${only}${expected}`
 }
 
-function explainTwoHosts({ place, names }: AskedVip, hosts: readonly MacOwner[]): Finding {
+function explainTwoHosts({ place, names }: ProbedVip, hosts: readonly MacOwner[]): Finding {
   const text = say`${hosts.length === 2 ? 'two' : hosts.length} hosts answer for ${names}: ${listOwners(hosts)}, expected one`
   return report('split-brain', text, {
     values: { macs: listMacs(hosts), interface: place.interface },
@@ -184,7 +184,7 @@ function explainTwoHosts({ place, names }: AskedVip, hosts: readonly MacOwner[])
 }
 
 /** Compares this host's neighbour entry, as it was before the first request, with the MAC that responds. */
-function judgeNeighbourEntry({ vip, place, owners, facts, names, vips }: AskedVip): Finding[] {
+function judgeNeighbourEntry({ vip, place, owners, facts, names, vips }: ProbedVip): Finding[] {
   const { oldEntry, rounds = [] } = vip
   const [owner, ...others] = mergeRouters(owners, facts)
   // A wrong host or a second one is the problem to fix first.

@@ -4,7 +4,7 @@ import { placeholder, thisHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import { isAnsweredTwice } from '#parsers/arp/round.ts'
 import { adviseSplitBrain, checkRealServer, findByMac, showAdverts } from '../../actions.ts'
-import type { AskedVip } from '../../asked-vip.ts'
+import type { ProbedVip } from '../../asked-vip.ts'
 import type { ConflictFacts } from '../../facts.ts'
 import {
   aboutRealServers,
@@ -20,7 +20,7 @@ import type { ConflictOptions } from '../../options.ts'
 import { report } from '../../rules.ts'
 
 /** Checks that exactly one director responds, and that it is the one of --owner. */
-export function judgeDirectors(asked: AskedVip): Finding[] {
+export function judgeDirectors(asked: ProbedVip): Finding[] {
   const { place, round, owners, foreign, facts, names } = asked
   const rightful = owners.filter(each => isDirector(each) && !foreign.includes(each))
   const [holder, ...others] = mergeRouters(rightful, facts)
@@ -37,7 +37,7 @@ export function judgeDirectors(asked: AskedVip): Finding[] {
   return [report('split-brain', text, { values, actions: adviseSplitBrain(place.interface) })]
 }
 
-function judgeExpected(holder: MacOwner, { facts, options, names }: AskedVip): Finding[] {
+function judgeExpected(holder: MacOwner, { facts, options, names }: ProbedVip): Finding[] {
   const { owner } = options
   if (owner === undefined || !facts.hosts.some(({ name }) => name === owner)) return []
   const name = holder.kind === 'director' ? holder.name : senderOf(holder.mac, facts)
@@ -77,7 +77,7 @@ export function judgeOwner({ hosts }: ConflictFacts, { owner }: ConflictOptions)
 }
 
 /** Evaluates a VIP that this host holds itself, so that no other host should respond. */
-export function judgeHeldHere(asked: AskedVip): Finding[] {
+export function judgeHeldHere(asked: ProbedVip): Finding[] {
   const { place, owners, facts, options, names } = asked
   const others = owners.filter(({ kind }) => kind !== 'this-host')
   const { owner } = options
@@ -100,7 +100,7 @@ export function nameOfThisHost({ hosts }: ConflictFacts): string | undefined {
   return hosts.find(({ role, isThisHost }) => role === 'director' && isThisHost)?.name
 }
 
-function explainDuplicate(others: readonly MacOwner[], { vip, place, facts, names }: AskedVip): Finding {
+function explainDuplicate(others: readonly MacOwner[], { vip, place, facts, names }: ProbedVip): Finding {
   const { interface: device } = place
   const isServer = others.some(isRealServer)
   const [other] = others
@@ -128,7 +128,7 @@ function explainDuplicate(others: readonly MacOwner[], { vip, place, facts, name
 }
 
 /** Reports that duplicate address detection of IPv6 has failed. The kernel keeps the address, but does not use it. */
-function explainDadFailed({ place, facts, names, vips }: AskedVip): Finding {
+function explainDadFailed({ place, facts, names, vips }: ProbedVip): Finding {
   const { interface: device } = place
   const text = say`${showThisHost(facts)} does not use ${names} on ${device}: the kernel found a duplicate on another host`
   const removals = vips.map(vip => `ip -6 address del ${vip} dev ${quoteWord(device)}`)

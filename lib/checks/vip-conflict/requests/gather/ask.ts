@@ -4,9 +4,9 @@ import { remaining } from '@lvs/plugin'
 import { familyOf } from '#core/address.ts'
 import { isInSubnet } from '#core/subnet.ts'
 import type { ArpingRequest } from '#parsers/arp/arping.ts'
-import { macsOf, type Round } from '#parsers/arp/round.ts'
-import { askArp, askNdisc } from '#probe/host/arp.ts'
-import { glanceArp, glanceNdisc } from '#probe/host/glance.ts'
+import { type ArpRound, macsOf } from '#parsers/arp/round.ts'
+import { probeArp, probeNdisc } from '#probe/host/arp.ts'
+import { probeArpQuickly, probeNdiscQuickly } from '#probe/host/glance.ts'
 import { readInterfaces } from '#probe/host/iproute.ts'
 import { readNeighbours } from '#probe/host/neighbours.ts'
 import { singlePing } from '#probe/net/single-ping.ts'
@@ -21,7 +21,7 @@ import { findPlace } from './place.ts'
  * Probes which hosts hold a VIP. It sends a second round unless exactly one does, because the VIP may be moving.
  * `total` is the number of all VIPs.
  */
-export async function askForVip(
+export async function probeVipOwners(
   vip: string,
   place: Outcome<VipPlace>,
   context: RequestContext,
@@ -31,7 +31,9 @@ export async function askForVip(
   if (!place.ok || !place.value.running) return facts
   const { interface: device, held, onLoopback } = place.value
   const oldEntry = context.neighbours.find(each => each.address === vip && each.device === device)
-  const glanced = mayGlance(total, context) ? await beginWithGlance(vip, place.value, context) : undefined
+  const glanced = mayUseQuickRound(total, context)
+    ? await beginWithQuickRound(vip, place.value, context)
+    : undefined
   if (glanced !== undefined) return { ...facts, oldEntry, ...glanced }
   const began = context.deadline.elapsed()
   const first = await sendRequests(vip, place.value, context)
@@ -56,15 +58,15 @@ function waitForFailover(began: number, { options, deadline }: RequestContext): 
  * The maximum number of VIPs for a quick first round.
  * It needs a process for each request, and with more VIPs, starting them takes longer than it saves.
  */
-const maxGlances = 32
+const maxQuickRoundVips = 32
 
-function mayGlance(total: number, { options, deadline }: RequestContext): boolean {
+function mayUseQuickRound(total: number, { options, deadline }: RequestContext): boolean {
   const hasTime = remaining(deadline) >= 2 * secondsOf(usualCount) * 1000
-  return deadline.isHurried === true && options.count === usualCount && total <= maxGlances && hasTime
+  return deadline.isHurried === true && options.count === usualCount && total <= maxQuickRoundVips && hasTime
 }
 
 /** Probes a VIP with a quick round instead of the usual first one. Returns undefined if that does not work here. */
-async function beginWithGlance(
+async function beginWithQuickRound(
   vip: string,
   place: VipPlace,
   context: RequestContext,
@@ -74,9 +76,9 @@ async function beginWithGlance(
   const request = makeRequest(vip, place, context)
   const first =
     familyOf(vip) === 6
-      ? await glanceNdisc(options.ndisc6, request, probes, deadline)
+      ? await probeNdiscQuickly(options.ndisc6, request, probes, deadline)
       : arping?.ok === true
-        ? await glanceArp(arping.value, request, probes, deadline)
+        ? await probeArpQuickly(arping.value, request, probes, deadline)
         : undefined
   if (first === undefined) return undefined
   // Two hosts may share a virtual MAC.
@@ -90,7 +92,7 @@ async function beginWithGlance(
 }
 
 /** True if exactly one host holds the VIP. This host does not reply to its own requests. */
-function isClear(round: Round, { held }: VipPlace): boolean {
+function isClear(round: ArpRound, { held }: VipPlace): boolean {
   return macsOf(round).length === (held ? 0 : 1)
 }
 
@@ -101,7 +103,7 @@ function isClear(round: Round, { held }: VipPlace): boolean {
 async function askAgain(
   vip: string,
   earlier: VipPlace,
-  first: Round,
+  first: ArpRound,
   context: RequestContext,
 ): Promise<Pick<VipFacts, 'place' | 'rounds'>> {
   const [before, now] = await findPlaceAgain(vip, earlier, context)
@@ -169,17 +171,18 @@ export async function sendRequests(
   vip: string,
   place: VipPlace,
   context: RequestContext,
-): Promise<Outcome<Round>> {
+): Promise<Outcome<ArpRound>> {
   const { options, arping, interfaces, probes, deadline } = context
   const request = makeRequest(vip, place, context)
-  if (familyOf(vip) === 6 || arping === undefined) return askNdisc(options.ndisc6, request, probes, deadline)
+  if (familyOf(vip) === 6 || arping === undefined)
+    return probeNdisc(options.ndisc6, request, probes, deadline)
   if (!arping.ok) return arping
-  const round = await askArp(arping.value, request, probes, deadline)
+  const round = await probeArp(arping.value, request, probes, deadline)
   if (!round.ok || round.value.gap !== 'first-answer') return round
   // On the VIP owner, one reply proves the conflict, unless it comes from another interface of this host.
   const isOwn = (mac: string) => interfaces.ok && interfaces.value.some(each => each.mac === mac)
   const sender = findSender(vip, place, context)
   if (sender === undefined || (place.held && !macsOf(round.value).every(isOwn))) return round
-  const all = await askArp(arping.value, { ...request, quiet: false, sender }, probes, deadline)
+  const all = await probeArp(arping.value, { ...request, quiet: false, sender }, probes, deadline)
   return all.ok && (place.held || all.value.replies > 0) ? all : round
 }

@@ -11,7 +11,7 @@ import { type Failure, failure, type Outcome, success, valueIfOk } from '#probe/
 import type { Probes } from '#probe/probes.ts'
 import type { ConflictFacts, InstanceFacts } from '../../facts.ts'
 import type { ConflictOptions } from '../../options.ts'
-import { mapSideBySide } from '../../plan.ts'
+import { mapVipsInParallel } from '../../plan.ts'
 
 /** The files of --config, --peer and --neighbour, as far as they are given. */
 interface ClusterFiles {
@@ -41,7 +41,7 @@ export async function readConfigFiles(
       ? ((await readTable(probes, deadline)) ?? readFile(config ?? defaultConfigs[0]))
       : readFile(config),
     peer === undefined ? undefined : readModel(peer, undefined, probes, deadline),
-    mapSideBySide(neighbour, async file => {
+    mapVipsInParallel(neighbour, async file => {
       const model = await readModel(file, undefined, probes, deadline)
       return { file, instances: model.ok ? success(listInstances(model.value)) : model }
     }),

@@ -10,7 +10,7 @@ const fileLimit: number = 1_000
  * Turns a missing arping or ndisc6 into a gap if the setup could not install it.
  * The setup has already reported that, and an alarm would only repeat it for ever.
  */
-export async function excuseMissingProgram(
+export async function acceptKnownMissingProgram(
   facts: VipFacts,
   { options, probes }: RequestContext,
 ): Promise<VipFacts> {

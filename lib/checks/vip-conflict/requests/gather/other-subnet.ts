@@ -10,7 +10,7 @@ import { readNeighbours } from '#probe/host/neighbours.ts'
 import { valueIfOk } from '#probe/outcome.ts'
 import { instanceOf, type RoutedVip, type VipPlace } from '../../facts.ts'
 import type { RequestContext } from '../../gather-context.ts'
-import { mapSideBySide, planRound } from '../../plan.ts'
+import { mapVipsInParallel, planRound } from '../../plan.ts'
 import { sendRequests } from './ask.ts'
 import { choosePlace } from './place.ts'
 
@@ -33,7 +33,7 @@ export async function searchLinks(
   if (!planRound(outside.length, 1, spare).enough) return { routed: outside, onLink: [] }
   const once: RequestContext = { ...context, options: { ...options, count: 1 } }
   const routers = new Map<string, Promise<readonly string[]>>()
-  const found = await mapSideBySide(outside, each => searchLink(each, routers, once))
+  const found = await mapVipsInParallel(outside, each => searchLink(each, routers, once))
   return {
     routed: found.filter(each => 'held' in each),
     onLink: found.filter(each => 'place' in each),

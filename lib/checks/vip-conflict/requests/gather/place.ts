@@ -2,7 +2,13 @@ import type { Deadline } from '@lvs/plugin'
 import { elsewhere, fix, inspect } from '#core/action.ts'
 import { familyOf } from '#core/address.ts'
 import { isInSubnet } from '#core/subnet.ts'
-import { holdingsOf, type Interface, isLoopback, isRunning, selectRouted } from '#parsers/host/interface.ts'
+import {
+  findAddressAssignments,
+  type Interface,
+  isLoopback,
+  isRunning,
+  selectRouted,
+} from '#parsers/host/interface.ts'
 import type { Route } from '#parsers/host/route.ts'
 import { readInterfaces, readRoute } from '#probe/host/iproute.ts'
 import { failure, type Outcome, success } from '#probe/outcome.ts'
@@ -18,7 +24,7 @@ export async function findPlace(
 ): Promise<Outcome<VipPlace>> {
   if (!interfaces.ok) return interfaces
   // The interface that holds the VIP decides, so no program needs to look up the route.
-  const isHeld: boolean = holdingsOf(vip, interfaces.value).some(each => usesArp(each.interface))
+  const isHeld: boolean = findAddressAssignments(vip, interfaces.value).some(each => usesArp(each.interface))
   const route: Outcome<Route> = isHeld
     ? success({ type: 'local', device: 'lo', gateway: undefined, source: vip })
     : await readRoute(vip, probes, deadline)
@@ -38,7 +44,7 @@ export function choosePlace(
   interfaces: readonly Interface[],
   route: Outcome<Route>,
 ): Outcome<VipPlace> {
-  const holdings = holdingsOf(vip, interfaces)
+  const holdings = findAddressAssignments(vip, interfaces)
   const bound = holdings.filter(each => usesArp(each.interface))
   const isLinkLocal = vip.startsWith('fe80:') && configured !== undefined
   // Another host with the same vmac would not reply to its own MAC. So requests leave by the interface below the vmac.
@@ -139,7 +145,7 @@ export function findRouted(
   const connected = new Set(instances.filter(isConnected).flatMap(allVipsOf))
   return unreachable
     .filter(vip => outside.has(vip) && connected.has(vip))
-    .map(vip => ({ vip, held: holdingsOf(vip, interfaces).length > 0 }))
+    .map(vip => ({ vip, held: findAddressAssignments(vip, interfaces).length > 0 }))
 }
 
 /**
@@ -159,7 +165,7 @@ export async function sortOwnVips(
       ({ address, prefix, family }) => prefix < (family === 4 ? 32 : 128) && isInSubnet(vip, address, prefix),
     )
   const { announced = [], others = [] } = Object.groupBy(vips, vip =>
-    holdingsOf(vip, interfaces.value).some(
+    findAddressAssignments(vip, interfaces.value).some(
       each => usesArp(each.interface) && isInNetwork(vip, each.interface),
     )
       ? 'announced'

@@ -1,17 +1,23 @@
 import { type Deadline, remaining } from '@lvs/plugin'
 import { formatSize, listSome, quote, shorten } from '@lvs/plugin/text'
 import { formatEndpoint } from '#core/endpoint.ts'
-import { admitUrl } from '#parsers/foreign/admit.ts'
+import { redactForeignUrl } from '#parsers/foreign/admit.ts'
 import type { HttpReply } from '#probe/http/http.ts'
 import type { HttpRequest } from '#probe/http/request.ts'
 import type { ConnectionFacts } from '#probe/net/connection-facts.ts'
 import type { Target, TlsRequest } from '#probe/net/target.ts'
 import { type Failure, overLimit } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
-import type { HttpAttempt, Redirect, Searched, ServiceFacts, SoughtPattern } from '../../facts.ts'
-import { type Ask, askService, maxAtOnce, notAsked } from '../../gather.ts'
+import type {
+  HttpAttempt,
+  Redirect,
+  ResponseSearchResults,
+  ServiceFacts,
+  SoughtPattern,
+} from '../../facts.ts'
+import { factsWithoutRequests, maxAtOnce, probeService, type SendTestRequest } from '../../gather.ts'
 import { proxyVersionOf } from '../../options.ts'
-import { askTcp } from '../../tcp/gather.ts'
+import { attemptTcp } from '../../tcp/gather.ts'
 import { buildTlsRequest } from '../../tls/gather.ts'
 import type { HttpGiven } from '../options.ts'
 import { compilePattern } from '../posix-pattern.ts'
@@ -45,20 +51,20 @@ export async function gatherHttp(
   deadline: Deadline,
 ): Promise<ServiceFacts<HttpAttempt>> {
   const secrets = await readHttpSecrets(options, probes)
-  if (!secrets.ok) return notAsked(secrets)
+  if (!secrets.ok) return factsWithoutRequests(secrets)
   const vip = { host: addressOf(options), port: portOf(options) }
   const hideSecrets = await makeHider(options, secrets.value)
   const tls = buildHttpsRequest(options, virtualHostOf(options), secrets.value)
   const proxyProtocol = proxyVersionOf(options)
-  const readCertificate: Ask<HttpAttempt> = async (target, until) =>
+  const readCertificate: SendTestRequest<HttpAttempt> = async (target, until) =>
     hideSecrets({
       hops: [],
-      ...(await askTcp({ target: { ...target, tls, proxyProtocol, isHttp: true } }, probes, until)),
+      ...(await attemptTcp({ target: { ...target, tls, proxyProtocol, isHttp: true } }, probes, until)),
     })
-  const readPage: Ask<HttpAttempt> = async (target, until, total) =>
+  const readPage: SendTestRequest<HttpAttempt> = async (target, until, total) =>
     hideSecrets(await followRedirects(options, target, secrets.value, probes, until, total))
   const ask = asksForPage(options) ? readPage : readCertificate
-  return askService(options, vip, probes, deadline, ask, readCertificate)
+  return probeService(options, vip, probes, deadline, ask, readCertificate)
 }
 
 async function followRedirects(
@@ -122,7 +128,7 @@ async function followRedirects(
       }
     const next = nextStep(options, step, location, reply.status)
     if (typeof next === 'string') return { ...attempt, redirectProblem: next }
-    const url = shorten(admitUrl(formatUrl(next)), 500)
+    const url = shorten(redactForeignUrl(formatUrl(next)), 500)
     seen.push(describeStep(step))
     if (seen.includes(describeStep(next)))
       return { ...attempt, redirectProblem: `redirects in a circle, back to ${url}` }
@@ -176,7 +182,7 @@ export async function search(
   options: HttpGiven,
   probes: Pick<Probes, 'match'>,
   ms: number,
-): Promise<Searched> {
+): Promise<ResponseSearchResults> {
   const inPage = (text: string) => ({
     text,
     found: reply.found?.includes(text) ?? reply.body.includes(Buffer.from(text)),
@@ -247,7 +253,7 @@ export function nextStep(
   if (!URL.canParse(location, formatUrl(from))) return 'redirects to an invalid URL'
   const url = new URL(location, formatUrl(from))
   if (url.protocol !== 'http:' && url.protocol !== 'https:')
-    return `redirects to ${quote(admitUrl(url.href))}, expected http: or https:`
+    return `redirects to ${quote(redactForeignUrl(url.href))}, expected http: or https:`
   const keepsMethod = status === 307 || status === 308 || from.method === 'HEAD'
   const request = keepsMethod ? { method: from.method, body: from.body } : { method: 'GET', body: undefined }
   // A proxy also gets the other pages of the same site.

@@ -5,11 +5,11 @@ import { clean } from '@lvs/plugin/text'
 /** The headers that contain no secret. Any other header may contain a credential. */
 const harmless =
   /^(?:host|accept.*|content-.*|user-agent|connection|cache-control|pragma|origin|range|x-forwarded-(?:for|host|port|proto))$/i
-const announcing = /pass|pw|secret|token|key|auth|sig|sess|sid/i
+const secretFieldName = /pass|pw|secret|token|key|auth|sig|sess|sid/i
 /** This many letters and digits of a secret in a row do not occur by chance. */
-const telling = 8
+const distinctiveLength = 8
 /** Shorter matches are only hidden if they are a whole secret, and a whole word. */
-const few = 4
+const minPartLength = 4
 
 /** Lists the values of a request that may be secret. `forms` are queries and bodies, as `a=1&b=2` or JSON. */
 export function listSentSecrets(
@@ -18,7 +18,8 @@ export function listSentSecrets(
 ): string[] {
   const ofHeaders = headers.flatMap(([name, value]) => {
     if (harmless.test(name)) return []
-    if (!/authorization$/i.test(name)) return value.length < few ? [] : [value, ...listValues(value)]
+    if (!/authorization$/i.test(name))
+      return value.length < minPartLength ? [] : [value, ...listValues(value)]
     const token = value.replace(/^\S+ +/, '')
     if (!/^basic /i.test(value)) return [token]
     const pair = Buffer.from(token, 'base64').toString()
@@ -32,7 +33,7 @@ export function listSentSecrets(
 function listValues(form: string): string[] {
   return form.split(/[&;,]/).flatMap(field => {
     const [, name = '', written = ''] = /^(?:([^=:]*)[=:])?[\s"]*([^"]*)/.exec(field) ?? []
-    if (written.length < telling && !announcing.test(name)) return []
+    if (written.length < distinctiveLength && !secretFieldName.test(name)) return []
     return [written, new URLSearchParams(`v=${written}`).get('v') ?? '']
   })
 }
@@ -45,21 +46,27 @@ export function hideEchoes(secrets: readonly string[]): (text: string) => string
   const forms = [...new Set(secrets.flatMap(encode))].toSorted((one, other) => other.length - one.length)
   const skeletons = forms
     .map(form => form.toLowerCase().replace(/[^a-z\d]/g, ''))
-    .filter(({ length }) => length >= few)
+    .filter(({ length }) => length >= minPartLength)
   const parts = new Set(
     skeletons.flatMap(each =>
-      Array.from({ length: Math.max(1, each.length - telling + 1) }, (_, at) => each.slice(at, at + telling)),
+      Array.from({ length: Math.max(1, each.length - distinctiveLength + 1) }, (_, at) =>
+        each.slice(at, at + distinctiveLength),
+      ),
     ),
   )
   const starts = new Set(
-    skeletons.flatMap(each => Array.from({ length: telling - few }, (_, more) => each.slice(0, few + more))),
+    skeletons.flatMap(each =>
+      Array.from({ length: distinctiveLength - minPartLength }, (_, more) =>
+        each.slice(0, minPartLength + more),
+      ),
+    ),
   )
   return text => {
     const isSecret = new Uint8Array(text.length)
     for (const form of forms) {
       for (let at = text.indexOf(form); at >= 0; at = text.indexOf(form, at + form.length)) {
         const around = `${text[at - 1] ?? ''}${text[at + form.length] ?? ''}`
-        if (form.length >= few || !/[\w.]/.test(around)) isSecret.fill(1, at, at + form.length)
+        if (form.length >= minPartLength || !/[\w.]/.test(around)) isSecret.fill(1, at, at + form.length)
       }
     }
     const unescaped = text.replace(escapes, found => ' '.repeat(found.length))
@@ -81,7 +88,7 @@ const escapes = /%(?:25)?[\da-f]{2}|&#?\w{2,6};|\\u[\da-f]{4}|\\x[\da-f]{2}/gi
 
 function encode(secret: string): string[] {
   const bytes = Buffer.from(secret)
-  const encodings = ['latin1', ...(bytes.length < few ? [] : (['base64', 'hex'] as const))] as const
+  const encodings = ['latin1', ...(bytes.length < minPartLength ? [] : (['base64', 'hex'] as const))] as const
   return [
     secret,
     clean(secret),
@@ -105,7 +112,7 @@ function markParts(
   const skeleton = text.replace(/[^A-Za-z\d]/g, '').toLowerCase()
   for (const [last, place] of places.entries()) {
     const isCut = place === text.length - 1 || text[place + 1] === '…'
-    for (let first = Math.max(0, last + 1 - telling); first <= last + 1 - few; first++) {
+    for (let first = Math.max(0, last + 1 - distinctiveLength); first <= last + 1 - minPartLength; first++) {
       const part = skeleton.slice(first, last + 1)
       if (parts.has(part) || (isCut && starts.has(part))) isSecret.fill(1, places[first], place + 1)
     }

@@ -3,9 +3,9 @@ import { describeRange, quote, say } from '@lvs/plugin/text'
 import { fix } from '#core/action.ts'
 import { describeDays } from '#core/days.ts'
 import type { TlsFacts } from '#probe/net/connection-facts.ts'
-import { endOf } from '#probe/net/connection-facts.ts'
-import type { Addressee, AttemptVerdict } from '../../connection/judge.ts'
-import type { Conversation } from '../../facts.ts'
+import { findEarliestExpiry } from '#probe/net/connection-facts.ts'
+import type { AttemptVerdict, ProbedServer } from '../../connection/judge.ts'
+import type { ServiceAttempt } from '../../facts.ts'
 import type { ServiceOptions } from '../../options.ts'
 
 /**
@@ -13,13 +13,13 @@ import type { ServiceOptions } from '../../options.ts'
  * Returns undefined if no threshold is given, or if no certificate was seen.
  */
 export function judgeCertificate(
-  { name, report }: Addressee,
-  { connection, firstConnection = connection }: Conversation,
+  { name, report }: ProbedServer,
+  { connection, firstConnection = connection }: ServiceAttempt,
   { certificate: limits }: ServiceOptions,
 ): AttemptVerdict | undefined {
   const tls = firstConnection?.tls
   if (limits === undefined || tls === undefined) return undefined
-  const { subject, daysLeft, validTo } = endOf(tls)
+  const { subject, daysLeft, validTo } = findEarliestExpiry(tls)
   const metric: Metric = { label: 'certificate_days', value: Math.floor(daysLeft), unit: '', ...limits }
   const isExpired = daysLeft < 0
   const state = isExpired ? 'CRITICAL' : judgeMetric(metric)
@@ -46,7 +46,7 @@ export function judgeCertificate(
 /** Describes the expiry: `expired 3 days ago`, `expires in 4 days with its issuer 'R3'`. */
 export function describeEnd(tls: TlsFacts): string {
   const issuer = tls.expiringIssuer && ` with its issuer ${quote(tls.expiringIssuer.subject)}`
-  return `${describeDaysLeft(endOf(tls).daysLeft)}${issuer ?? ''}`
+  return `${describeDaysLeft(findEarliestExpiry(tls).daysLeft)}${issuer ?? ''}`
 }
 
 function describeDaysLeft(daysLeft: number): string {

@@ -4,10 +4,10 @@ import { severity, state, worst } from '@lvs/plugin'
 import { joinPhrases, joinWords, type Phrase, plural, say } from '@lvs/plugin/text'
 import { elsewhere, fix, inspect } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
-import { type About, type ProblemFacts, withoutMetrics } from '#core/finding.ts'
+import { type ProblemFacts, type ProblemSubjects, withoutMetrics } from '#core/finding.ts'
 import { hostAt, listPhrases } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
-import { endOf } from '#probe/net/connection-facts.ts'
+import { findEarliestExpiry } from '#probe/net/connection-facts.ts'
 import {
   type AttemptVerdict,
   describeServer,
@@ -16,12 +16,12 @@ import {
   type RealServerVerdict,
 } from '../../connection/judge.ts'
 import { judgeFailure } from '../../connection/judge-failure.ts'
-import type { Conversation } from '../../facts.ts'
+import type { ServiceAttempt } from '../../facts.ts'
 import type { HttpGiven } from '../../http/options.ts'
 import type { ServiceOptions } from '../../options.ts'
 import { report } from '../../rules.ts'
 import type { TcpGiven } from '../../tcp/options.ts'
-import { judgeShare, sumUp, type VirtualService } from '../../vip/judge/connections.ts'
+import { judgeShare, summarizeAttempts, type VirtualService } from '../../vip/judge/connections.ts'
 import { countCertificates, describeEnd, hasBadCertificate, judgeCertificate } from './certificate.ts'
 
 /** Reports bad certificates under the rule of the first one. */
@@ -48,7 +48,7 @@ function reportCertificates(
 export function judgeCertificates(
   vip: readonly AttemptVerdict[],
   realServers: readonly RealServerVerdict[],
-  about: About,
+  about: ProblemSubjects,
 ): Finding | undefined {
   const bad = realServers.filter(hasBadCertificate)
   const good = realServers.filter(({ finding }) => finding.state === 'OK')
@@ -66,7 +66,7 @@ export function judgeCertificates(
           `Copy the valid certificate to ${hosts}, and reload the service there`,
         ]
   const isRejected = ({ finding, tls }: AttemptVerdict) =>
-    finding.rule === 'certificate-untrusted' || (tls !== undefined && endOf(tls).daysLeft < 0)
+    finding.rule === 'certificate-untrusted' || (tls !== undefined && findEarliestExpiry(tls).daysLeft < 0)
   const rejected = bad.filter(isRejected).length
   return reportCertificates(bad, text, {
     about: { ...about, realServers: [...new Set(addressesOf(bad))] },
@@ -90,9 +90,9 @@ function hasOf(servers: readonly RealServerVerdict[], still = false): Phrase {
 
 /** Evaluates a connection that has only read the certificate. */
 export function judgeSample(
-  attempt: Conversation,
+  attempt: ServiceAttempt,
   options: HttpGiven | TcpGiven,
-  about: About,
+  about: ProblemSubjects,
 ): AttemptVerdict {
   const server = describeServer(attempt.endpoint, about)
   if (attempt.trouble !== undefined) return judgeFailure(server, attempt, attempt.trouble, options)
@@ -130,7 +130,7 @@ export function judgeSamples(
     const days = worstOne.finding.metrics.find(({ label }) => label === 'certificate_days')
     return reportCertificates([worstOne], `${vip.name}: ${text}`, {
       about: vip.about,
-      ...sumUp(all),
+      ...summarizeAttempts(all),
       actions: advice,
       metrics: answered.metrics.map(each => (each.label === days?.label ? days : each)),
       children,

@@ -10,7 +10,7 @@ import {
 } from '@lvs/plugin'
 import { count, shorten } from '@lvs/plugin/text'
 import type { Action } from '#core/action.ts'
-import { type About, withoutMetrics } from '#core/finding.ts'
+import { type ProblemSubjects, withoutMetrics } from '#core/finding.ts'
 import type { Impact } from '#core/rule.ts'
 import type { Finding } from '#findings.ts'
 import {
@@ -31,7 +31,7 @@ export interface VirtualService {
   readonly name: string
   /** `192.0.2.10:53` */
   readonly endpoint: string
-  readonly about: About
+  readonly about: ProblemSubjects
 }
 
 /**
@@ -80,7 +80,7 @@ export function isRefusedOverUdp(verdicts: readonly AttemptVerdict[]): boolean {
 }
 
 /** Summarizes the connections through a VIP: the impact on clients, and the most frequent reason for failures. */
-export function sumUp(verdicts: readonly AttemptVerdict[]): {
+export function summarizeAttempts(verdicts: readonly AttemptVerdict[]): {
   readonly clients: Impact
   readonly values: ConnectionValues
 } {
@@ -138,7 +138,7 @@ export function judgeShare(
   return report('connections-failed', measured.text, {
     state: isBlind || severity(worstFailure) > severity(measured.state) ? worstFailure : measured.state,
     about,
-    ...sumUp(tried),
+    ...summarizeAttempts(tried),
     actions,
     metrics: [
       share,

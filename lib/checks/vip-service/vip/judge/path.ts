@@ -5,18 +5,18 @@
 
 import { quoteWord } from '@lvs/plugin/text'
 import { type Action, elsewhere, inspect } from '#core/action.ts'
-import { type About, withoutMetrics } from '#core/finding.ts'
+import { type ProblemSubjects, withoutMetrics } from '#core/finding.ts'
 import type { Finding } from '#findings.ts'
 import type { FirstHop } from '#probe/host/first-hop.ts'
 import {
   checkBothDirectors,
   isUnclaimed,
   type OwnFault,
-  reportAskedItself,
+  reportProbedItself,
   suspectOwnHost,
 } from '#vip-ping/judge-own-host.ts'
 import { type AttemptVerdict, hostOf } from '../../connection/judge.ts'
-import type { Conversation, OwnVip } from '../../facts.ts'
+import type { OwnVip, ServiceAttempt } from '../../facts.ts'
 import type { ServiceOptions } from '../../options.ts'
 import { report } from '../../rules.ts'
 
@@ -34,7 +34,7 @@ export interface PathToVip {
  * Replaces the error of an attempt, such as `no route to host` or `no answer`, with its cause: the VIP should be on a link
  * of this host, but no host responds for it.
  */
-export function nameCause<Attempt extends Conversation>(
+export function nameCause<Attempt extends ServiceAttempt>(
   attempt: Attempt,
   hop: FirstHop | undefined,
 ): Attempt {
@@ -49,7 +49,7 @@ export function reportOwnNetwork(
   { text, hint }: OwnFault,
   vip: Finding,
   realServers: readonly AttemptVerdict[],
-  about: About,
+  about: ProblemSubjects,
 ): Finding {
   const children = [vip, ...realServers.map(({ finding }) => finding)].map(withoutMetrics)
   return report('own-network', text, { about, actions: hint, metrics: vip.metrics, children })
@@ -66,7 +66,7 @@ export function adviseNext(
   const explained = verdicts.find(({ finding }) => finding.values?.namesCause)?.finding.actions
   if (explained !== undefined) return [...explained]
   if (isLocal) return way.isUnheard ? adviseOnDirector(vip, way) : undefined
-  if (way.isUnheard) return adviseWalk(vip, way)
+  if (way.isUnheard) return adviseTracingPath(vip, way)
   if (realserver.length > 0 || config !== undefined) return undefined
   const failed = verdicts.filter(({ finding }) => finding.state !== 'OK')
   if (failed.length === 0) return undefined
@@ -95,7 +95,7 @@ function adviseOnDirector(vip: string, { firstHop, isUdp }: PathToVip): Action[]
 const isCut = ['no-answer', 'broken-off']
 
 /** Returns the steps that find the hop where the packets stop. */
-export function adviseWalk(vip: string, { firstHop, isRefused }: PathToVip): Action[] {
+export function adviseTracingPath(vip: string, { firstHop, isRefused }: PathToVip): Action[] {
   if (isUnclaimed(firstHop)) return [checkBothDirectors]
   if (isRefused)
     return [
@@ -138,10 +138,10 @@ export function judgeOwnVip(
   own: OwnVip | undefined,
   vip: Finding,
   realServers: readonly AttemptVerdict[],
-  about: About,
+  about: ProblemSubjects,
 ): Finding {
   if (own === undefined || !isMisleading(own, vip, realServers)) return vip
-  return reportAskedItself([own], 'its own connections do not show what clients get', {
+  return reportProbedItself([own], 'its own connections do not show what clients get', {
     about,
     children: [withoutMetrics(vip)],
   })

@@ -2,7 +2,7 @@
 
 import { familyOf, fix, unique, vipsOf } from '@lvs/checks/core'
 import { follow, followMark, type Packet, type FirewallRule as Rule, type Ruleset } from '@lvs/checks/parsers'
-import { failure, mayAdminister, readFirewall } from '@lvs/checks/probe'
+import { failure, hasNetAdmin, readFirewall } from '@lvs/checks/probe'
 import { joinSavedIptables, parseSavedNft } from '#parsers/boot/saved-rules.ts'
 import type { Boot } from '#probe/boot/boot.ts'
 import type { Effect } from '#probe/boot/effect.ts'
@@ -29,8 +29,7 @@ const otherLoaders = /^(?:ferm|shorewall6?|csf|firehol|SuSEfirewall2)\.service$/
 
 export async function readFilters({ usesFirewall }: Roles, boot: Boot): Promise<Filters> {
   const { probes, deadline } = boot.files
-  const live =
-    usesFirewall || (await mayAdminister(probes)) ? await readFirewall(probes, deadline) : undefined
+  const live = usesFirewall || (await hasNetAdmin(probes)) ? await readFirewall(probes, deadline) : undefined
   const loads: Effect[] = select(boot, 'rules').filter(({ obstacle }) => obstacle === undefined)
   const started: string[] = [...boot.services.started.keys()]
   return {

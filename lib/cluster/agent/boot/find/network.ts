@@ -1,9 +1,9 @@
 /** Checks whether a boot restores the VIPs, interfaces, addresses and gateways that the cluster needs from this host. */
 
 import { familyOf, inspect, unique, vipsOf } from '@lvs/checks/core'
-import { findFacing, isInNetwork, readLocalRoutes } from '@lvs/checks/facts'
+import { findDirectorFacingLinks, isInNetwork, readLocalRoutes } from '@lvs/checks/facts'
 import {
-  holdingsOf,
+  findAddressAssignments,
   type Interface,
   isLoopback,
   listNeededVips,
@@ -33,7 +33,8 @@ export function listOwnVips({ targets, director, interfaces }: Roles): string[] 
     ...(director === undefined ? [] : listNeededVips(director.model).slice(0, maxFacts)),
   ])
   return [...vips].filter(
-    vip => !moved.has(vip) || holdingsOf(vip, interfaces).some(each => isLoopback(each.interface)),
+    vip =>
+      !moved.has(vip) || findAddressAssignments(vip, interfaces).some(each => isLoopback(each.interface)),
   )
 }
 
@@ -76,7 +77,9 @@ export function listInterfaces(roles: Roles): Interface[] {
   const made = new Set(director?.model.instances.map(({ ownInterface }) => ownInterface))
   const names = new Set([
     ...(director?.model.interfaces.map(({ name }) => name) ?? []),
-    ...listOwnVips(roles).flatMap(vip => holdingsOf(vip, interfaces).map(each => each.interface.name)),
+    ...listOwnVips(roles).flatMap(vip =>
+      findAddressAssignments(vip, interfaces).map(each => each.interface.name),
+    ),
     ...listFacing(roles),
     ...(targets.some(({ method }) => method === 'TUN') ? tunnelNames : []).filter(name =>
       interfaces.some(each => each.name === name && each.flags.includes('UP')),
@@ -90,7 +93,7 @@ export function listInterfaces(roles: Roles): Interface[] {
 function listFacing({ targets, interfaces, gateways }: Roles): string[] {
   const vips = new Set(targets.flatMap(({ method, vip }) => (method === 'NAT' ? gateways : (vip ?? []))))
   const rips: string[] = unique(targets.flatMap(({ rip }) => rip ?? []))
-  return unique([...vips].flatMap(vip => findFacing(vip, rips, interfaces)))
+  return unique([...vips].flatMap(vip => findDirectorFacingLinks(vip, rips, interfaces)))
 }
 
 export function findInterfaces(roles: Roles, boot: Boot): FoundNeed[] {
@@ -125,7 +128,7 @@ export function findAddresses(roles: Roles, boot: Boot): FoundNeed[] {
       .slice(0, 100),
   ])
   return [...needed].flatMap(name => {
-    const [holding] = holdingsOf(name, interfaces)
+    const [holding] = findAddressAssignments(name, interfaces)
     if (holding === undefined) return []
     const need: Need = { kind: 'address', name, device: holding.interface.name }
     const found: Found =

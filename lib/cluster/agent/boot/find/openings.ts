@@ -1,19 +1,19 @@
 /** Checks whether the firewall rules that a boot loads treat the packets of the cluster as the active rules do. */
 
 import { unique } from '@lvs/checks/core'
-import type { Journey } from '@lvs/checks/facts'
+import type { PacketToTrace } from '@lvs/checks/facts'
 import {
   answersThroughNat,
-  findDoubt,
   findTranslation,
+  findUndecidedRule,
   follow,
-  into,
+  inboundHooks,
   isDropped,
-  out,
+  outboundHooks,
   type Packet,
   type Ruleset,
 } from '@lvs/checks/parsers'
-import { failure, mayAdminister } from '@lvs/checks/probe'
+import { failure, hasNetAdmin } from '@lvs/checks/probe'
 import type { Boot } from '#probe/boot/boot.ts'
 import type { Roles } from '../roles.ts'
 import { conclude, doubtPlace, type Found, type FoundNeed } from '../search.ts'
@@ -55,7 +55,7 @@ export async function findOpenings(roles: Roles, filters: Filters): Promise<Foun
  * Checks that a boot restores the NAT of this packet.
  * Returns undefined if no rule changes its address or port, or if the active rules are unknown.
  */
-function compareNat(name: string, { hooks, packet }: Journey, filters: Filters): Found | undefined {
+function compareNat(name: string, { hooks, packet }: PacketToTrace, filters: Filters): Found | undefined {
   const describe = (ruleset: Ruleset): string | undefined => {
     const stop = findTranslation(ruleset, hooks, packet)
     if (stop === undefined || ofEngines.test(stop.chain.name)) return undefined
@@ -70,13 +70,13 @@ function compareNat(name: string, { hooks, packet }: Journey, filters: Filters):
 
 function compareFilter(
   name: string,
-  { hooks, packet }: Journey,
+  { hooks, packet }: PacketToTrace,
   saved: Ruleset,
   { live, loads }: Filters,
 ): Found | 'unknown' | 'not needed' {
   const place: string = loads[0]?.place ?? 'the saved rules'
   const passes = (ruleset: Ruleset): boolean =>
-    !isDropped(ruleset, hooks, packet) && findDoubt(ruleset, hooks, packet) === undefined
+    !isDropped(ruleset, hooks, packet) && findUndecidedRule(ruleset, hooks, packet) === undefined
   const mayDrop: boolean = saved.some(
     ({ base, rules }) =>
       base?.drops || rules.some(({ actions }) => actions.some(each => /drop|unknown/.test(each.do))),
@@ -96,13 +96,16 @@ function compareFilter(
  * Yields the packets that the cluster needs, by name, each with the netfilter hooks that it passes.
  * @param tracks net.ipv4.vs.conntrack
  */
-function* listJourneys(roles: Roles, tracks: boolean): Generator<readonly [string, readonly Journey[]]> {
+function* listJourneys(
+  roles: Roles,
+  tracks: boolean,
+): Generator<readonly [string, readonly PacketToTrace[]]> {
   const { instances = [], virtualServers = [] } = roles.director?.model ?? {}
   for (const { vips, unicastPeers } of instances) {
     const packet = makePacket(vips[0]?.family === 6 ? 'ff02::12' : '224.0.0.18', 'vrrp', undefined, roles)
     const { address: _, place: __, ...ofUnicast } = packet
     const advert: Packet = unicastPeers.length > 0 ? ofUnicast : { ...packet, place: 'multicast' }
-    yield ['VRRP', [{ hooks: into, packet: advert }]]
+    yield ['VRRP', [{ hooks: inboundHooks, packet: advert }]]
   }
   const services = [
     ...roles.local,
@@ -119,7 +122,7 @@ function* listJourneys(roles: Roles, tracks: boolean): Generator<readonly [strin
     if (vip !== undefined)
       yield [
         `${protocol} ${port} to ${vip}`,
-        [{ hooks: into, packet: makePacket(vip, protocol, port, roles) }],
+        [{ hooks: inboundHooks, packet: makePacket(vip, protocol, port, roles) }],
       ]
   for (const { protocol, realServers } of virtualServers)
     for (const { method, address, port } of realServers) {
@@ -127,19 +130,19 @@ function* listJourneys(roles: Roles, tracks: boolean): Generator<readonly [strin
       const { in: _, place: __, source, ...request } = makePacket(address, protocol, port, roles)
       const answer = { ...request, address: source, source: address, port: undefined, sourcePort: port }
       const answers = answersThroughNat(protocol === 'TCP', tracks).map(
-        (about): Journey => ({
+        (about): PacketToTrace => ({
           hooks: ['prerouting', 'forward'],
           packet: { ...answer, ...about, skipsNat: true },
         }),
       )
       const name = `${protocol} ${port} between clients and ${address}`
-      yield [name, [{ hooks: out, packet: { ...request, source } }, ...answers]]
+      yield [name, [{ hooks: outboundHooks, packet: { ...request, source } }, ...answers]]
     }
 }
 
 /** Compares the runtime configuration of firewalld with its permanent one. firewalld shows both, but only to root. */
-async function compareFirewalld(journeys: readonly Journey[], { files }: Boot): Promise<FoundNeed[]> {
-  const mayAsk: boolean = await mayAdminister(files.probes)
+async function compareFirewalld(journeys: readonly PacketToTrace[], { files }: Boot): Promise<FoundNeed[]> {
+  const mayAsk: boolean = await hasNetAdmin(files.probes)
   const list = async (...words: string[]): Promise<string[] | undefined> =>
     (mayAsk ? await files.ask('firewall-cmd', ...words, '--list-all-zones') : undefined)
       ?.split(/\n(?=\S)/)

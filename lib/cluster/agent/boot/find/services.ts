@@ -3,12 +3,12 @@
 import { keepalivedUnit } from '@lvs/checks/core'
 import { parseContainerName, parseStarter, runsScriptAsMaster } from '@lvs/checks/parsers'
 import {
-  askSsWithGroups,
-  type Manager,
+  type KeepalivedManager,
   nameSettings,
   namesPort,
   readSettings,
   readTextFile,
+  runSsWithCgroups,
 } from '@lvs/checks/probe'
 import { type Boot, ofKeepalived } from '#probe/boot/boot.ts'
 import type { Need } from '#wire/boot.ts'
@@ -66,7 +66,10 @@ async function findService(name: string, boot: Boot): Promise<Found> {
 }
 
 /** Finds out from its restart policy whether a container starts at boot. Only root can read that policy. */
-async function findContainer({ engine, id }: Pick<Manager, 'engine' | 'id'>, boot: Boot): Promise<Found> {
+async function findContainer(
+  { engine, id }: Pick<KeepalivedManager, 'engine' | 'id'>,
+  boot: Boot,
+): Promise<Found> {
   if (engine === 'cri') return conclude(undefined, { reason: 'unknown form', name: 'Kubernetes' }, [])
   const about = { name: id?.slice(0, 12) ?? 'NAME', detail: engine ?? 'docker' }
   const path = `/var/lib/docker/containers/${id}/hostconfig.json`
@@ -115,7 +118,7 @@ export async function findServices({ targets, local, director }: Roles, boot: Bo
 
 /** Returns the control groups of the sockets on each port, in the format of /proc/PID/cgroup. */
 async function listOwners({ files: { probes, deadline } }: Boot): Promise<Map<string, Set<string>>> {
-  const answer = await askSsWithGroups('-Hlntup', probes, deadline)
+  const answer = await runSsWithCgroups('-Hlntup', probes, deadline)
   const owners = new Map<string, Set<string>>()
   for (const line of answer.ok ? answer.value.stdout.split('\n').slice(0, 5_000) : []) {
     const [protocol = '', , , , local = ''] = line.trim().split(/\s+/, 5)

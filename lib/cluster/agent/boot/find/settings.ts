@@ -1,8 +1,8 @@
 /** Checks whether a boot restores the sysctls and kernel modules that the cluster needs from this host. */
 
 import { addressesOf, familyOf, uniqueBy } from '@lvs/checks/core'
-import { findFacing } from '@lvs/checks/facts'
-import { holdingsOf } from '@lvs/checks/parsers'
+import { findDirectorFacingLinks } from '@lvs/checks/facts'
+import { findAddressAssignments } from '@lvs/checks/parsers'
 import { matches, readSockets } from '@lvs/checks/probe'
 import { type Assignment, findAssignment, readNumbers, swapSeparators } from '#parsers/boot/sysctl-files.ts'
 import { type Boot, ofKeepalived } from '#probe/boot/boot.ts'
@@ -196,10 +196,10 @@ async function listArp(roles: Roles, boot: Boot): Promise<Sysctl[]> {
   // A director without VRRP has VIPs of its own too, but it may answer for them.
   const served = new Set(roles.targets.map(({ vip }) => vip))
   const vips: string[] = listOwnVips(roles).filter(vip => familyOf(vip) === 4 && served.has(vip))
-  const devices = new Set(vips.flatMap(vip => findFacing(vip, [], roles.interfaces)))
+  const devices = new Set(vips.flatMap(vip => findDirectorFacingLinks(vip, [], roles.interfaces)))
   // The VIP script resets these sysctls when it removes the VIP.
   // If the VIP is present, a value of 0 means that the firewall does this job.
-  const isStopped: boolean = vips.every(vip => holdingsOf(vip, roles.interfaces).length === 0)
+  const isStopped: boolean = vips.every(vip => findAddressAssignments(vip, roles.interfaces).length === 0)
   const settings: Sysctl[] = []
   for (const device of devices)
     for (const [name, usual, alike] of [

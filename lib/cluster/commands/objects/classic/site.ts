@@ -1,4 +1,4 @@
-import { type Family, fix } from '@lvs/checks/core'
+import { type DistributionFamily, fix } from '@lvs/checks/core'
 import {
   type DirectorSource,
   listVirtualServices,
@@ -26,7 +26,7 @@ interface Cluster {
 export function toClassicCluster(
   { site, sources }: Cluster,
   hosts: ObjectsOptions['host'],
-  family: Family,
+  family: DistributionFamily,
 ): Cluster {
   if (allowedHosts(site).length === 0)
     throw new Refusal('NRPE must know the monitoring host', [fix('Add --monitoring with its address')])
@@ -43,7 +43,7 @@ export function toClassicCluster(
     else if (known.includes(address)) vips[address] = { ...vips[address], name }
     else servers[name] = [...(Object.hasOwn(servers, name) ? (servers[name] ?? []) : []), address]
   }
-  const system: Family = site.system ?? family
+  const system: DistributionFamily = site.system ?? family
   return {
     site: {
       ...site,

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { familyOf, install, type System, systems, unique } from '@lvs/checks/core'
+import { type DistributionProfile, familyOf, install, systems, unique } from '@lvs/checks/core'
 import { defaultConfigs } from '@lvs/checks/parsers'
 import { quoteWord, quoteWords } from '@lvs/plugin/text'
 import type { Site } from '#site/file/site.ts'
@@ -19,11 +19,11 @@ export function describeSteps(
   plan: Plan,
   site: Site,
   publication: Publication,
-  local: System,
+  local: DistributionProfile,
   isNaemon: boolean,
 ): string {
   const { folder, format } = publication
-  const remote: System = systems[site.system ?? 'debian']
+  const remote: DistributionProfile = systems[site.system ?? 'debian']
   const { user, unit, folder: includes } = remote.nrpe
   // The name on the host contains the address, because one machine may be two hosts.
   const stem = `${prefixOf(site)}-checks-`
@@ -72,7 +72,11 @@ export function describeSteps(
   return `\nNext steps, for directors and real servers with ${remote.title} (see --system):\n\n${lines.join('\n')}\n`
 }
 
-function describeObjectsStep({ folder, format, files }: Publication, local: System, isNaemon: boolean): Step {
+function describeObjectsStep(
+  { folder, format, files }: Publication,
+  local: DistributionProfile,
+  isNaemon: boolean,
+): Step {
   const { nagios } = local
   const [target, verify, unit] =
     format === 'nagios'

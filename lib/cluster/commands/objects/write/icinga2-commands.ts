@@ -1,5 +1,5 @@
 import type { AnyMode, Check } from '@lvs/checks/runtime'
-import type { Option, Table } from '@lvs/plugin'
+import type { Option, OptionTable } from '@lvs/plugin'
 import { commonOptionsBeside, helpOf } from '@lvs/plugin/runner'
 import { modeWordsOf } from '#site/options/call.ts'
 import {
@@ -67,7 +67,7 @@ function renderCommand(check: Check, mode: AnyMode, nameOf?: (name: string) => s
   const name: string = icingaCommandName(check, mode.flag)
   const flags: string[] = modeWordsOf(check, mode).map(icingaString)
   const words = [`PluginDir + ${icingaString(`/${check.name}`)}`, ...flags]
-  const table: Table = { ...mode.options, ...commonOptionsBeside([mode]) }
+  const table: OptionTable = { ...mode.options, ...commonOptionsBeside([mode]) }
   const options = Object.entries(table).filter(([name]) => !unused.includes(name))
   const variableOf = (name: string): string => icingaVariable(check, mode.flag, name)
   // Only these checks use the address of their host. The others examine the machine that they run on.

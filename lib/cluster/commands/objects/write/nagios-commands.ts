@@ -1,5 +1,5 @@
 import type { AnyMode, Check } from '@lvs/checks/runtime'
-import type { Table } from '@lvs/plugin'
+import type { OptionTable } from '@lvs/plugin'
 import { type Call, modeOf, modeWordsOf } from '#site/options/call.ts'
 import { describeCommand } from './command-comment.ts'
 import { nagiosCommandName } from './command-names.ts'
@@ -26,7 +26,7 @@ export function renderSomeNagiosCommands(
 }
 
 /** The option that the command fills with the address of the host, so that a service does not name it. */
-export function addressOption(options: Table): string | undefined {
+export function addressOption(options: OptionTable): string | undefined {
   return ['IP-address', 'hostname'].find(name => Object.hasOwn(options, name))
 }
 

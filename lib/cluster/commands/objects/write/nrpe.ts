@@ -1,4 +1,4 @@
-import { type Family, fix, systems } from '@lvs/checks/core'
+import { type DistributionFamily, fix, systems } from '@lvs/checks/core'
 import type { Site } from '#site/file/site.ts'
 import {
   agentCommands,
@@ -59,7 +59,7 @@ export function renderNrpe(
 
 /** Returns the plugin directory of a host, or undefined if the host may belong to either OS family. */
 function findPlugins(host: string, site: Site): string | undefined {
-  const family: Family | undefined = systemOf(host, site)
+  const family: DistributionFamily | undefined = systemOf(host, site)
   return site.nrpe.plugins ?? (family && systems[family].plugins)
 }
 

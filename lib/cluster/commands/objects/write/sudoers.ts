@@ -1,11 +1,11 @@
 import {
+  type FactSource,
+  factSources,
+  formatForDistribution,
   listSystems,
-  type Source,
   type SourceId,
-  sources,
   sudoersRule,
   withTimeout,
-  writeFor,
 } from '@lvs/checks/core'
 import type { Check } from '@lvs/checks/runtime'
 
@@ -13,7 +13,7 @@ import type { Check } from '@lvs/checks/runtime'
 const example = / (?:eth0|192\.0\.2\.\d+|2001\\:db8)/
 
 /** The note that the sudoers file and the output both contain, so that nobody gets rights unnoticed. */
-export const aboutBothUsers: string = `These rules are for two users, because NRPE runs as ${writeFor(undefined, ({ nrpe }) => nrpe.user)}.`
+export const aboutBothUsers: string = `These rules are for two users, because NRPE runs as ${formatForDistribution(undefined, ({ nrpe }) => nrpe.user)}.`
 
 /**
  * A file for /etc/sudoers.d with the commands that the checks run by `sudo -n` if they are refused. Examples are commented
@@ -32,13 +32,13 @@ export function renderSudoers(
       ...Object.values(rules).flatMap(rule => rule.reads ?? []),
     ]),
   )
-  const rules: readonly string[] = Object.entries<Source>(sources)
+  const rules: readonly string[] = Object.entries<FactSource>(factSources)
     .filter(([id]) => used.has(id as SourceId) && !unused.includes(id as SourceId))
     .flatMap(([, source]) => renderSource(source, users.join(',')))
   return [...(users.length > 1 ? [`# ${aboutBothUsers}`, ''] : []), ...rules].join('\n')
 }
 
-function renderSource({ what, sudo = [] }: Source, user: string): string[] {
+function renderSource({ what, sudo = [] }: FactSource, user: string): string[] {
   const lines = sudo.flatMap(each => {
     const [path = '', ...argv] = each.split(' ')
     const [program, ...words] = withTimeout(path, argv)

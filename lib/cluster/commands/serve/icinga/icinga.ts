@@ -30,7 +30,7 @@ import {
   success,
 } from '@lvs/checks/probe'
 import { state } from '@lvs/plugin'
-import { type Result, Switch, startDeadline } from '@lvs/plugin/runner'
+import { AbortableSignal, type Result, startDeadline } from '@lvs/plugin/runner'
 import { codeOf, count, quote } from '@lvs/plugin/text'
 import { reportUnknown } from '#core/command.ts'
 import { formatIcingaAnswer, parseIcingaArguments } from '#parsers/monitoring/icinga-request.ts'
@@ -183,7 +183,7 @@ function answerIcinga(password: string, runner: Runner, log: Log, counts: { all:
     if (words === undefined)
       return refuse(400, `expected a JSON object with the arguments, of at most ${bodyLimit} bytes`)
     // After check_timeout, Icinga closes the connection.
-    const signal = new Switch()
+    const signal = new AbortableSignal()
     response.once('close', () => response.writableEnded || signal.abort())
     counts.all++
     reply(200, await runner.run({ name, words, signal }))

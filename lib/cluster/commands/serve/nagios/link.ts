@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { exitCodes, type Signal } from '@lvs/plugin'
-import { renderLine, Switch } from '@lvs/plugin/runner'
+import { AbortableSignal, renderLine } from '@lvs/plugin/runner'
 import {
   formatAnswer,
   type Job,
@@ -108,7 +108,7 @@ export class Link {
   #start(job: Job): void {
     const { id } = job
     let began = Date.now()
-    const signal = new Switch()
+    const signal = new AbortableSignal()
     const finish = (result: JobResult) => {
       if (this.#running[id] === undefined) return
       delete this.#running[id]

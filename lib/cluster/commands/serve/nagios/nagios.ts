@@ -10,7 +10,7 @@ import { Socket } from 'node:net'
 import { constants } from 'node:os'
 import { basename, join } from 'node:path'
 import { setImmediate as afterReading, setTimeout as sleep } from 'node:timers/promises'
-import { BoundedBytes, killGroup, Stamps, startGuarded, statOf } from '@lvs/checks/probe'
+import { BoundedBytes, FileChangeTracker, killGroup, startGuarded, statOf } from '@lvs/checks/probe'
 import { type Signal, state } from '@lvs/plugin'
 import { codeOf, count, quote } from '@lvs/plugin/text'
 import { type Job, type JobResult, parseEnvironment } from '#parsers/monitoring/nagios-job.ts'
@@ -60,7 +60,7 @@ export function serveNagios(given: string | undefined, folder: string, runner: R
    */
   const work = async (querySocket: string) => {
     const { signal } = stopping
-    const file = new Stamps()
+    const file = new FileChangeTracker()
     file.stat(querySocket)
     using cleanUp = new DisposableStack()
     const connections: NewConnection[] = []

@@ -1,8 +1,9 @@
 import { fix } from '@lvs/checks/core'
-import { failure, matchWithin, type Probes, Turns } from '@lvs/checks/probe'
-import { type Call, world } from '@lvs/checks/runtime'
+import { failure, matchWithin, type Probes, Semaphore } from '@lvs/checks/probe'
+import { type Call, realProbes } from '@lvs/checks/runtime'
 import type { Signal } from '@lvs/plugin'
 import {
+  AbortableSignal,
   graceMs,
   loadCall,
   type Result,
@@ -11,7 +12,6 @@ import {
   reportOverload,
   reportUnfinished,
   runCall,
-  Switch,
   starvedMs,
   watchLostTime,
 } from '@lvs/plugin/runner'
@@ -91,7 +91,7 @@ const shareForThread = 2 / 3
 
 /** Runs the checks that `lvs-checks serve` receives. Light ones share the main thread, and each other one gets a thread. */
 export class Runner {
-  readonly turns: Turns
+  readonly turns: Semaphore
   readonly threads: Threads
   readonly connections: SshConnections
   /**
@@ -103,12 +103,12 @@ export class Runner {
   readonly #log: Log
   readonly #calls = new Recent<Call>()
   readonly #standstill = new Standstill()
-  readonly #probes = cacheFiles({ ...world, match: (...asked) => this.#match(...asked) })
+  readonly #probes = cacheFiles({ ...realProbes, match: (...asked) => this.#match(...asked) })
 
   constructor(registry: Loaders, limits: Limits, startThread: StartThread, log: Log) {
     this.#registry = registry
     this.#log = log
-    this.turns = new Turns(limits.checks)
+    this.turns = new Semaphore(limits.checks)
     this.connections = new SshConnections(log)
     this.threads = new Threads(limits.threads, startThread, makeMainOffer(this.connections))
   }
@@ -168,7 +168,7 @@ export class Runner {
     if (hasTurn && waited < graceMs) return start(order.signal, ms)
     if (hasTurn) {
       const left = Math.max(0, Math.round(ms - waited))
-      const late = Switch.within(left, order.signal)
+      const late = AbortableSignal.within(left, order.signal)
       const result = await start(late, left)
       if (!late.aborted || order.signal.aborted) return result
     }
@@ -219,7 +219,7 @@ export class Runner {
     if (quick.ok || quick.kind !== 'timeout' || ms <= matchMs) return quick
     if (!(await this.threads.turns.wait(ms)))
       return failure('timeout', 'the pattern is slow, and all threads were busy')
-    const signal = new Switch()
+    const signal = new AbortableSignal()
     return this.threads
       .use(threadStartMs + ms, thread => thread.call('match', signal, pattern, text, ms))
       .catch(error => {

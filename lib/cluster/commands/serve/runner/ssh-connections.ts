@@ -20,7 +20,7 @@ import {
   success,
 } from '@lvs/checks/probe'
 import { type Deadline, raceDeadline } from '@lvs/plugin'
-import { Switch, startDeadline } from '@lvs/plugin/runner'
+import { AbortableSignal, startDeadline } from '@lvs/plugin/runner'
 import { stayWord } from '#core/ssh-call.ts'
 import type { Log } from '../log.ts'
 
@@ -118,7 +118,7 @@ export class SshConnections {
     clearTimeout(expiry)
     session?.end()
     this.#kept.delete(name)
-    using deadline = startDeadline(closingSeconds, new Switch())
+    using deadline = startDeadline(closingSeconds, new AbortableSignal())
     await runCommand('ssh', ['-F', '/dev/null', ...this.#locate(name), '-O', 'stop', 'any'], deadline)
   }
 

@@ -2,7 +2,7 @@
 
 import { parentPort } from 'node:worker_threads'
 import type { CommandOutcome, PingRequest, Probes } from '@lvs/checks/probe'
-import { world } from '@lvs/checks/runtime'
+import { realProbes } from '@lvs/checks/runtime'
 import type { Signal } from '@lvs/plugin'
 import { type Result, run } from '@lvs/plugin/runner'
 import type { Loaders } from '#agent/run-check.ts'
@@ -25,9 +25,9 @@ export type MainOffer = {
 
 export function makeMainOffer(connections: SshConnections): MainOffer {
   return {
-    command: (signal, program, argv, limit) => world.command(program, argv, toDeadline(limit, signal)),
+    command: (signal, program, argv, limit) => realProbes.command(program, argv, toDeadline(limit, signal)),
     keptSsh: (signal, argv, mayStay, limit) => connections.run(argv, mayStay, toDeadline(limit, signal)),
-    ping: (signal, request, limit) => world.ping(request, toDeadline(limit, signal)),
+    ping: (signal, request, limit) => realProbes.ping(request, toDeadline(limit, signal)),
   }
 }
 
@@ -46,11 +46,11 @@ export function serveThread(registry: Loaders): void {
       if (check === undefined) throw new Error(`unknown check ${name}`)
       return run(check, words, signal, { probes: withVariables(probes, variables), colour: false })
     },
-    match: (_, ...asked) => world.match(...asked),
+    match: (_, ...asked) => realProbes.match(...asked),
   }
   const main = openChannel<MainOffer>(parentPort, offer)
   const probes = cacheFiles({
-    ...world,
+    ...realProbes,
     command: (program, argv, deadline) =>
       main.call('command', deadline.signal, program, argv, toLimit(deadline)),
     runKeptSsh: (argv, mayStay, deadline) =>

@@ -1,5 +1,5 @@
 import type { Worker, WorkerOptions } from 'node:worker_threads'
-import { Turns } from '@lvs/checks/probe'
+import { Semaphore } from '@lvs/checks/probe'
 import { type Channel, openChannel } from './channel.ts'
 import type { MainOffer, ThreadOffer } from './thread.ts'
 
@@ -30,13 +30,13 @@ export class Overrun extends Error {}
 
 /** A pool of worker threads, which start on demand. Each does one job at a time, so that terminating it affects nothing else. */
 export class Threads {
-  readonly turns: Turns
+  readonly turns: Semaphore
   readonly #start: StartThread
   readonly #offer: MainOffer
   readonly #idle = new Set<Thread>()
 
   constructor(max: number, start: StartThread, offer: MainOffer) {
-    this.turns = new Turns(max)
+    this.turns = new Semaphore(max)
     this.#start = start
     this.#offer = offer
   }

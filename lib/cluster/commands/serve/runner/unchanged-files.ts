@@ -1,5 +1,12 @@
 import type { ConfigFiles } from '@lvs/checks/parsers'
-import { type Outcome, type Probes, Stamps, success, type Watched, watchConfig } from '@lvs/checks/probe'
+import {
+  FileChangeTracker,
+  type Outcome,
+  type Probes,
+  success,
+  type Watched,
+  watchConfig,
+} from '@lvs/checks/probe'
 import { sharedRoutes } from '#probe/share-routes.ts'
 
 /** The maximum total size of the cached files, in bytes. The model of a configuration needs about 30 times more. */
@@ -24,7 +31,7 @@ export function cacheFiles(probes: Probes): Probes {
       // Files in /proc and /sys change without a new mtime.
       if (/^\/(?:proc|sys)\//.test(path)) return probes.readFile(path, limit, piece)
       return files.recall(`${limit} ${path}`, async () => {
-        const stamps = new Stamps()
+        const stamps = new FileChangeTracker()
         const about = stamps.stat(path)
         const read = await probes.readFile(path, limit, piece)
         if (!read.ok) return read

@@ -5,13 +5,13 @@ import {
   hasServer,
   ipvs,
   type Pool,
-  type Seen,
   type Server,
   type serverStates,
   slowMs,
   summarizeServer,
   sumPresent,
   type Website,
+  type YesNoUnknown,
 } from '@lvs/checks/balancers'
 import { sumOf, uniqueBy } from '@lvs/checks/core'
 import { plural } from '@lvs/plugin/text'
@@ -60,7 +60,7 @@ export interface PoolRow extends Measured {
   /** Only the requests for these paths go there. */
   readonly paths: readonly string[]
   readonly needs: Pool['needs']
-  readonly hasServer: Seen
+  readonly hasServer: YesNoUnknown
   /** True if the site file lists the pool as unused. */
   readonly isUnused?: true
   readonly servers: readonly ServerRow[]

@@ -1,5 +1,5 @@
 import { version } from '@lvs/checks/runtime'
-import type { VipCourse } from '@lvs/checks/simulation'
+import type { VipFailoverResult } from '@lvs/checks/simulation'
 import { exitCodes, type State } from '@lvs/plugin'
 import { renderFacts } from '@lvs/plugin/runner'
 import { findGap, hasMoved, listRivals, nameHolders } from '#predict/moves.ts'
@@ -35,7 +35,7 @@ function describeState(state: State): object {
  */
 function describePrediction(prediction: Prediction, isBrief: boolean): object {
   const { question, condition, outcome, concerns, vips, services, broken, notes, changes, steps } = prediction
-  const isConcerned = (each: VipCourse) =>
+  const isConcerned = (each: VipFailoverResult) =>
     hasMoved(each) || each.isTracked || each.doubt || each.after.length !== 1
   return {
     question,

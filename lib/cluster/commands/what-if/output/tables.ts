@@ -2,7 +2,7 @@
 
 import { stripVTControlCharacters } from 'node:util'
 import { groupAlike, orderBy, unique } from '@lvs/checks/core'
-import type { VipCourse } from '@lvs/checks/simulation'
+import type { VipFailoverResult } from '@lvs/checks/simulation'
 import { severity } from '@lvs/plugin'
 import { paint } from '@lvs/plugin/runner'
 import { clean, count, joinWords, listSome } from '@lvs/plugin/text'
@@ -86,13 +86,13 @@ function nameSome(names: readonly string[], noun: string): string {
   return names.length > 2 ? count(names.length, noun) : joinWords(names)
 }
 
-function describeHolders(course: VipCourse): string {
+function describeHolders(course: VipFailoverResult): string {
   return nameHolders(course) ?? 'unknown'
 }
 
 /** Renders the owner of each VIP, before and afterwards. VIPs with the same outcome share a line. */
 export function renderVips({ vips }: Prediction, style: Style): string[] {
-  const describe = (each: VipCourse) => {
+  const describe = (each: VipFailoverResult) => {
     const gap = nameHolders(each) === undefined ? undefined : findGap(each)
     return [
       joinWords(each.before) || 'no director',

@@ -1,8 +1,11 @@
 /** Judges the traffic of one pool, website or program, and continues the alarm that earlier runs have opened for it. */
 
 import {
-  courseSeconds,
+  bucketRangeSeconds,
+  defaultFailureThreshold,
   evidence,
+  evidenceBelowShare,
+  evidenceForThreshold,
   hasReached,
   isRepaired,
   medianShare,
@@ -14,9 +17,6 @@ import {
   sumBuckets,
   sumPresent,
   type Traffic,
-  usualLimit,
-  weighLess,
-  weighLimit,
 } from '@lvs/checks/balancers'
 import { shorten } from '@lvs/plugin/text'
 import {
@@ -215,12 +215,12 @@ function isCritical(
   // The requests before a fault dilute its share.
   if (open?.isCritical)
     return (
-      harm.seconds > open.lasted + courseSeconds ||
+      harm.seconds > open.lasted + bucketRangeSeconds ||
       windows.some(each => rateHarm(each) >= critical / 3) ||
-      weighLess(harm.proof, critical) < evidence.ofOpenAlarm
+      evidenceBelowShare(harm.proof, critical) < evidence.ofOpenAlarm
     )
   if (open === undefined) return outliers.length > 0 ? rateHarm(harm) >= limit : hasReached(harm, limit)
-  return windows.some(each => weighLimit(each, limit) >= evidence.ofHarm)
+  return windows.some(each => evidenceForThreshold(each, limit) >= evidence.ofHarm)
 }
 
 function holdAlarm(open: Alarm, watched: Watched, now: number): AlarmVerdict | undefined {
@@ -236,7 +236,7 @@ function holdAlarm(open: Alarm, watched: Watched, now: number): AlarmVerdict | u
   const select = (all: readonly Traffic[] = []): Traffic | undefined =>
     all.find(each => each.source === source) ?? all.find(each => showsStatus(each) && showsStatus(open))
   const ofWaits: number =
-    minMs === limits.slowMs && shareOf(open.proof) >= medianShare ? medianShare : usualLimit
+    minMs === limits.slowMs && shareOf(open.proof) >= medianShare ? medianShare : defaultFailureThreshold
   const limit: number = Math.max(
     kind === 'slow' ? ofWaits : limits.warning,
     4 * rateSiblings(open, judged, select),

@@ -1,7 +1,7 @@
 /** Reports failed and slow requests of real clients, and the servers that do worse than the others of their pool. */
 
 import {
-  courseSeconds,
+  bucketRangeSeconds,
   hasHarm,
   hasServer,
   joinTraffic,
@@ -12,7 +12,7 @@ import {
   presentSeconds,
   type Website,
 } from '@lvs/checks/balancers'
-import { type About, type Action, elsewhere, fix, orderBy, unique } from '@lvs/checks/core'
+import { type Action, elsewhere, fix, orderBy, type ProblemSubjects, unique } from '@lvs/checks/core'
 import { showsStatus } from '#balancers/traffic/judge.ts'
 import { minSecondsForMail } from '#balancers/traffic/thresholds.ts'
 import type { Verdict } from '#balancers/traffic/verdict.ts'
@@ -76,7 +76,7 @@ export function judgeTraffic(facts: Facts): Problem[] {
 
 /** Returns the action with which a person confirms a repair. Without visitors, only a person can tell that a fault is fixed. */
 function adviseConfirmation({ harm, sighting }: TrafficFinding, { snapshot }: Facts): Action | undefined {
-  if (sighting === undefined || harm.lastSeen < courseSeconds) return undefined
+  if (sighting === undefined || harm.lastSeen < bucketRangeSeconds) return undefined
   const command: string = `${writeCommandLine('status', snapshot.naming ?? [])} --confirm-repair`
   return elsewhere(fix('If you have fixed and tested it, run on the monitoring host', command))
 }
@@ -85,7 +85,7 @@ function reportHarm(finding: TrafficFinding, parts: Parts): Omit<Problem, 'actio
   const { kind, harm, isCritical, websites, pool, tree } = finding
   const services: Service[] = finding.services.flatMap(key => parts.index.findServices(key))
   const vips: string[] = listVipsOf(services)
-  const about: About = {
+  const about: ProblemSubjects = {
     vips,
     services: finding.services,
     ...(websites.length > 0 && { websites }),

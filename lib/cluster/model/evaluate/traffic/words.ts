@@ -1,7 +1,7 @@
 /** The sentences about failed and slow requests of real clients. */
 
 import {
-  courseSeconds,
+  bucketRangeSeconds,
   listServing,
   type RequestFailure,
   rateHarm,
@@ -39,7 +39,7 @@ export function describeHarm(finding: TrafficFinding): string {
 }
 
 function isSeenNow({ held, harm }: TrafficFinding): boolean {
-  return held === undefined && harm.lastSeen < courseSeconds
+  return held === undefined && harm.lastSeen < bucketRangeSeconds
 }
 
 function isOfSomePages({ slowShare = 1 }: TrafficFinding): boolean {

@@ -9,7 +9,7 @@ import {
   type SettingKind,
   unique,
 } from '@lvs/checks/core'
-import { contains, spanOf } from '@lvs/checks/parsers'
+import { contains, parseAddressRange } from '@lvs/checks/parsers'
 import { findRule, hasTrait } from '#rules/rule-index.ts'
 import type { Change } from '#wire/settings/pack.ts'
 import type { Fault, SharedPart } from '../../fault.ts'
@@ -162,7 +162,7 @@ function concerns(setting: string, { host = '', port = 0 }: ReturnType<typeof sp
   const hasHost: boolean =
     networks.length === 0 ||
     parseAddress(host) === undefined ||
-    networks.some(each => contains(spanOf(each), spanOf(host)))
+    networks.some(each => contains(parseAddressRange(each), parseAddressRange(host)))
   return hasHost && (ports.length === 0 || ports.some(range => isInRange(port, range)))
 }
 

@@ -5,7 +5,7 @@
 
 import { locateDefect, type Pool, type Server, splitAddress, sumPresent } from '@lvs/checks/balancers'
 import { addressesOf, type SettingKind, shortenKey, unique } from '@lvs/checks/core'
-import type { Part } from '@lvs/checks/rules'
+import type { ClusterComponent } from '@lvs/checks/rules'
 import { namesOf } from '#core/lists.ts'
 import { withoutChecksum, wordOfSetting } from '#core/setting-values.ts'
 import { findRule, hasTrait } from '#rules/rule-index.ts'
@@ -53,7 +53,7 @@ export interface FaultPath {
 }
 
 const answers = ['error answer', 'wrong content'] as const
-const ofElection: readonly Part[] = [
+const ofElection: readonly ClusterComponent[] = [
   'file',
   'keepalived',
   'tracker',
@@ -110,7 +110,7 @@ export function findFaultPath(
   const others: Service[] =
     services.length === 0 ? [] : [...new Set(context.services).difference(new Set(services))]
   const statuses: number[] = all.flatMap(each => findStatus(each) ?? [])
-  const parts: Part[] = all.flatMap(({ shows = [], breaks = [] }) => [shows, breaks].flat())
+  const parts: ClusterComponent[] = all.flatMap(({ shows = [], breaks = [] }) => [shows, breaks].flat())
   return {
     failing,
     hosts: new Set([

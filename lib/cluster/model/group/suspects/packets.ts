@@ -1,6 +1,6 @@
 /** Decides whether a firewall rule, a route or an address applies to the packets that fail. */
 import { unique } from '@lvs/checks/core'
-import { contains, spanOf } from '@lvs/checks/parsers'
+import { contains, parseAddressRange } from '@lvs/checks/parsers'
 import type { SectionDifference } from '#wire/settings/pack.ts'
 import type { OnHosts } from '../../settings/changes.ts'
 import { findArea } from '../../settings/effect.ts'
@@ -98,9 +98,9 @@ function matchAddress(
 ): Match {
   const named: string[] = setting.match(/\b\d{1,3}(?:\.\d{1,3}){3}(?:\/\d+)?/g) ?? []
   if (named.length === 0) return undefined
-  const spans = named.map(spanOf)
+  const spans = named.map(parseAddressRange)
   const isNamed = (address: string = ''): boolean =>
-    /^[\d.]+$/.test(address) && spans.some(each => contains(each, spanOf(address)))
+    /^[\d.]+$/.test(address) && spans.some(each => contains(each, parseAddressRange(address)))
   const { endpoints, defect, services, isOfElection } = path
   if (endpoints.some(({ host }) => isNamed(host)))
     return isOnDirector || !/^(?:permanent neighbour|route [\d.]+$)/.test(setting) ? 'failing' : 'unlikely'

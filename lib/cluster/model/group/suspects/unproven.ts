@@ -2,7 +2,7 @@
  * Finds a recent change that may affect clients although no check proves it.
  * Test requests can miss that, because they come from one place and cover only some pages.
  */
-import { sumPresent, type Traffic, usualLimit } from '@lvs/checks/balancers'
+import { defaultFailureThreshold, sumPresent, type Traffic } from '@lvs/checks/balancers'
 import { parseAddress } from '@lvs/checks/core'
 import { wordOfSetting } from '#core/setting-values.ts'
 import type { Change } from '#wire/settings/pack.ts'
@@ -44,7 +44,9 @@ function findSign(context: Context): UnprovenHarm['sign'] | undefined {
     .flatMap(listSeen)
     .map(({ traffic }) => traffic)
   if (all.some(each => isFailing(sumPresent(each)))) return 'failures'
-  return all.some(({ rejected }) => Number(rejected?.share) >= usualLimit) ? 'rejections' : undefined
+  return all.some(({ rejected }) => Number(rejected?.share) >= defaultFailureThreshold)
+    ? 'rejections'
+    : undefined
 }
 
 function canExplain(change: OnHosts<Change>, sign: UnprovenHarm['sign'], context: Context): boolean {

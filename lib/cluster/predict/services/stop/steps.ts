@@ -1,6 +1,6 @@
 /** Lists the steps that take a server out of service, and marks those that are done. */
 
-import { ipvs, isPaused, type Switch, type SwitchRequest } from '@lvs/checks/balancers'
+import { ipvs, isPaused, type ServerAdminState, type SwitchRequest } from '@lvs/checks/balancers'
 import { type Action, elsewhere, familyOf, fix, groupAlike, unique } from '@lvs/checks/core'
 import { count, joinWords, plural } from '@lvs/plugin/text'
 import type { ServiceCourse } from '#simulation/ipvs/course.ts'
@@ -77,7 +77,7 @@ function formatCount(uses: readonly Use[]): string | undefined {
 }
 
 /** Returns one action for each balancer that puts the server into the given state. */
-function switchAll(uses: readonly Use[], to: Switch, subject: string): Action[] {
+function switchAll(uses: readonly Use[], to: ServerAdminState, subject: string): Action[] {
   return groupAlike(uses, ({ balancer }) => balancer.name).flatMap(same => {
     const [{ balancer, membership }] = same
     const servers = listServers(same)

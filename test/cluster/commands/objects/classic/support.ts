@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { world } from '../../../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../../../lib/checks/runtime/real-probes.ts'
 import { runObjects } from '../../../../../lib/cluster/commands/objects/objects.ts'
 import { runCheck } from '../../../../../lib/cluster/registry.ts'
 import { checks } from '../../../../support/contract.ts'
@@ -25,8 +25,8 @@ export function readFiles(directory: string, pattern = '*/*'): Record<string, st
 /** Runs `lvs-checks objects` on a host with Debian. */
 export function objects(...words: string[]) {
   const probes = {
-    ...world,
-    thisHost: async () => ({ ...(await world.thisHost()), family: 'debian' as const }),
+    ...realProbes,
+    thisHost: async () => ({ ...(await realProbes.thisHost()), family: 'debian' as const }),
   }
   return runObjects(words, new AbortController().signal, { checks, runCheck, probes, colour: false })
 }

@@ -1,7 +1,7 @@
 import { appendFileSync, mkdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { world } from '../../../../../lib/checks/runtime/real-probes.ts'
+import { realProbes } from '../../../../../lib/checks/runtime/real-probes.ts'
 import { removeFiles } from '../../../../../lib/cluster/commands/objects/objects.ts'
 import { objectsOptions } from '../../../../../lib/cluster/commands/objects/options.ts'
 import { defaultsOf } from '../../../../../lib/plugin/options/parse.ts'
@@ -128,7 +128,7 @@ need('nagios4', 'root')('Nagios verifies the new files', () => {
     await run({ ...nagiosFilesOf(live, {}), files })
     live.write('conf.d/own.cfg', service('mine', 'base', { check_command: 'ours' }))
     const options = { ...defaultsOf(objectsOptions), out: live.folder, main: live.main, cluster: 'web' }
-    const { details } = await within(25, deadline => removeFiles('nagios', options, world, deadline))
+    const { details } = await within(25, deadline => removeFiles('nagios', options, realProbes, deadline))
     expect(details?.join('\n')).toMatch(/^kept: lvs-commands.cfg.*'ours'/s)
     expect(live.verify().exitCode).toBe(0)
   })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { type Source, sources } from '../../../../../lib/checks/core/permissions.ts'
+import { type FactSource, factSources } from '../../../../../lib/checks/core/permissions.ts'
 import { renderNrpeCommands } from '../../../../../lib/cluster/commands/objects/write/nrpe-commands.ts'
 import { renderSudoers } from '../../../../../lib/cluster/commands/objects/write/sudoers.ts'
 import { readCall, wordsOf } from '../../../../../lib/cluster/site/options/call.ts'
@@ -36,7 +36,7 @@ describe('commands of NRPE', () => {
 
 describe('the sudoers file', () => {
   const file = renderSudoers(checks)
-  const lines = Object.values<Source>(sources).flatMap(({ sudo = [] }) => sudo)
+  const lines = Object.values<FactSource>(factSources).flatMap(({ sudo = [] }) => sudo)
 
   test('contains every line of the table. Examples with an interface or address are comments', () => {
     const rules = file.split('\n').filter(line => /^#?nagios,nrpe ALL=/.test(line))
