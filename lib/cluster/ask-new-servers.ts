@@ -9,8 +9,13 @@ import { askNewServer } from './collect/new-server.ts'
 import { nameTransport } from './collect/transport.ts'
 import type { Cluster } from './model/cluster.ts'
 import { listNewServers, listUsedServers, type NewServer } from './predict/reload/new-servers.ts'
-import { listHeld, type Pending } from './predict/reload/pending.ts'
-import { type CheckResult, type Evidence, findReadiness, type Readiness } from './predict/reload/readiness.ts'
+import { listHeld, type PendingReload } from './predict/reload/pending.ts'
+import {
+  type CheckResult,
+  findReadiness,
+  type NewServerEvidence,
+  type Readiness,
+} from './predict/reload/readiness.ts'
 import { listServerCalls } from './predict/reload/server-calls.ts'
 import { runInTurns } from './probe/concurrency.ts'
 import { type Director, listVirtualServices } from './site/file/directors.ts'
@@ -31,7 +36,7 @@ export interface EvidenceSources {
 
 /** Returns the readiness of the new real servers, as one list for each file. Each host is queried once. */
 export async function askNewServers(
-  files: readonly Pending[],
+  files: readonly PendingReload[],
   cluster: Cluster,
   sources: EvidenceSources,
 ): Promise<Readiness[][]> {
@@ -54,10 +59,10 @@ export async function askNewServers(
     return same[0] && gatherEvidence(same[0].host, servers, isTooMany, cluster, sources)
   })
   const evidence = new Map(gathered.map(each => [each?.name, each]))
-  const working: CheckResult[] = hosts.length === 0 ? [] : listWorkingBehindNat(cluster, sources)
+  const working: CheckResult[] = hosts.length === 0 ? [] : listResultsOfWorkingNatServers(cluster, sources)
   return found.map(servers =>
     servers.flatMap(({ server, host }) => {
-      const own: Evidence | undefined = evidence.get(host.name)
+      const own: NewServerEvidence | undefined = evidence.get(host.name)
       return own === undefined ? [] : findReadiness(server, own, working)
     }),
   )
@@ -67,7 +72,7 @@ export async function askNewServers(
  * Maps each real server address of the new file to the host that a run will find after the reload.
  * The site file may name the host, and another of its addresses may be known already.
  */
-function indexHosts({ next, source }: Pending, cluster: Cluster, site: Site): Map<string, NamedHost> {
+function indexHosts({ next, source }: PendingReload, cluster: Cluster, site: Site): Map<string, NamedHost> {
   const { name, addresses } = source
   const directors: Director[] = [{ given: {}, name, address: name, addresses, model: next.model }]
   const known = new Map<string, NamedHost>(
@@ -109,11 +114,11 @@ async function gatherEvidence(
   isTooMany: boolean,
   cluster: Cluster,
   { asking, look, confirmed = [] }: EvidenceSources,
-): Promise<Evidence> {
+): Promise<NewServerEvidence> {
   const names: string[] = [name, ...addresses, ...servers.map(({ address }) => address)]
   const isConfirmed: boolean = confirmed.some(each => names.includes(parseAddress(each)?.text ?? each))
   const host = { name, held: listHeld(cluster, name), isConfirmed }
-  const useLook = (silence: string): Evidence => ({
+  const useLook = (silence: string): NewServerEvidence => ({
     ...host,
     results: listResults(name, look),
     tunnelEnds: look?.views.find(each => each.host === name)?.tunnelEnds,
@@ -142,7 +147,7 @@ function listResults(name: string, snapshot: EvidenceSources['look']): CheckResu
   )
 }
 
-function listWorkingBehindNat(cluster: Cluster, { look }: EvidenceSources): CheckResult[] {
+function listResultsOfWorkingNatServers(cluster: Cluster, { look }: EvidenceSources): CheckResult[] {
   const answered = new Set(cluster.services.flatMap(({ key, answers }) => (answers.or(false) ? key : [])))
   const used = listUsedServers(cluster).filter(({ key, method }) => method === 'NAT' && answered.has(key))
   const names = new Set(used.map(({ address }) => cluster.index.nameOf(address)))

@@ -13,28 +13,34 @@ import { listMistakes } from './agent/describe/mistakes.ts'
 import type { Context } from './agent/run-check.ts'
 import { askNewServers, type EvidenceSources } from './ask-new-servers.ts'
 import type { AgentContext } from './collect/agents.ts'
-import { askDirector } from './collect/health-check.ts'
+import { runHealthCheckOnDirector } from './collect/health-check.ts'
 import type { Cluster } from './model/cluster.ts'
 import type { Director } from './model/parts.ts'
 import { type KnownChecker, withoutSecrets } from './parsers/keepalived/without-secrets.ts'
 import type { Prediction } from './predict/prediction.ts'
-import { hasArrived } from './predict/reload/arrival.ts'
+import { isAlreadyLoaded } from './predict/reload/arrival.ts'
 import {
   findOwnResult,
-  type Health,
+  type HealthCheckTrial,
   listTrials,
+  type NewCheckResults,
   summarizeTrials,
-  type Trial,
   type TrialResult,
 } from './predict/reload/health.ts'
-import { findPending, type Obscure, type Pending, type Request, type Side } from './predict/reload/pending.ts'
+import {
+  findPending,
+  type PendingReload,
+  type ReloadRequest,
+  type ReloadSide,
+  type UnpredictableReload,
+} from './predict/reload/pending.ts'
 import { predictReloads } from './predict/reload/predict.ts'
 import { predictRestart } from './predict/restart.ts'
 import { makeOutline } from './simulation/reload/make-outline.ts'
-import { quotePath, Refusal } from './site/options/refusal.ts'
+import { quotePath, UserError } from './site/options/refusal.ts'
 import { hasKeepalivedBlock } from './site/options/typed-words.ts'
 
-type Reading = Pick<Context, 'probes' | 'deadline'>
+type FileReadContext = Pick<Context, 'probes' | 'deadline'>
 
 /** Limits for the trial health checks. Each check may need an ssh login, and sshd refuses too many at the same time. */
 const limits = { checks: 24, atOnce: 6, seconds: 5 }
@@ -45,13 +51,13 @@ const limits = { checks: 24, atOnce: 6, seconds: 5 }
  */
 export async function askReload(
   cluster: Cluster,
-  requests: readonly Request[],
-  context: Reading & EvidenceSources,
+  requests: readonly ReloadRequest[],
+  context: FileReadContext & EvidenceSources,
 ): Promise<Prediction[]> {
   const read = await Promise.all(requests.map(each => readPending(each, cluster, context)))
   const { arrived = [], open = [] } = Object.groupBy(
     read.filter(each => 'plan' in each),
-    each => (hasArrived(each, cluster) ? 'arrived' : 'open'),
+    each => (isAlreadyLoaded(each, cluster) ? 'arrived' : 'open'),
   )
   const [checked, newServers] = await Promise.all([
     Promise.all(
@@ -67,17 +73,21 @@ export async function askReload(
 export async function askRestart(
   cluster: Cluster,
   host: string,
-  context: Reading & EvidenceSources,
+  context: FileReadContext & EvidenceSources,
 ): Promise<Prediction> {
   const edited = cluster.findDirector(host)?.next && (await readPending({ host }, cluster, context))
   const [newServers] = await askNewServers(edited && 'plan' in edited ? [edited] : [], cluster, context)
   return predictRestart(cluster, host, newServers)
 }
 
-async function readPending(request: Request, cluster: Cluster, reading: Reading): Promise<Pending | Obscure> {
+async function readPending(
+  request: ReloadRequest,
+  cluster: Cluster,
+  reading: FileReadContext,
+): Promise<PendingReload | UnpredictableReload> {
   const { host, file } = request
   const source = cluster.findDirector(host)
-  if (source === undefined) throw new Refusal(`--reload: ${host} is not a director`)
+  if (source === undefined) throw new UserError(`--reload: ${host} is not a director`)
   const given = file === undefined ? undefined : await readSide(file, source, reading)
   const path: string | undefined = given && source.description === undefined ? source.copy : undefined
   const copy = path === undefined ? undefined : await readSide(path, source, reading)
@@ -88,13 +98,13 @@ async function readPending(request: Request, cluster: Cluster, reading: Reading)
 async function readSide(
   path: string,
   { model, description, configId }: Director,
-  { probes, deadline }: Reading,
-): Promise<Side> {
+  { probes, deadline }: FileReadContext,
+): Promise<ReloadSide> {
   const files = await probes.configFiles(path, configId, deadline, model.global.version, 'unknown')
-  if (!files.ok) throw new Refusal(`--reload: ${files.text}`)
+  if (!files.ok) throw new UserError(`--reload: ${files.text}`)
   refuseProxyFile(path, files.value)
   const read = await parseCompleteConfig(files.value)
-  if (!read.ok) throw new Refusal(`--reload: ${read.text}`, read.hint)
+  if (!read.ok) throw new UserError(`--reload: ${read.text}`, read.hint)
   const { model: whole, parsed } = read.value
   const { interfaces } = description?.edited ?? description ?? {}
   return {
@@ -114,7 +124,7 @@ function refuseProxyFile(path: string, { sources }: ConfigFiles): void {
   const text: string = sources.main.map(each => each.text).join('\n')
   const { name, proxy } = balancers.find(each => each.proxy?.typicalLine.test(text)) ?? {}
   if (proxy === undefined || hasKeepalivedBlock(text)) return
-  throw new Refusal(`--reload: ${quotePath(path)} is a file of ${name}, expected a keepalived.conf`, [
+  throw new UserError(`--reload: ${quotePath(path)} is a file of ${name}, expected a keepalived.conf`, [
     fix(
       `what-if does not predict a reload of ${name}. Test its file on a director`,
       `${proxy.test} ${quoteWord(path)}`,
@@ -123,15 +133,15 @@ function refuseProxyFile(path: string, { sources }: ConfigFiles): void {
 }
 
 async function runHealthChecks(
-  pending: Pending,
+  pending: PendingReload,
   cluster: Cluster,
   asking: AgentContext | undefined,
-): Promise<Health> {
-  const trials: Trial[] = listTrials(pending)
+): Promise<NewCheckResults> {
+  const trials: HealthCheckTrial[] = listTrials(pending)
   const alike = groupAlike(trials, ({ checker: { type, address, port, question, source, edition } }) =>
     JSON.stringify([type, address, port, question, source, edition]),
   )
-  const results = new Map<Trial, TrialResult>()
+  const results = new Map<HealthCheckTrial, TrialResult>()
   const queue = alike.slice(0, limits.checks).values()
   const work = async (): Promise<void> => {
     for (const same of queue) {
@@ -149,7 +159,7 @@ async function runHealthChecks(
 
 async function tryCheck(
   checker: KnownChecker,
-  pending: Pending,
+  pending: PendingReload,
   cluster: Cluster,
   asking: AgentContext | undefined,
 ): Promise<TrialResult> {
@@ -163,7 +173,8 @@ async function tryCheck(
   if (remaining(asking.deadline) < (2 * seconds + 2) * 1000)
     return unknown('no time was left: use a larger -t')
   const there =
-    (await askDirector(checker, seconds, pending.source, asking)) ?? findOwnResult(address, pending, cluster)
+    (await runHealthCheckOnDirector(checker, seconds, pending.source, asking)) ??
+    findOwnResult(address, pending, cluster)
   if (there !== undefined) return there
   const isWhole = question !== undefined || type === 'TCP_CHECK' || type === 'PING_CHECK'
   if (!isWhole && !/_GET$|^SMTP/.test(type))

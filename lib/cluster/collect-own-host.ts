@@ -1,7 +1,7 @@
 import type { Probes } from '@lvs/checks/probe'
 import { gatherOwnHost } from './agent/own-host.ts'
 import type { Context } from './agent/run-check.ts'
-import { openSent, watchSettings } from './agent/settings/watch.ts'
+import { openSentSettings, watchSettings } from './agent/settings/watch.ts'
 import { findPlannedHosts } from './collect/planned-hosts.ts'
 import type { ClusterOptions } from './site/options/options.ts'
 import type { Snapshot } from './wire/snapshot.ts'
@@ -34,6 +34,6 @@ export async function collectOwnHost(options: ClusterOptions, context: Context):
  */
 async function readLastSent(probes: Probes): Promise<string[]> {
   const stores = [probes.store, ...(await probes.storesOfMonitoring())]
-  const files = stores.flatMap(store => openSent({ ...probes, store }))
+  const files = stores.flatMap(store => openSentSettings({ ...probes, store }))
   return (await Promise.all(files.map(each => each.load()))).filter(each => each !== undefined)
 }

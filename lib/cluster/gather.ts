@@ -6,7 +6,7 @@
 import { type Probes, shareSources } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { commonOptions, defaultsOf } from '@lvs/plugin/runner'
-import type { Context, Loaders } from './agent/run-check.ts'
+import type { CheckLoaders, Context } from './agent/run-check.ts'
 import type { FailoverOptions } from './site/options/failover-options.ts'
 import { type ClusterOptions, clusterOptions, namesCluster } from './site/options/options.ts'
 import { emptyLayout } from './site/plan/layout.ts'
@@ -14,7 +14,7 @@ import type { Snapshot } from './wire/snapshot.ts'
 
 /** Runs all checks of a cluster, or those of this host. */
 export async function gatherCluster(
-  checks: Loaders,
+  checks: CheckLoaders,
   options: ClusterOptions,
   probes: Probes,
   deadline: Deadline,
@@ -44,7 +44,7 @@ export async function gatherCluster(
 
 /** Collects the snapshot for check_lvs_failover. It queries the hosts as check_lvs_cluster does. */
 export async function gatherFailover(
-  checks: Loaders,
+  checks: CheckLoaders,
   given: FailoverOptions,
   probes: Probes,
   deadline: Deadline,

@@ -12,20 +12,20 @@ import { hostsOf } from './model/problem.ts'
 import { clusterFiles, listKeys } from './probe/stored-files.ts'
 import type { DirectorsOptions } from './site/options/directors-options.ts'
 import {
-  type Heading,
+  type HistoryPeriod,
   hasFault,
   historyLimits,
   isOnSchedule,
   listPeriods,
   nameSnapshot,
-  type Period,
+  type PeriodHeader,
   type Recorder,
 } from './wire/history.ts'
 import type { Snapshot } from './wire/snapshot.ts'
 
 type HistoryOptions = Pick<DirectorsOptions, 'site' | 'config' | 'ssh-option'>
 
-export interface Recording {
+export interface RecordOptions {
   /** The result of writeSavedSnapshot({ look }), if the caller has it. It may lack the hosts in maintenance. */
   readonly text?: string
   /** Seconds until the next snapshot is due. A much later one leaves a hole in the history. */
@@ -47,7 +47,7 @@ export async function recordSnapshot(
   snapshot: Snapshot,
   options: HistoryOptions,
   probes: Probes,
-  { text, interval = 60, recorder = 'check' }: Recording = {},
+  { text, interval = 60, recorder = 'check' }: RecordOptions = {},
 ): Promise<void> {
   try {
     if (snapshot.isOnlyConfiguration) return
@@ -79,7 +79,7 @@ export async function recordSnapshot(
  * period, so the checksum covers all that must not differ within a period, but no measured value.
  * It covers the configuration instead of the predictions, which would cost too much here.
  */
-function summarize(snapshot: Snapshot): Pick<Heading, 'state' | 'verdict'> {
+function summarize(snapshot: Snapshot): Pick<PeriodHeader, 'state' | 'verdict'> {
   const cluster = makeCluster(snapshot)
   const { faults } = cluster
   const state = worst(['OK', ...faults.flatMap(({ isPlanned, state }) => (isPlanned ? [] : state))])
@@ -104,9 +104,9 @@ function summarize(snapshot: Snapshot): Pick<Heading, 'state' | 'verdict'> {
 }
 
 /** Returns the names of the snapshots to delete: those in the middle of a period, and those beyond the size limits. */
-function listNeedless(periods: readonly Period[]): string[] {
+function listNeedless(periods: readonly HistoryPeriod[]): string[] {
   const needless = periods.flatMap(({ looks }) => looks.slice(1, -1))
-  let kept: Period[] = periods.map(each => ({
+  let kept: HistoryPeriod[] = periods.map(each => ({
     ...each,
     looks: each.looks.toSpliced(1, each.looks.length - 2),
   }))
@@ -118,7 +118,7 @@ function listNeedless(periods: readonly Period[]): string[] {
   return needless.map(({ name }) => name)
 }
 
-function isTooLarge(periods: readonly Period[]): boolean {
+function isTooLarge(periods: readonly HistoryPeriod[]): boolean {
   const looks = periods.flatMap(each => each.looks)
   const bytes = looks.reduce((sum, each) => sum + each.bytes, 0)
   return looks.length > historyLimits.looks || bytes > historyLimits.bytes
@@ -131,7 +131,7 @@ const repeatsWithin: number = 6 * 3_600_000
  * Returns the periods that repeat a recent one, if they fill more than a third of the history.
  * It never returns the neighbours of a new fault or the last two periods.
  */
-function listRepeats(periods: readonly Period[], likeness: 'verdict' | 'state'): Period[] {
+function listRepeats(periods: readonly HistoryPeriod[], likeness: 'verdict' | 'state'): HistoryPeriod[] {
   const examples = new Map<string, number>()
   const isNew = periods.map(({ start, [likeness]: kind }) => {
     if (Math.abs(start - (examples.get(kind) ?? -Infinity)) < repeatsWithin) return false

@@ -32,7 +32,7 @@ const commands: Readonly<Record<string, (words: readonly string[], signal: Abort
  * names.
  */
 export function start(signal: AbortSignal): Promise<Result> | Result {
-  const words = helpLast(process.argv.slice(2))
+  const words = rewriteHelpArguments(process.argv.slice(2))
   const called = basename(process.argv0)
   const surroundings = ownProcess()
   if (Object.hasOwn(registry, called)) return runCheck([called, ...words], signal, surroundings)
@@ -48,7 +48,7 @@ export function start(signal: AbortSignal): Promise<Result> | Result {
 }
 
 /** Rewrites `help CHECK` to `CHECK --help`. */
-function helpLast(words: readonly string[]): readonly string[] {
+function rewriteHelpArguments(words: readonly string[]): readonly string[] {
   const [first, second, ...rest] = words
   return first === 'help' && second !== undefined ? [second, '--help', ...rest] : words
 }

@@ -6,13 +6,18 @@
 import { openStored, type Probes } from '@lvs/checks/probe'
 import { type ClusterKey, makeKey } from './collect/last-known.ts'
 import { clusterLimits } from './core/limits.ts'
-import { type Cluster, keepCluster } from './model/cluster.ts'
+import { buildAndCacheCluster, type Cluster } from './model/cluster.ts'
 import { listStops } from './model/settings/stops.ts'
 import { clusterFiles } from './probe/stored-files.ts'
 import { readStored } from './wire/fields.ts'
 import { updateName } from './wire/settings/names.ts'
 import { type Change, packChanges, Unpacker } from './wire/settings/pack.ts'
-import { type HostPast, hostPastSchema, maxSections, type Section } from './wire/settings/schema.ts'
+import {
+  type HostSettingsHistory,
+  hostPastSchema,
+  maxSections,
+  type SettingsSection,
+} from './wire/settings/schema.ts'
 import type { Snapshot } from './wire/snapshot.ts'
 
 /** Adds the journals of changed settings to the snapshot of a cluster, and saves the current settings for the next run. */
@@ -30,19 +35,19 @@ export async function recordSettings(
       each,
     ]),
   )
-  const hosts: HostPast[] = []
+  const hosts: HostSettingsHistory[] = []
   for (const [host, { addresses }] of named) {
-    const file = openStored<HostPast>(
+    const file = openStored<HostSettingsHistory>(
       clusterFiles.settings,
       makeKey(clusterFiles.settings, key, host, addresses[0]),
       probes,
       hostPastSchema,
     )
-    const stored: HostPast | undefined = await file.load()
+    const stored: HostSettingsHistory | undefined = await file.load()
     // If the settings are unchanged, a run only updates the time of the file, when the run ends.
     const known = stored && markSeen(stored, Math.min(file.savedAt ?? began, last?.began ?? began, began))
     if (cluster.settings.hasSent(host)) {
-      const { sections, ...past } = continuePast(host, known, cluster)
+      const { sections, ...past } = updateSettingsJournal(host, known, cluster)
       await file.save({ ...past, sections })
       hosts.push(past)
     } else if (known !== undefined)
@@ -59,27 +64,35 @@ const lostAnswersMs: number = 3_600_000
  * @param sent what the agents of this host have saved of their last responses
  */
 export function addOwnPast(snapshot: Snapshot, sent: readonly string[]): Snapshot {
-  const all: HostPast[] = sent
+  const all: HostSettingsHistory[] = sent
     .flatMap(text => readStored(hostPastSchema, text) ?? [])
     .filter(({ host }) => host === snapshot.layout.name)
     .sort((one, other) => other.since - one.since)
   const last = all.findLast(({ since }) => since > snapshot.ended - lostAnswersMs) ?? all[0]
   if (last === undefined) return snapshot
-  const { sections: _, ...past } = continuePast(last.host, markSeen(last, last.since), keepCluster(snapshot))
+  const { sections: _, ...past } = updateSettingsJournal(
+    last.host,
+    markSeen(last, last.since),
+    buildAndCacheCluster(snapshot),
+  )
   return { ...snapshot, past: { hosts: [past], onsets: [] } }
 }
 
-function markSeen(past: HostPast, seen: number): HostPast {
+function markSeen(past: HostSettingsHistory, seen: number): HostSettingsHistory {
   return { ...past, sections: past.sections?.map(each => ({ seen: Math.floor(seen), ...each })) }
 }
 
 /** Compares the current settings of a host with the saved ones, and appends the differences to its journal. */
-function continuePast(host: string, known: HostPast | undefined, cluster: Cluster): HostPast {
+function updateSettingsJournal(
+  host: string,
+  known: HostSettingsHistory | undefined,
+  cluster: Cluster,
+): HostSettingsHistory {
   const { settings, findDirector } = cluster
   const until: number = Math.floor(cluster.ended)
-  const present: Section[] = settings.of(host).sections.filter(({ used }) => used !== undefined)
-  const old: readonly Section[] = known?.sections ?? []
-  const find = (all: readonly Section[], section: string) => all.find(({ name }) => name === section)
+  const present: SettingsSection[] = settings.of(host).sections.filter(({ used }) => used !== undefined)
+  const old: readonly SettingsSection[] = known?.sections ?? []
+  const find = (all: readonly SettingsSection[], section: string) => all.find(({ name }) => name === section)
   const { differences, compared } = settings.compareForJournal(
     { host, sections: old },
     { host, sections: present },
@@ -100,7 +113,7 @@ function continuePast(host: string, known: HostPast | undefined, cluster: Cluste
   })
   const oldest: number = until - clusterFiles.settings.lifetime
   // Keep a section that is missing only because a program is stopped or the user has fewer rights.
-  const unseen: Section[] = old.filter(
+  const unseen: SettingsSection[] = old.filter(
     ({ name, seen = 0 }) =>
       !present.some(each => updateName(each.name) === updateName(name)) && seen > oldest,
   )

@@ -2,20 +2,32 @@
 
 import type { Context } from './agent/run-check.ts'
 import { findPlannedHosts } from './collect/planned-hosts.ts'
-import { findOutputs, findPlace, findShared, readMoment, type SharedFile, share } from './collect/shared.ts'
-import { keepCluster } from './model/cluster.ts'
-import { askingOptions, type ClusterOptions, isService } from './site/options/options.ts'
+import {
+  findOutputs,
+  findShared,
+  locateSharedFile,
+  readMoment,
+  type SharedFile,
+  share,
+} from './collect/shared.ts'
+import { buildAndCacheCluster } from './model/cluster.ts'
+import { type ClusterOptions, collectionOptions, isService } from './site/options/options.ts'
 import { expandWords } from './site/options/typed-words.ts'
 import { hasTakenOver } from './wire/handover.ts'
 import type { Snapshot } from './wire/snapshot.ts'
 
 /** The options that change what a run queries or finds. Services with other values get a snapshot of their own. */
-const asking = ['config', 'config-id', 'cluster', ...askingOptions] as const
+const snapshotKeyOptions = ['config', 'config-id', 'cluster', ...collectionOptions] as const
 
 export async function takeSnapshot(given: ClusterOptions, context: Context): Promise<Snapshot> {
   const options: ClusterOptions = await expandWords(given, context.probes)
   const declared: string[] = options['no-keepalived'] ? ['no keepalived'] : []
-  const place: SharedFile = findPlace(options, 'look', ...asking.map(name => options[name]), ...declared)
+  const place: SharedFile = locateSharedFile(
+    options,
+    'look',
+    ...snapshotKeyOptions.map(name => options[name]),
+    ...declared,
+  )
   const snapshot =
     (await readSnapshot(place, options, context)) ?? (await takeAndStoreSnapshot(place, options, context))
   if (options.certificates === 'only')
@@ -104,7 +116,7 @@ async function takeAndStoreSnapshot(
 async function addPast(snapshot: Snapshot, options: ClusterOptions, { probes }: Context): Promise<Snapshot> {
   if (options.standby || snapshot.problem !== undefined || snapshot.isOnlyConfiguration) return snapshot
   const { savePast } = await import('./save-past.ts')
-  return savePast(snapshot, keepCluster(addDowntimes(snapshot, options)), options, probes)
+  return savePast(snapshot, buildAndCacheCluster(addDowntimes(snapshot, options)), options, probes)
 }
 
 async function retakeSnapshot(

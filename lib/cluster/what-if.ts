@@ -19,15 +19,15 @@ import { hasKeepalived } from './predict/other-servers.ts'
 import { addReturn, predictReboot, predictStop, scheduleDowntime } from './predict/planned-work.ts'
 import type { Prediction } from './predict/prediction.ts'
 import { listUnprovenTrackers } from './predict/programs.ts'
-import { judgeReturn } from './predict/reboot/judge.ts'
+import { judgeRebootOutcome } from './predict/reboot/judge.ts'
 import { predictServerFailure, predictServerStop } from './predict/services/server.ts'
-import { findSubject, listSubjects, type Subject } from './predict/services/subjects.ts'
+import { findSubject, listSubjects, type ServerOrHost } from './predict/services/subjects.ts'
 import type { ClusterOptions } from './site/options/options.ts'
-import { Refusal } from './site/options/refusal.ts'
+import { UserError } from './site/options/refusal.ts'
 import type { Snapshot } from './wire/snapshot.ts'
 
 /** The options of `what-if`. At most one of the first five is set. Without any, every single failure is predicted. */
-interface Questions {
+interface WhatIfQuestions {
   /** `HOST` or `HOST:TRACKER` */
   readonly fail: readonly string[]
   readonly stop: string | undefined
@@ -47,7 +47,7 @@ interface Sources {
   readonly found?: AskedCluster | undefined
 }
 
-export interface Predicted {
+export interface WhatIfResult {
   readonly cluster: Cluster
   readonly predictions: readonly Prediction[]
 }
@@ -57,18 +57,18 @@ export interface Predicted {
  * @throws Refusal
  */
 export async function askWhatIf(
-  questions: Questions,
+  questions: WhatIfQuestions,
   options: ClusterOptions,
   context: Context,
-): Promise<Predicted> {
+): Promise<WhatIfResult> {
   if (questions['files-only']) {
     const files = await readFiles(options, questions['keepalived-version'], context)
     const cluster = assumeHealthyHosts(makeCluster(files))
     return { cluster, predictions: await predict(questions, cluster, {}, context) }
   }
   const { look, found } = await surveyWhole(options, context)
-  const predicted: Predicted = await predictFromSnapshot(questions, look, context, found)
-  if (options.site === undefined) refuseMereFiles(options.config, predicted.cluster)
+  const predicted: WhatIfResult = await predictFromSnapshot(questions, look, context, found)
+  if (options.site === undefined) refuseFilesWithoutHosts(options.config, predicted.cluster)
   return predicted
 }
 
@@ -77,11 +77,11 @@ export async function askWhatIf(
  * The user has probably meant only the files.
  * @throws Refusal
  */
-function refuseMereFiles(words: readonly string[], { directors }: Cluster): void {
+function refuseFilesWithoutHosts(words: readonly string[], { directors }: Cluster): void {
   if (directors.length === 0 || directors.some(({ copy, agent }) => copy === undefined || agent.or(false)))
     return
   const names: string[] = directors.map(({ name }) => name)
-  throw new Refusal(
+  throw new UserError(
     `the files stand for the ${plural(names.length, 'host', 'hosts')} ${joinWords(names, 3)}, but no agent answers there`,
     [
       fix(
@@ -99,22 +99,22 @@ function refuseMereFiles(words: readonly string[], { directors }: Cluster): void
  * @throws Refusal
  */
 export async function predictFromSnapshot(
-  questions: Questions,
+  questions: WhatIfQuestions,
   snapshot: Snapshot,
   context: Context,
   found?: AskedCluster,
-): Promise<Predicted> {
+): Promise<WhatIfResult> {
   const cluster = { ...makeCluster(snapshot), isSaved: found === undefined }
-  if (cluster.failure !== undefined) throw new Refusal(cluster.failure.text, cluster.failure.actions)
+  if (cluster.failure !== undefined) throw new UserError(cluster.failure.text, cluster.failure.actions)
   if (!hasConfiguration(cluster))
-    throw new Refusal('this snapshot does not contain the configuration of the directors', [
+    throw new UserError('this snapshot does not contain the configuration of the directors', [
       fix('Save one on the monitoring host', 'lvs-checks status --site FILE --save snapshot.json'),
     ])
   return { cluster, predictions: await predict(questions, cluster, { look: snapshot, found }, context) }
 }
 
 async function predict(
-  questions: Questions,
+  questions: WhatIfQuestions,
   cluster: Cluster,
   sources: Sources,
   context: Context,
@@ -130,7 +130,7 @@ async function predict(
 }
 
 async function answer(
-  { fail, stop, reboot, restart, reload, confirmed }: Questions,
+  { fail, stop, reboot, restart, reload, confirmed }: WhatIfQuestions,
   cluster: Cluster,
   { look, found }: Sources,
   { probes, deadline }: Context,
@@ -142,7 +142,7 @@ async function answer(
       host: findKeepalived('--reload', each.host, cluster),
     }))
     if (new Set(requests.map(({ host }) => host)).size < requests.length)
-      throw new Refusal('--reload names a director twice')
+      throw new UserError('--reload names a director twice')
     return askReload(cluster, requests, context)
   }
   if (restart !== undefined)
@@ -151,7 +151,9 @@ async function answer(
   const subject = findWithoutAgent(stop ?? reboot ?? (other === undefined ? failing : ''), cluster)
   if (subject !== undefined) {
     if (reboot !== undefined)
-      throw new Refusal(`--reboot must ask the host, but a backend has no agent: use --stop ${subject.name}`)
+      throw new UserError(
+        `--reboot must ask the host, but a backend has no agent: use --stop ${subject.name}`,
+      )
     const predictServer = stop === undefined ? predictServerFailure : predictServerStop
     return addDirectors([predictServer(cluster, subject)], cluster)
   }
@@ -163,7 +165,7 @@ async function answer(
   }
   if (reboot !== undefined) {
     const host = findHost('--reboot', reboot, cluster)
-    if (cluster.isFilesOnly) throw new Refusal('--reboot must ask the host: use --stop with --files-only')
+    if (cluster.isFilesOnly) throw new UserError('--reboot must ask the host: use --stop with --files-only')
     const planned = found?.plan.hosts.find(
       each => each.kind !== 'VIP' && each.addresses[0] === host.addresses[0],
     )
@@ -173,7 +175,7 @@ async function answer(
         : failure('missing', 'a saved snapshot does not contain it', [
             fix('Run this command without --from or --at'),
           ])
-    const restored = judgeReturn(cluster, host.name, heard)
+    const restored = judgeRebootOutcome(cluster, host.name, heard)
     if (isDirector(host)) return [predictReboot(cluster, host.name, restored)]
     return addDirectors([predictServerStop(cluster, host)], cluster).map(each => addReturn(each, restored))
   }
@@ -189,7 +191,7 @@ async function answer(
 function findKeepalived(option: string, word: string, cluster: Cluster): string {
   const { name } = findHost(option, word, cluster, true)
   if (hasKeepalived(cluster.findDirector(name))) return name
-  throw new Refusal(`cannot tell: ${option} is about keepalived, but ${name} has none`)
+  throw new UserError(`cannot tell: ${option} is about keepalived, but ${name} has none`)
 }
 
 function predictNamed(words: readonly string[], cluster: Cluster): Prediction[] {
@@ -199,7 +201,7 @@ function predictNamed(words: readonly string[], cluster: Cluster): Prediction[] 
   if (server !== undefined && named.length === 1)
     return addDirectors([predictServerFailure(cluster, server)], cluster)
   if (server !== undefined || first === undefined)
-    throw new Refusal('--fail takes one real server, or any failures of directors')
+    throw new UserError('--fail takes one real server, or any failures of directors')
   return [predictFailure(cluster, [first, ...others])]
 }
 
@@ -216,15 +218,15 @@ function readFailure(word: string, cluster: Cluster): Failure | RealServer {
   const name = word.slice(cut + 1)
   const director = findSimulated(cluster.situation, host.name)
   if (!isDirector(host) || director === undefined)
-    throw new Refusal(`--fail: ${host.name} is a real server, so it has no trackers`)
+    throw new UserError(`--fail: ${host.name} is a real server, so it has no trackers`)
   const tracked = listTracked(director)
   const tracker = tracked.find(each => each.name === name)
   if (tracker !== undefined) return { host: host.name, tracker }
   if (tracked.length === 0)
-    throw new Refusal(`--fail: the trackers of ${host.name} are unknown`, host.silence?.hint)
+    throw new UserError(`--fail: the trackers of ${host.name} are unknown`, host.silence?.hint)
   const known = tracked.map(each => each.name)
   const advice = advise(name, known, 'lvs-checks what-if lists all failures')
-  throw new Refusal(`--fail: ${host.name} does not track ${quote(name)}, ${advice}`)
+  throw new UserError(`--fail: ${host.name} does not track ${quote(name)}, ${advice}`)
 }
 
 type AnyHost = Director | RealServer
@@ -240,7 +242,7 @@ function listNames({ directors, realServers }: Cluster): Map<string, AnyHost> {
   )
 }
 
-function findWithoutAgent(word: string, cluster: Cluster): Subject | undefined {
+function findWithoutAgent(word: string, cluster: Cluster): ServerOrHost | undefined {
   return listNames(cluster).has(word) ? undefined : findSubject(word, cluster)
 }
 
@@ -250,5 +252,5 @@ function findHost(option: string, name: string, cluster: Cluster, mustBeDirector
   const hosts = [...cluster.directors, ...(mustBeDirector ? [] : listSubjects(cluster))]
   const names = hosts.map(each => each.name)
   const advice = advise(name, names, 'lvs-checks status shows their names')
-  throw new Refusal(`${option}: unknown ${mustBeDirector ? 'director' : 'host'} ${quote(name)}, ${advice}`)
+  throw new UserError(`${option}: unknown ${mustBeDirector ? 'director' : 'host'} ${quote(name)}, ${advice}`)
 }

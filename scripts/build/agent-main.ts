@@ -7,11 +7,11 @@ import { delegateCommands } from '../../lib/checks/probe/programs/command.ts'
 import { guardSelf } from '../../lib/checks/probe/programs/kill-children.ts'
 import { parts } from '../../lib/checks/registry.ts'
 import { main, ownProcess } from '../../lib/checks/runtime/main.ts'
-import type { Loaders } from '../../lib/cluster/commands/ssh/allowed.ts'
+import type { CheckLoaders } from '../../lib/cluster/commands/ssh/allowed.ts'
 import { runSshCommand } from '../../lib/cluster/commands/ssh/command.ts'
 import { Starter } from '../../lib/cluster/probe/starter.ts'
 
-const checks: Loaders = {
+const checks: CheckLoaders = {
   check_lvs_cluster: async () => (await import('./agent-cluster.ts')).check,
   ...parts,
 }
@@ -22,6 +22,6 @@ delegateCommands(new Starter().run)
 void main(async signal => {
   if (command === 'ssh-command')
     return runSshCommand(words, signal, ownProcess(), checks, globalThis.unansweredByDoor)
-  const { runReader } = await import('../../lib/cluster/commands/door/reader.ts')
-  return runReader(words[1] ?? '', signal, ownProcess(), checks)
+  const { runHelperWorker } = await import('../../lib/cluster/commands/door/reader.ts')
+  return runHelperWorker(words[1] ?? '', signal, ownProcess(), checks)
 })

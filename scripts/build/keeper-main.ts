@@ -1,4 +1,4 @@
 /** `lvs-checks door --keep USER` runs as root. This script has only its code, so root loads no parser. */
-import { keepDoor } from '../../lib/cluster/commands/door/keeper.ts'
+import { runSupervisor } from '../../lib/cluster/commands/door/keeper.ts'
 
-keepDoor(process.argv[4] ?? '')
+runSupervisor(process.argv[4] ?? '')

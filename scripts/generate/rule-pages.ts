@@ -1,6 +1,9 @@
 import type { Rule } from '../../lib/checks/core/rule.ts'
 import type { Check } from '../../lib/checks/runtime/check.ts'
-import { type OrderOfWork, ordersOfWork } from '../../lib/cluster/commands/explain/order-of-work.ts'
+import {
+  type TroubleshootingGuide,
+  troubleshootingGuides,
+} from '../../lib/cluster/commands/explain/order-of-work.ts'
 import type { Pages } from '../../lib/cluster/commands/explain/pages.ts'
 import {
   escapeText,
@@ -62,7 +65,7 @@ const notice: string = `<!-- Edit the remedy here, from "${labels.means}" on. \`
 /** The index of the rules and the pages of the orders of work, by their path in docs/. */
 export function renderOverviews(checks: readonly Check[]): Map<string, string> {
   const pages = new Map<string, string>([['rules.md', joinLines(renderIndex(checks))]])
-  for (const [word, order] of Object.entries(ordersOfWork)) {
+  for (const [word, order] of Object.entries(troubleshootingGuides)) {
     pages.set(pathOf(word), joinLines(renderOrder(order)))
   }
   return pages
@@ -150,7 +153,7 @@ function renderIndex(checks: readonly Check[]): string[] {
     '',
     'If no alarm names the cause, follow an order of work:',
     '',
-    ...Object.entries(ordersOfWork).map(
+    ...Object.entries(troubleshootingGuides).map(
       ([word, { title }]) => `- ${renderAnchor(word)}[${title}](${pathOf(word)})`,
     ),
     '',
@@ -178,7 +181,7 @@ function renderAnchor(name: string): string {
   return `<a id="${name}"></a>`
 }
 
-function renderOrder({ title, about, stages }: OrderOfWork): string[] {
+function renderOrder({ title, about, stages }: TroubleshootingGuide): string[] {
   return [
     `# ${title}: where to look, in this order`,
     '',

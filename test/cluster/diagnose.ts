@@ -1,5 +1,5 @@
-import { keepCluster, makeCluster } from '../../lib/cluster/model/cluster.ts'
-import type { Explanation } from '../../lib/cluster/report/explanation.ts'
+import { buildAndCacheCluster, makeCluster } from '../../lib/cluster/model/cluster.ts'
+import type { FaultExplanation } from '../../lib/cluster/report/explanation.ts'
 import { type Summary, summarizeCluster } from '../../lib/cluster/report/summary.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 
@@ -7,7 +7,7 @@ import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 export function withModel(snapshot: Snapshot): Snapshot {
   // The product finds the model by this list, and other tests may have the same recording.
   const copy: Snapshot = { ...snapshot, views: [...snapshot.views] }
-  keepCluster(copy)
+  buildAndCacheCluster(copy)
   return copy
 }
 
@@ -22,13 +22,13 @@ export function diagnoseFaults(snapshot: Snapshot): Summary {
 }
 
 /** The words for each fault that is not planned. */
-export function explainAll(snapshot: Snapshot): Explanation[] {
+export function explainAll(snapshot: Snapshot): FaultExplanation[] {
   const { causes, explain } = diagnoseFaults(snapshot)
   return causes.map(explain)
 }
 
 /** All that `status` tells about a cause, after the sentence about clients. */
-export function describeWhole({ reason, background }: Explanation): string {
+export function describeWhole({ reason, background }: FaultExplanation): string {
   return [reason[0], ...background.map(({ text }) => text)].join('. ')
 }
 

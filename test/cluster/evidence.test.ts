@@ -4,7 +4,7 @@ import { success } from '../../lib/checks/probe/outcome.ts'
 import type { AgentContext } from '../../lib/cluster/collect/agents.ts'
 import { watchNeighbours } from '../../lib/cluster/collect/neighbours.ts'
 import { describeCluster } from '../../lib/cluster/site/plan/plan-layout.ts'
-import type { Past, Report, View } from '../../lib/cluster/wire/answer.ts'
+import type { HostView, InstanceHistory, Report } from '../../lib/cluster/wire/answer.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { pairRecordings } from '../lab/runner/recorded.ts'
 import { makeManualDeadline } from '../support/deadline.ts'
@@ -26,12 +26,16 @@ type Name = keyof typeof macs
 const names: readonly Name[] = ['d1', 'd2']
 
 /** A pair in which one director has all VIPs. The first VIP is silent. */
-function silentPair(holder: Name, vips = [vip, second], pasts: Partial<Record<Name, Past>> = {}): Snapshot {
+function silentPair(
+  holder: Name,
+  vips = [vip, second],
+  pasts: Partial<Record<Name, InstanceHistory>> = {},
+): Snapshot {
   const config = `vrrp_instance WEB {\ninterface eth0\nvirtual_router_id 51\nvirtual_ipaddress {\n${vips.join('\n')}\n}\n}\n`
   const sources = names.map((name, at) =>
     sourceOf(config, { name, address: `192.0.2.${at + 1}`, config: `${name}.conf` }),
   )
-  const views = names.map((host): View => {
+  const views = names.map((host): HostView => {
     const [role, held, notHeld] =
       host === holder ? (['MASTER', vips, []] as const) : (['BACKUP', [], vips] as const)
     return { host, macs: [macs[host]], instances: [{ name: 'WEB', role, held, notHeld, past: pasts[host] }] }
@@ -129,8 +133,8 @@ describe('the neighbour entry of the monitoring host', () => {
 describe('a short split brain, with a router between the monitoring host and the VIP', () => {
   /** d1 has been MASTER for so many seconds, and d2 has left this role so many seconds ago. */
   function afterRoles(master: number, idle: number): Snapshot {
-    const d1: Past = { upsets: [], master: { since: 100_000_000 - master * 1000, kind: 'start' } }
-    const d2: Past = { upsets: [], idle: { seconds: idle, isExact: true } }
+    const d1: InstanceHistory = { upsets: [], master: { since: 100_000_000 - master * 1000, kind: 'start' } }
+    const d2: InstanceHistory = { upsets: [], idle: { seconds: idle, isExact: true } }
     return { ...silentPair('d1', [vip], { d1, d2 }), began: 100_000_000, ended: 100_000_000, neighbours: [] }
   }
   const split: Snapshot = afterRoles(86_400, 300)

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Values } from '../../lib/checks/core/values.ts'
 import type { ServiceReadiness } from '../../lib/checks/lvs-realserver/on-director/readiness.ts'
 import { describeCluster } from '../../lib/cluster/site/plan/plan-layout.ts'
-import type { Instance, Report, View } from '../../lib/cluster/wire/answer.ts'
+import type { HostView, Instance, Report } from '../../lib/cluster/wire/answer.ts'
 import { isUnsettled } from '../../lib/cluster/wire/floating.ts'
 import type { FloatingAddress } from '../../lib/cluster/wire/layout.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
@@ -25,7 +25,7 @@ type Seen = `${Instance['role']}${'' | '+' | ' old'}`
 function factsOf(bound: FloatingAddress['bound'], seen: readonly Seen[], ...reports: Report[]): Snapshot {
   const [sources, yaml] = [pairOf(block('WEB', 51)), siteWith(`floating: true, bound: ${bound}`)]
   const views = seen.map(
-    (text, at): View => ({
+    (text, at): HostView => ({
       host: `d${at + 1}`,
       instances: [
         { name: 'WEB', role: text.replace(/\+| old/, '') as Instance['role'], held: [], notHeld: [] },
@@ -216,7 +216,7 @@ test.each([
 
 describe('a director in a container', () => {
   const ceph = { isContainer: true, unit: 'ceph.service' } as const
-  const listHints = (facts: Snapshot, ...managers: View['manager'][]) => {
+  const listHints = (facts: Snapshot, ...managers: HostView['manager'][]) => {
     const views = facts.views.map((view, at) => ({ ...view, manager: managers[at] }))
     return diagnose({ ...facts, views }).causes.flatMap(({ cause }) => cause.actions.map(formatAction))
   }
@@ -227,7 +227,7 @@ describe('a director in a container', () => {
     ])
   })
 
-  test.each<[View['manager'], View['manager'], string[]]>([
+  test.each<[HostView['manager'], HostView['manager'], string[]]>([
     [undefined, undefined, ['On each director, run: systemctl status keepalived']],
     [ceph, ceph, ['On each director, run: systemctl status ceph']],
     [ceph, undefined, ['On d1, run: systemctl status ceph', 'On d2, run: systemctl status keepalived']],

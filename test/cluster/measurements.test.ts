@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { findFirstExpiry } from '../../lib/cluster/commands/status/page/certificates.ts'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { listTables, listTakeovers } from '../../lib/cluster/report/measurements.ts'
-import type { Instance, Past, View } from '../../lib/cluster/wire/answer.ts'
+import type { HostView, Instance, InstanceHistory } from '../../lib/cluster/wire/answer.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { healthy, recorded } from './support.ts'
 
@@ -14,7 +14,7 @@ const find = (facts: Snapshot, key: string) => {
   const service = cluster.services.find(each => each.key === key)
   return service && { ...service, expiry: findFirstExpiry([service], cluster) }
 }
-const change = (facts: Snapshot, host: string, own: Partial<View>): Snapshot => ({
+const change = (facts: Snapshot, host: string, own: Partial<HostView>): Snapshot => ({
   ...facts,
   views: facts.views.map(view => (view.host === host ? { ...view, ...own } : view)),
 })
@@ -57,7 +57,7 @@ test('a virtual server that only the kernel has comes last', () => {
 })
 
 describe('connections', () => {
-  const table: View['table'] = [
+  const table: HostView['table'] = [
     {
       key: web,
       scheduler: 'rr',
@@ -105,14 +105,14 @@ describe('connections', () => {
 describe('the last takeover', () => {
   const since = healthy.ended - 60_000
   const measure = (
-    master: Past['master'],
-    idle?: Past['idle'],
+    master: InstanceHistory['master'],
+    idle?: InstanceHistory['idle'],
     role: Instance['role'] = 'BACKUP',
     ahead = 0,
     duration = 0,
   ) => {
     const instance = { name: 'VI_1', held: [], notHeld: [] }
-    const views: View[] = [
+    const views: HostView[] = [
       {
         host: 'd1',
         clock: { ahead, error: 50 },
@@ -174,7 +174,7 @@ test('a real server that answers as the sorry server is not up', () => {
   const twin = { address: '192.0.2.21', port: 80, method: 'DR', isSorry: true } as const
   const services = healthy.layout.services.map(each => ({ ...each, servers: [...each.servers, twin] }))
   const measure = (hasSorryTwin?: true) => {
-    const table: View['table'] = [
+    const table: HostView['table'] = [
       { key: web, scheduler: 'rr', hasSorryTwin, servers: [[twin.address, 80, 'DR', 1, 0]] },
     ]
     const own = findTables(

@@ -1,7 +1,7 @@
 import type { Probes } from '../../lib/checks/probe/probes.ts'
 import { loadOccurrences, type OccurrenceOptions } from '../../lib/cluster/collect/occurrences.ts'
 import { takeOver } from '../../lib/cluster/collect/whole-cluster.ts'
-import { keepCluster } from '../../lib/cluster/model/cluster.ts'
+import { buildAndCacheCluster } from '../../lib/cluster/model/cluster.ts'
 import { savePast } from '../../lib/cluster/save-past.ts'
 import { clusterOptions } from '../../lib/cluster/site/options/options.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
@@ -17,5 +17,5 @@ export async function playRun(
   const options = { ...defaultsOf({ ...commonOptions, ...clusterOptions }), site: '/shop.yaml', ...given }
   const earlier = takeOver(await loadOccurrences(taken.layout, options, probes), options, taken.began)
   const snapshot: Snapshot = { ...taken, ...earlier }
-  return savePast(snapshot, keepCluster(snapshot), options, probes)
+  return savePast(snapshot, buildAndCacheCluster(snapshot), options, probes)
 }

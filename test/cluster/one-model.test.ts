@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { success } from '../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../lib/checks/probe/probes.ts'
-import { keepCluster, makeCluster } from '../../lib/cluster/model/cluster.ts'
+import { buildAndCacheCluster, makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { normalize } from '../../lib/cluster/model/normalize/normalize.ts'
 import { runCheck } from '../../lib/cluster/registry.ts'
 import { makeStore } from '../support/probes.ts'
@@ -35,14 +35,14 @@ test.each([
 
 test('other facts or other states get a model of their own', () => {
   const refused = withPorts({ 80: 'refused' })
-  expect(keepCluster(refused).faults).toHaveLength(1)
+  expect(buildAndCacheCluster(refused).faults).toHaveLength(1)
   expect(makeCluster({ ...refused, reports: healthy.reports }).faults).toEqual([])
   expect(makeCluster(refused, new Map([['refused', 'OK']])).faults).toEqual([])
 })
 
 test('a snapshot keeps its model when status names the clusters of all site files', () => {
   const refused = withPorts({ 80: 'refused' })
-  const { faults } = keepCluster(refused)
+  const { faults } = buildAndCacheCluster(refused)
   const rename = (name: string) => makeCluster({ ...refused, layout: { ...refused.layout, name } })
   expect(rename(refused.layout.name).faults).toBe(faults)
   expect(rename('other').name).toBe('other')

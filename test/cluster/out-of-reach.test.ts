@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { RuleId } from '../../lib/cluster/rules/findings.ts'
 import { describeCluster } from '../../lib/cluster/site/plan/plan-layout.ts'
-import type { Report, View } from '../../lib/cluster/wire/answer.ts'
+import type { HostView, Report } from '../../lib/cluster/wire/answer.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { planOf, siteOf, sourceOf } from '../support/plan.ts'
 import { diagnose } from './diagnose.ts'
@@ -47,7 +47,7 @@ function takeSnapshot(situation: Situation): Snapshot {
       ? ({ name, role: 'MASTER', held: [address], notHeld: [] } as const)
       : ({ name, role: 'BACKUP', held: [], notHeld: [address] } as const)
   const views = ['d1', 'd2'].map(
-    (host): View => ({
+    (host): HostView => ({
       host,
       instances: [instance('OUTER', vip, host === 'd1'), instance('INNER', gateway, host === gatewayOn)],
       table: [{ key, scheduler: 'wlc', servers: inUse.map(address => [address, 80, method, 1, 0]) }],

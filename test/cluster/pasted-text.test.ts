@@ -12,10 +12,10 @@ import { success } from '../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../lib/checks/probe/probes.ts'
 import { realProbes } from '../../lib/checks/runtime/real-probes.ts'
 import { answerBoot } from '../../lib/cluster/agent/boot/answer.ts'
-import { explainFate } from '../../lib/cluster/predict/reboot/judge.ts'
+import { explainBootLoss } from '../../lib/cluster/predict/reboot/judge.ts'
 import { runCheck } from '../../lib/cluster/registry.ts'
 import { readSite } from '../../lib/cluster/site/file/read-site.ts'
-import { Refusal } from '../../lib/cluster/site/options/refusal.ts'
+import { UserError } from '../../lib/cluster/site/options/refusal.ts'
 import { readBootAnswer } from '../../lib/cluster/wire/boot.ts'
 import { makeManualDeadline, within } from '../support/deadline.ts'
 import { startTcp } from '../support/tcp-server.ts'
@@ -100,7 +100,7 @@ async function boot(path: string, text: string): Promise<string> {
   const calls = ['check_lvs_realserver --vip 192.0.2.10']
   const answer = readBootAnswer(await answerBoot(calls, host.probes, makeManualDeadline()))
   if (!answer?.ok) throw new Error(answer?.text)
-  return answer.value.facts.map(explainFate).join('\n')
+  return answer.value.facts.map(explainBootLoss).join('\n')
 }
 
 /** Each reads a text, and returns what a user is told about it. */
@@ -113,7 +113,7 @@ const readers = {
     try {
       return `${readSite(text, 'site.yaml').notes}`
     } catch (error) {
-      if (!(error instanceof Refusal)) throw error
+      if (!(error instanceof UserError)) throw error
       return [error.message, ...(error.hint ?? []).map(each => `hint: ${each.text}`)].join('\n')
     }
   },

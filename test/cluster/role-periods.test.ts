@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { listRolePeriods } from '../../lib/cluster/report/words/role-periods.ts'
 import { emptyLayout } from '../../lib/cluster/site/plan/layout.ts'
-import type { History, Instance, LogEvent, View } from '../../lib/cluster/wire/answer.ts'
+import type { History, HostView, Instance, LogEvent } from '../../lib/cluster/wire/answer.ts'
 import { logNotes } from '../../lib/cluster/wire/write-answer.ts'
 
 const minute = 60_000
@@ -13,7 +13,7 @@ function viewOf(
   role: Instance['role'],
   log: Record<number, string>,
   more?: Partial<History>,
-): View {
+): HostView {
   const events = Object.entries(log).map(([at, text]): LogEvent => {
     const time = Number(at) * minute
     return text === 'MASTER' || text === 'BACKUP'
@@ -23,7 +23,7 @@ function viewOf(
   return { host, instances: [{ name: 'WEB', role, held: [], notHeld: [] }], history: { events, ...more } }
 }
 
-test.each<[string, View[], string[]]>([
+test.each<[string, HostView[], string[]]>([
   ['a quiet hour', [viewOf('d1', 'MASTER', {}), viewOf('d2', 'BACKUP', {})], ['d1 0-60 MASTER', 'd2 0-60']],
   [
     'a failover',

@@ -5,7 +5,7 @@ import { fix } from '../../lib/checks/core/action.ts'
 import { version } from '../../lib/checks/version.ts'
 import { renderStatusJson } from '../../lib/cluster/commands/status/output/data.ts'
 import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
-import { forReaders } from '../../lib/cluster/rules/findings.ts'
+import { castToKnownValues } from '../../lib/cluster/rules/findings.ts'
 import { emptyLayout } from '../../lib/cluster/site/plan/layout.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import {
@@ -77,7 +77,7 @@ describe('comes back as it was', () => {
     const long = 'a\x1b\u202e\udc80 '.repeat(4_000)
     const values = { a: Number.NaN, b: Infinity, c: -Infinity, d: undefined, long }
     const report = reportOf({ host: 'constructor', check: 'check_ipvs_drift' }, 'not-checked', long, {
-      values: forReaders(values),
+      values: castToKnownValues(values),
       actions: [fix(long, long)],
     })
     const metrics = [Number.NaN, undefined, 0].map(value => ({ label: 'x', value, unit: '' }) as const)

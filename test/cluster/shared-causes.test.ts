@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest'
 import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
-import { type Memory, readMemory, writeMemory } from '../../lib/cluster/wire/memory.ts'
+import { readMemory, type SavedAlarmState, writeMemory } from '../../lib/cluster/wire/memory.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { showStatus } from '../lab/runner/answers.ts'
 import { readSnapshot } from '../lab/runner/recorded.ts'
@@ -151,7 +151,7 @@ describe('the mails about a shared cause', () => {
     const seen = new Map(
       ['', ' for all', ...keys].map(each => [`TCP 192.0.2.10:443${each}`, 'CRITICAL' as const]),
     )
-    const memory: Memory = {
+    const memory: SavedAlarmState = {
       stamp: '1',
       seen,
       seenState: 'CRITICAL',

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { summarizeDirectorLog } from '../../lib/checks/lvs-director/log/gather.ts'
 import type { LogLine } from '../../lib/checks/parsers/log/event.ts'
 import { success } from '../../lib/checks/probe/outcome.ts'
-import { findStandings } from '../../lib/cluster/agent/standing.ts'
-import type { Instance, Report, SentProblem, View } from '../../lib/cluster/wire/answer.ts'
+import { findElectionStates } from '../../lib/cluster/agent/standing.ts'
+import type { HostView, Instance, Report, SentProblem } from '../../lib/cluster/wire/answer.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { changedConfig, known, master, runningFor } from '../checks/lvs-director/edits.ts'
@@ -24,7 +24,7 @@ interface Director {
   readonly isListening?: boolean
 }
 
-function view(host: string, usual: Instance['role'], director: Director): View {
+function view(host: string, usual: Instance['role'], director: Director): HostView {
   const { config, log = [], roles = {}, isEdited, isListening = usual === 'BACKUP' } = director
   const { instances } = modelOf(config)
   const facts = master(runningFor(600), changedConfig(isEdited ? 30 : 900), local => {
@@ -47,7 +47,7 @@ function view(host: string, usual: Instance['role'], director: Director): View {
           : success(summarizeDirectorLog(reading, now, now - 600_000, { now })),
     })
   })
-  const standings = findStandings(facts.local ?? expect.fail())
+  const standings = findElectionStates(facts.local ?? expect.fail())
   const sent = instances.map(({ name, vips }) => {
     const [role, addresses] = [roles[name] ?? usual, vips.map(({ address }) => address)]
     const [held, notHeld] = role === 'MASTER' ? [addresses, []] : [[], addresses]

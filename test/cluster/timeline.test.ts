@@ -3,13 +3,13 @@ import type { LogLine } from '../../lib/checks/parsers/log/event.ts'
 import { listLogged } from '../../lib/cluster/agent/history.ts'
 import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { makeTimeline } from '../../lib/cluster/report/words/timeline.ts'
-import type { View } from '../../lib/cluster/wire/answer.ts'
+import type { HostView } from '../../lib/cluster/wire/answer.ts'
 import { healthy } from './support.ts'
 
 const start = healthy.began - 600_000
 
 /** @param lines seconds after the start by a right clock, and the messages of keepalived 2.2.7 */
-function viewOf(host: string, ahead: number, lines: readonly (readonly [number, string])[]): View {
+function viewOf(host: string, ahead: number, lines: readonly (readonly [number, string])[]): HostView {
   const logged = lines.map(
     ([at, text]): LogLine => ({
       time: start + at * 1000 + ahead,
@@ -36,7 +36,7 @@ const second = (ahead: number) =>
     [9, removal(80)],
   ])
 
-function tell(views: readonly View[], seconds = 3_600) {
+function tell(views: readonly HostView[], seconds = 3_600) {
   const { moments, remarks } = makeTimeline(makeCluster({ ...healthy, views }), seconds)
   return [...moments.map(({ time, text }) => `${(time - start) / 1000} ${text}`), ...remarks]
 }

@@ -1,7 +1,7 @@
 import { realProbes } from '../../lib/checks/runtime/real-probes.ts'
 import type { Format, GeneratedFile } from '../../lib/cluster/commands/objects/files.ts'
 import { watchConfiguration } from '../../lib/cluster/commands/objects/plan-objects.ts'
-import type { Earlier } from '../../lib/cluster/commands/objects/publish/earlier.ts'
+import type { EarlierOutput } from '../../lib/cluster/commands/objects/publish/earlier.ts'
 import { renderGrafanaFiles } from '../../lib/cluster/commands/objects/write/grafana.ts'
 import { renderPrometheusFiles } from '../../lib/cluster/commands/objects/write/prometheus.ts'
 import { renderFiles } from '../../lib/cluster/commands/objects/write/render.ts'
@@ -20,7 +20,7 @@ import { siteOf } from './fixtures.ts'
 export async function generate(
   format: Format,
   cluster: string,
-  earlier: Partial<Earlier> = {},
+  earlier: Partial<EarlierOutput> = {},
   more: Partial<Site> = {},
 ): Promise<GeneratedFile[]> {
   const options = { ...defaultsOf(directorsOptions), site: siteOf(cluster) }

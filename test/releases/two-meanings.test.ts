@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { realProbes } from '../../lib/checks/runtime/real-probes.ts'
 import { formats } from '../../lib/cluster/commands/objects/files.ts'
 import { runObjects } from '../../lib/cluster/commands/objects/objects.ts'
-import { readEarlier } from '../../lib/cluster/commands/objects/publish/earlier.ts'
+import { readEarlierOutput } from '../../lib/cluster/commands/objects/publish/earlier.ts'
 import { chooseTransport, describeRespelledHosts } from '../../lib/cluster/commands/objects/two-meanings.ts'
 import { runCheck } from '../../lib/cluster/registry.ts'
 import { checks, planOf, siteOf, sourceOf } from '../support/plan.ts'
@@ -73,7 +73,7 @@ test.each([
   ['site-1', 'ssh'],
 ])('the file for sudo in the directory %s is for %s', (release, expected) => {
   const folder = join(fixtures, release, release === 'site-1' ? '' : 'sudoers')
-  const earlier = readEarlier({ folder, cluster: 'mail', format: 'sudoers' })
+  const earlier = readEarlierOutput({ folder, cluster: 'mail', format: 'sudoers' })
   expect(chooseTransport('sudoers', siteOf(sshOption), false, earlier).transport).toBe(expected)
 })
 

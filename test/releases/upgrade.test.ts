@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import type { Format } from '../../lib/cluster/commands/objects/files.ts'
-import { readEarlier } from '../../lib/cluster/commands/objects/publish/earlier.ts'
+import { readEarlierOutput } from '../../lib/cluster/commands/objects/publish/earlier.ts'
 import { previewPublication } from '../../lib/cluster/commands/objects/publish/publish.ts'
 import { renderFiles } from '../../lib/cluster/commands/objects/write/render.ts'
 import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
@@ -29,7 +29,7 @@ function prepare(format: Format, release?: string) {
   if (release !== undefined) cpSync(join(fixtures, release, format), folder, { recursive: true })
   const main = top.write('main', 'cfg_dir=conf.d\ncfg_file=mine.cfg\n')
   const upgrade = (cluster: string) =>
-    generate(format, cluster, readEarlier({ folder, main, cluster, format }))
+    generate(format, cluster, readEarlierOutput({ folder, main, cluster, format }))
   return { ...top, folder, upgrade }
 }
 

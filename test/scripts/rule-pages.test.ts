@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import type { Check } from '../../lib/checks/runtime/check.ts'
-import { ordersOfWork } from '../../lib/cluster/commands/explain/order-of-work.ts'
+import { troubleshootingGuides } from '../../lib/cluster/commands/explain/order-of-work.ts'
 import { type Pages, readPages } from '../../lib/cluster/commands/explain/pages.ts'
 import { parseRemedy } from '../../lib/cluster/commands/explain/remedy.ts'
 import { listRuleIds, renderOverviews, updateRulePage } from '../../scripts/generate/rule-pages.ts'
@@ -60,7 +60,7 @@ test.each(listRuleIds(checks))('the rule %s has a well-formed page', id => {
 })
 
 test('each page belongs to a rule or to an order of work', () => {
-  const known: string[] = [...listRuleIds(checks), ...Object.keys(ordersOfWork)]
+  const known: string[] = [...listRuleIds(checks), ...Object.keys(troubleshootingGuides)]
   const stray: string[] = [...pages.keys()].filter(name => !known.includes(name))
   expect(stray, 'these pages in docs/rules/ have no rule: correct their names, or remove them').toEqual([])
 })

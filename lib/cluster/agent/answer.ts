@@ -8,13 +8,13 @@ import { splitWords } from '@lvs/plugin/text'
 import { agentCommands } from '#site/options/agent-commands.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
 import { type Output, versionCall } from '#wire/outputs.ts'
-import type { Section } from '#wire/settings/schema.ts'
+import type { SettingsSection } from '#wire/settings/schema.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { addAnswers, addSettings, type MoreAnswers, writeAnswer } from '#wire/write-answer.ts'
 import { readAgentCalls, readNrpe } from './nrpe-calls.ts'
-import { gatherOwnHost, headStart } from './own-host.ts'
+import { gatherOwnHost, headStartMs } from './own-host.ts'
 import { type Context, secondsLeft } from './run-check.ts'
-import { keepSent, type SettingsWatch, watchSettings } from './settings/watch.ts'
+import { type SettingsWatch, saveSentSettings, watchSettings } from './settings/watch.ts'
 
 /**
  * Runs the checks of this host and builds the response. The response also has the settings of the host and the output of
@@ -46,7 +46,7 @@ export async function answerAll(options: ClusterOptions, caller: Context): Promi
   const running: Promise<Snapshot> = gather(options, { onResult, onChecked: watch.onChecked })
   const isNrpe: boolean = probes.environment('NRPE_PROGRAMVERSION').ok
   const calls = isNrpe ? await findInNrpe(options.call, probes) : options.with
-  if (calls.length > 0) await waitUntilIdle(headStart, running, deadline)
+  if (calls.length > 0) await waitUntilIdle(headStartMs, running, deadline)
   // A failed extra part must not cost the results.
   // The monitoring host requests a missing part separately, and then sees the error.
   const more = calls.map(call =>
@@ -54,8 +54,8 @@ export async function answerAll(options: ClusterOptions, caller: Context): Promi
   )
   const [snapshot, ...added] = await Promise.all([running, ...more])
   const all: MoreAnswers = Object.assign({}, ...added, { outputs: renderFacts(outputs) })
-  const sections: Section[] = await watch.finish()
-  await keepSent(snapshot.layout.name, snapshot.began, sections, own)
+  const sections: SettingsSection[] = await watch.finish()
+  await saveSentSettings(snapshot.layout.name, snapshot.began, sections, own)
   const reserved: number = isNrpe ? JSON.stringify([all, sections]).length : 0
   const sent: string = addAnswers(writeAnswer(addStoreGap(snapshot, gaps), reserved), all, isNrpe)
   return { ...snapshot, description: addSettings(sent, sections, isNrpe) }

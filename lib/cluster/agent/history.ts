@@ -15,7 +15,7 @@ import {
 } from '@lvs/checks/parsers'
 import { isCrashOfOtherProgram, readLogOf, valueIfOk } from '@lvs/checks/probe'
 import { formatPhrase, shorten } from '@lvs/plugin/text'
-import type { History, LogEvent, Past } from '#wire/answer.ts'
+import type { History, InstanceHistory, LogEvent } from '#wire/answer.ts'
 import { logNotes } from '#wire/write-answer.ts'
 import type { Context } from './run-check.ts'
 
@@ -24,7 +24,7 @@ const maxEvents = 1_000
  * Equal events within this many milliseconds count as one.
  * keepalived logs the same change of a real server once for each of its virtual servers.
  */
-const atOnce = 10_000
+const repeatWindowMs = 10_000
 
 /** Returns the events on this director in the last `seconds`. */
 export async function readHistory(
@@ -38,7 +38,7 @@ export async function readHistory(
   const owner = { running: valueIfOk(keepalived)?.running, manager }
   const log = await readLogOf(owner, { since, needed: since, kernel: true, file }, probes, deadline)
   const lines = log.ok ? log.value.lines.filter(line => !isCrashOfOtherProgram(line, log.value)) : []
-  const all = [...listKnown(director), ...listLogged(lines)]
+  const all = [...listEventsWithoutLog(director), ...listLogged(lines)]
     .filter(({ time }) => time >= since)
     .toSorted((one, other) => one.time - other.time)
   const events = all.slice(-maxEvents)
@@ -48,7 +48,7 @@ export async function readHistory(
 }
 
 /** Returns the events that check_lvs_director knows without the log: the boot, and the last change of a configuration file. */
-function listKnown({ now, uptime, expected }: LocalFacts): LogEvent[] {
+function listEventsWithoutLog({ now, uptime, expected }: LocalFacts): LogEvent[] {
   const newest = valueIfOk(expected)?.newest
   return [
     ...(uptime.ok ? [note(now - uptime.value * 1000, logNotes.boot)] : []),
@@ -92,7 +92,9 @@ function withoutRepeats(events: readonly LogEvent[]): LogEvent[] {
     const before = last.get(key)
     last.set(key, event)
     return (
-      before?.kind !== event.kind || before.subject !== event.subject || event.time - before.time > atOnce
+      before?.kind !== event.kind ||
+      before.subject !== event.subject ||
+      event.time - before.time > repeatWindowMs
     )
   })
 }
@@ -105,7 +107,10 @@ function note(time: number | undefined, text: string): LogEvent[] {
 const maxUpsets = 200
 
 /** Summarizes what the log of this director shows about an instance. Returns undefined if the check cannot rely on the log. */
-export function describePast(name: string, { log, now, keepalived }: LocalFacts): Past | undefined {
+export function describePast(
+  name: string,
+  { log, now, keepalived }: LocalFacts,
+): InstanceHistory | undefined {
   if (log?.ok !== true || log.value.silence !== undefined || !log.value.knowsKeepalived) return undefined
   const { instances, completeSince } = log.value
   const own = instances.find(({ instance }) => instance === name)
@@ -131,7 +136,10 @@ export function describePast(name: string, { log, now, keepalived }: LocalFacts)
   }
 }
 
-function describeTakeover(log: InstanceLog | undefined, completeSince: number | undefined): Past['master'] {
+function describeTakeover(
+  log: InstanceLog | undefined,
+  completeSince: number | undefined,
+): InstanceHistory['master'] {
   if (log?.last === undefined)
     return completeSince === undefined ? undefined : { since: completeSince, kind: 'before the log' }
   const { to, time } = log.last

@@ -19,15 +19,15 @@ import {
 import type { SimulatedIpvsState, VirtualServerConnections } from '@lvs/checks/simulation'
 import { withinSeconds } from '@lvs/plugin'
 import { undefinedIfEmpty } from '#core/lists.ts'
-import { type Print, summarizeConnections } from '#parsers/ipvs/connection-sample.ts'
-import type { View } from '#wire/answer.ts'
+import { type ConnectionFingerprint, summarizeConnections } from '#parsers/ipvs/connection-sample.ts'
+import type { HostView } from '#wire/answer.ts'
 import { type Context, secondsLeft } from './run-check.ts'
 
-export interface Reading extends Pick<SimulatedIpvsState, 'settings' | 'sample'> {
+export interface IpvsKernelState extends Pick<SimulatedIpvsState, 'settings' | 'sample'> {
   /** Why the list of connections is unknown. */
   readonly problem?: Failure
   /** The fingerprints of the connections. Only present if the whole list was read. */
-  readonly prints?: readonly Print[]
+  readonly prints?: readonly ConnectionFingerprint[]
   /** The connections that this director forwards, and the number of all entries that were read. */
   readonly list?: { readonly connections: readonly Connection[]; readonly entries: number }
 }
@@ -44,7 +44,7 @@ const maxLineLength = 256
  * Reads the IPVS sysctls and a sample of the connections.
  * @param pid a process in another network namespace. /proc/sys only shows the settings of our own
  */
-export async function readKernel(pid: number | undefined, probes: Probes): Promise<Reading> {
+export async function readKernel(pid: number | undefined, probes: Probes): Promise<IpvsKernelState> {
   const text = await readList(pid, probes)
   const settings: Record<string, number> = {}
   for (const name of pid === undefined && text.ok ? kernelSettings : []) {
@@ -73,7 +73,7 @@ function readList(pid: number | undefined, probes: Probes): Promise<Outcome<stri
 export async function describeKernel(
   { table, expected }: DriftFacts,
   director: LocalFacts | undefined,
-  own: Reading,
+  own: IpvsKernelState,
   probes: Probes,
 ): Promise<SimulatedIpvsState | undefined> {
   if (!table.ok || !expected.ok || table.value.saved || table.value.noModule) return undefined
@@ -97,9 +97,12 @@ function isTableElsewhere({ global }: ExpectedFacts, director: LocalFacts | unde
   )
 }
 
-const nothing: Reading = { settings: {} }
+const nothing: IpvsKernelState = { settings: {} }
 
-function listLoads(services: readonly TableService[], prints: readonly Print[]): VirtualServerConnections[] {
+function listLoads(
+  services: readonly TableService[],
+  prints: readonly ConnectionFingerprint[],
+): VirtualServerConnections[] {
   const keys = new Set(services.map(({ service }) => formatService(service)))
   // An entry has the address that the client has used, but not its firewall mark.
   const marks = services.filter(({ service }) => service.kind === 'fwmark').toReversed()
@@ -115,7 +118,7 @@ function listLoads(services: readonly TableService[], prints: readonly Print[]):
     const open = servers.map(({ active = 0 }) => active)
     const own = byKey.get(key) ?? []
     if (own.length === 0 && open.every(each => each === 0)) return []
-    const join = (kind: Print['kind']) =>
+    const join = (kind: ConnectionFingerprint['kind']) =>
       own.flatMap(each => (each.kind === kind ? each.fingerprint : [])).join('') || undefined
     return { key, open, idle: join('idle'), busy: join('busy'), closed: join('closed') }
   })
@@ -128,10 +131,10 @@ function listLoads(services: readonly TableService[], prints: readonly Print[]):
 export async function gatherTraffic(
   { table, expected }: DriftFacts,
   director: LocalFacts | undefined,
-  own: Reading & { readonly time: number },
+  own: IpvsKernelState & { readonly time: number },
   noteSource: NoteSource,
   { probes, deadline }: Context,
-): Promise<View['forwarded']> {
+): Promise<HostView['forwarded']> {
   if (!table.ok || !expected.ok || table.value.saved) return undefined
   const { services } = table.value
   const isElsewhere: boolean = isTableElsewhere(expected.value, director)
@@ -173,7 +176,7 @@ export async function gatherCounters(
   director: LocalFacts | undefined,
   mayUseSudo: boolean,
   { probes, deadline }: Context,
-): Promise<View['counters']> {
+): Promise<HostView['counters']> {
   // ipvsadm would load the module, and it only sees its own network namespace.
   if (!table.ok || !expected.ok || table.value.saved || table.value.services.length === 0) return undefined
   if (isTableElsewhere(expected.value, director) || secondsLeft(deadline) < maxSeconds) return undefined

@@ -54,7 +54,7 @@ import { report } from '#rules/cluster.ts'
 import type { Finding } from '#rules/findings.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
 import { emptyLayout, listServices } from '#site/plan/layout.ts'
-import type { AdvertFilter, Instance, View } from '#wire/answer.ts'
+import type { AdvertFilter, HostView, Instance } from '#wire/answer.ts'
 import type { Layout, VirtualService } from '#wire/layout.ts'
 import { describePast, readHistory } from './history.ts'
 import { describeKernel, gatherCounters, gatherTraffic, readKernel } from './kernel.ts'
@@ -63,21 +63,21 @@ import { addConnections, findLocalCall, withoutUntested } from './own-services.t
 import { gatherShortages } from './resources/gather.ts'
 import { judgeShortages } from './resources/judge.ts'
 import {
-  type Checked,
+  type CheckRun,
   type Context,
   factsOf,
   findSince,
-  type Gathered,
   listRealServerFacts,
   runCheck,
+  type UntimedSnapshot,
 } from './run-check.ts'
 import { watchSegments } from './segments.ts'
 import { gatherServedTraffic } from './served-traffic.ts'
-import { findStandings } from './standing.ts'
+import { findElectionStates } from './standing.ts'
 import { describeFailure, toOwnReport } from './summarize.ts'
 import { describeTunnelEnds, listTunnels } from './tunnels.ts'
 
-const nothing = describeFailure(
+const noRoleFailure = describeFailure(
   'this host is neither a director nor a real server: it has no keepalived.conf, no VIP on lo, and no checks in NRPE',
   [
     elsewhere(inspect('On the monitoring host, name the directors', 'lvs-checks status lvs1 lvs2 --ssh')),
@@ -86,14 +86,14 @@ const nothing = describeFailure(
 )
 
 /** Runs all checks of this host. */
-export async function gatherOwnHost(options: ClusterOptions, context: Context): Promise<Gathered> {
+export async function gatherOwnHost(options: ClusterOptions, context: Context): Promise<UntimedSnapshot> {
   const { probes, deadline } = context
   const host = (await readHostName(probes)).split('.', 1)[0] || 'localhost'
   const calls =
     options.call.length > 0
       ? options.call.map(splitWords)
       : await findOwnCalls(context, options['no-keepalived'])
-  if (calls.length === 0) return { problem: nothing, layout: emptyLayout(host), reports: [], views: [] }
+  if (calls.length === 0) return { problem: noRoleFailure, layout: emptyLayout(host), reports: [], views: [] }
   const before = await readLocalAddresses('/proc/net', probes)
   // The checks of two directors take different times, but both agents start at the same moment.
   const hasTable = calls.some(([check]) => check === 'check_ipvs_drift')
@@ -129,7 +129,7 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
     local?.sockets === undefined ? [] : local,
   )
   const shortages = served.length === 0 ? [] : judgeShortages(await gatherShortages(served, proxies, context))
-  const followTraffic = async (): Promise<Pick<View, 'segments' | 'forwarded' | 'sources'>> => {
+  const followTraffic = async (): Promise<Pick<HostView, 'segments' | 'forwarded' | 'sources'>> => {
     const [segments, forwarded] = await Promise.all([
       followSegments?.(layout.realServers.flatMap(({ addresses }) => addresses)),
       drift && early && gatherTraffic(drift, director, early, noteSource, context),
@@ -181,13 +181,13 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
 }
 
 /** How many milliseconds the process must be idle before check_vip_conflict has usually sent its requests. */
-export const headStart = 100
+export const headStartMs = 100
 
 /** Runs the given checks. check_vip_conflict starts first: it mostly waits for responses, so the other checks can use this time. */
-async function runOwnChecks(calls: readonly (readonly string[])[], context: Context): Promise<Checked[]> {
+async function runOwnChecks(calls: readonly (readonly string[])[], context: Context): Promise<CheckRun[]> {
   const asking = calls.find(([name]) => name === 'check_vip_conflict')
   const first = asking && runCheck(asking, context)
-  if (first !== undefined) await waitUntilIdle(headStart, first, context.deadline)
+  if (first !== undefined) await waitUntilIdle(headStartMs, first, context.deadline)
   return runInTurns(calls, words => (first && words === asking ? first : runCheck(words, context)))
 }
 
@@ -201,7 +201,7 @@ const maxMacs = 100
 async function describeAddresses(
   { expected, network, keepalived, ownVips }: LocalFacts,
   { probes }: Context,
-): Promise<Pick<View, 'addresses' | 'ownVips' | 'routed' | 'macs'>> {
+): Promise<Pick<HostView, 'addresses' | 'ownVips' | 'routed' | 'macs'>> {
   if (!expected.ok || !network.ok || valueIfOk(keepalived)?.running?.network === 'other') return {}
   const vips = new Set(vipsOf(expected.value.instances))
   const all = await readLocalAddresses('/proc/net', probes)
@@ -216,7 +216,7 @@ async function describeAddresses(
 
 async function findAdvertFilter(
   director: LocalFacts | undefined,
-  checked: readonly Checked[],
+  checked: readonly CheckRun[],
 ): Promise<AdvertFilter | undefined> {
   if (director?.packetFilter?.senders === undefined) return undefined
   const { options } =
@@ -233,12 +233,12 @@ async function findIgmpSenders(director: LocalFacts | undefined): Promise<string
   return (await import('./vmac-igmp.ts')).listIgmpSenders(director)
 }
 
-function listReadiness(checked: readonly Checked[]): View['services'] {
+function listReadiness(checked: readonly CheckRun[]): HostView['services'] {
   const own = listRealServerFacts(checked).flatMap(({ local }) => (local?.ownVips === undefined ? [] : local))
   return own.length === 0 ? undefined : own.flatMap(listOwnServices).map(({ listening: _, ...each }) => each)
 }
 
-function findLogFile(checked: readonly Checked[]): string | undefined {
+function findLogFile(checked: readonly CheckRun[]): string | undefined {
   const files = checked.map(({ report, options }) => report.check === 'check_lvs_director' && options?.log)
   return files.find(each => typeof each === 'string')
 }
@@ -268,7 +268,7 @@ function listInstances(facts: LocalFacts, moved: ReadonlySet<string>): Instance[
   const logged = new Map(
     log?.ok === true ? log.value.instances.map(each => [each.instance, each.last?.to]) : [],
   )
-  const standings = findStandings(facts)
+  const standings = findElectionStates(facts)
   return expected.value.instances.map(instance => {
     const places = locateVips(instance, network.value.holdings)
     const [held = [], notHeld = []] = [true, false].map(is =>

@@ -11,7 +11,7 @@ import { listBoundServices } from '#site/plan/listeners.ts'
 import type { LocalService } from '#wire/answer.ts'
 import type { Layout } from '#wire/layout.ts'
 import { readAgentCalls, readNrpe } from './nrpe-calls.ts'
-import type { Checked, Context } from './run-check.ts'
+import type { CheckRun, Context } from './run-check.ts'
 
 /**
  * Returns the check for the services that this director serves itself: that of its NRPE agent, or else one for the programs
@@ -38,7 +38,7 @@ export async function findLocalCall(
  * Removes the problems about untested services from a report. check_lvs_director already reports the unreadable
  * keepalived.conf, and the view shows which services were not tested. Older monitoring hosts would report a second fault.
  */
-export function withoutUntested(report: Checked['report']): Checked['report'] {
+export function withoutUntested(report: CheckRun['report']): CheckRun['report'] {
   const problems = report.problems.filter(({ values }) => values?.role !== 'untested')
   if (problems.length === report.problems.length) return report
   return { ...report, problems, state: worst(['OK', ...problems.map(({ state }) => state)]) }

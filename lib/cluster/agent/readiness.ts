@@ -9,7 +9,7 @@ import { parseLocalRoutes } from '@lvs/checks/parsers'
 import { queryIp, readInterfaces, readSockets } from '@lvs/checks/probe'
 import { runInTurns } from '#probe/concurrency.ts'
 import { emptyLayout } from '#site/plan/layout.ts'
-import type { View } from '#wire/answer.ts'
+import type { HostView } from '#wire/answer.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { writeAnswer } from '#wire/write-answer.ts'
 import { findOwnCalls, listVips } from './own-calls.ts'
@@ -62,7 +62,7 @@ async function checkAll(context: Context): Promise<Pick<Snapshot, 'problem' | 'r
  * Returns the local routes of this host, which prove that any other VIP is missing.
  * Returns undefined if a firewall rule may redirect clients.
  */
-async function listAccepted({ probes, deadline }: Context): Promise<View['accepted']> {
+async function listAccepted({ probes, deadline }: Context): Promise<HostView['accepted']> {
   if ((await findRedirectSigns(undefined, probes, deadline)) !== undefined) return undefined
   const read = ([4, 6] as const).map(family => {
     const words: string[] = [`-${family}`, '-j', 'route', 'show', 'table', 'all', 'type', 'local']

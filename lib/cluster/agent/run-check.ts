@@ -25,7 +25,7 @@ import { summarizeCertificates } from './certificates.ts'
 import { summarize } from './summarize.ts'
 
 /** The checks by name. */
-export type Loaders = Readonly<Record<string, () => Promise<Check>>>
+export type CheckLoaders = Readonly<Record<string, () => Promise<Check>>>
 
 /** Tracks the hosts and checks that a run is waiting for. */
 export interface Progress {
@@ -35,7 +35,7 @@ export interface Progress {
 
 /** What all checks of one run share. */
 export interface Context {
-  readonly checks: Loaders
+  readonly checks: CheckLoaders
   readonly probes: Probes
   readonly deadline: Deadline
   readonly progress?: Progress | undefined
@@ -44,27 +44,27 @@ export interface Context {
   /** On an agent: receives the output that each check would print by itself. */
   readonly onResult?: (words: readonly string[], result: Result) => void
   /** On an agent: receives the host name and all check results, as soon as the checks have ended. */
-  readonly onChecked?: (host: string, checked: readonly Checked[]) => void
+  readonly onChecked?: (host: string, checked: readonly CheckRun[]) => void
   /** On the monitoring host: receives the check outputs of each agent, as they were sent. */
   readonly onOutputs?: (address: string, outputs: string | undefined) => void
 }
 
-export type Gathered = Omit<Snapshot, 'began' | 'ended'>
+export type UntimedSnapshot = Omit<Snapshot, 'began' | 'ended'>
 
 /** The report of one check. `options` and `facts` are absent if the check could not run. */
-export interface Checked {
+export interface CheckRun {
   readonly report: Omit<Report, 'host'>
   readonly options?: Readonly<Record<string, unknown>>
   readonly facts?: unknown
 }
 
-export function factsOf<Facts>(check: string, checked: readonly Checked[]): Facts[] {
+export function factsOf<Facts>(check: string, checked: readonly CheckRun[]): Facts[] {
   return checked.flatMap(({ report, facts }) =>
     report.check === check && facts !== undefined ? (facts as Facts) : [],
   )
 }
 
-export function listRealServerFacts(checked: readonly Checked[]): RealServerFacts[] {
+export function listRealServerFacts(checked: readonly CheckRun[]): RealServerFacts[] {
   return factsOf('check_lvs_realserver', checked)
 }
 
@@ -80,7 +80,7 @@ export function findSince(
 }
 
 /** The minimum time for a check. With less, even a healthy server might respond too late. */
-const leastSeconds = 2
+const minCheckSeconds = 2
 
 /** Returns the seconds that are left for a check or an agent, so that it ends before the whole run does. */
 export function secondsLeft(deadline: Deadline): number {
@@ -96,7 +96,7 @@ export async function runCheck(
   [name = '', ...words]: readonly string[],
   context: Context,
   subject = name,
-): Promise<Checked> {
+): Promise<CheckRun> {
   const { checks, probes, deadline } = context
   const check = Object.hasOwn(checks, name) ? await checks[name]?.() : undefined
   if (check === undefined) return notChecked('check_lvs_cluster', '', `--call: unknown check ${quote(name)}`)
@@ -104,7 +104,7 @@ export async function runCheck(
   if ('exitCode' in call) return notChecked(name, '', `${name}: ${call.reason ?? 'this call checks nothing'}`)
   const target = describeTarget(call)
   const left = secondsLeft(deadline)
-  if (left < Math.min(leastSeconds, call.values.timeout)) {
+  if (left < Math.min(minCheckSeconds, call.values.timeout)) {
     const late = `no time was left for ${name}`
     return isStarved(deadline)
       ? notChecked(name, target, `${late}: ${overload.text}`, 'timeout', overload.hint)
@@ -153,7 +153,7 @@ function notChecked(
   text: string,
   reason = text,
   actions: readonly Action[] = [],
-): Checked {
+): CheckRun {
   return {
     report: { check, target, ...summarize(report('not-checked', text, { values: { reason }, actions })) },
   }

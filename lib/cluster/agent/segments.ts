@@ -24,7 +24,7 @@ const maxNeighbours: number = 4
  * Bounds for the lost pings to one neighbour. Fewer than `fewest` count as none.
  * A host that loses more than `share` limits its replies on purpose, or is down.
  */
-const lossy = { fewest: 2, share: 0.6 }
+const pingLossBounds = { fewest: 2, share: 0.6 }
 /** The milliseconds that must be left for the pings and for all that follows them. */
 const reserve: number = 5_000
 
@@ -64,7 +64,7 @@ export async function watchSegments(
     // A lasting loss must not become the baseline.
     const traffic: Traffic = { ...own, usual: undefined }
     const isSuspicious: boolean = findHarm(traffic, { limit }) !== undefined && remaining(deadline) > reserve
-    return { traffic, ...(isSuspicious && (await askWitnesses(realServers, context))) }
+    return { traffic, ...(isSuspicious && (await gatherLossEvidence(realServers, context))) }
   }
 }
 
@@ -87,7 +87,7 @@ async function readSegments({ probes }: Context): Promise<CounterReading | undef
  * The peer with the most retransmissions may have a bad line of its own, so only the others count.
  * Client addresses never leave this host.
  */
-async function askWitnesses(
+async function gatherLossEvidence(
   realServers: readonly string[],
   { probes, deadline }: Context,
 ): Promise<Omit<Segments, 'traffic'>> {
@@ -113,8 +113,8 @@ async function askWitnesses(
   const pings = replies.flatMap((reply, at) => {
     const server: string | undefined = servers.has(neighbours[at]) ? neighbours[at] : undefined
     const { sent = 0, received = 0 } = valueIfOk(reply) ?? {}
-    return received > sent * (1 - lossy.share)
-      ? { sent, lost: sent - received < lossy.fewest ? 0 : sent - received, server }
+    return received > sent * (1 - pingLossBounds.share)
+      ? { sent, lost: sent - received < pingLossBounds.fewest ? 0 : sent - received, server }
       : []
   })
   const peers: number = others.filter(({ resent }) => resent > 0).length

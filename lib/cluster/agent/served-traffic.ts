@@ -6,7 +6,7 @@ import type { RealServerFacts } from '@lvs/checks/facts'
 import { socketEndpointOf } from '@lvs/checks/facts'
 import type { ServedPort } from '#balancers/proxy/served.ts'
 import { undefinedIfEmpty } from '#core/lists.ts'
-import type { View } from '#wire/answer.ts'
+import type { HostView } from '#wire/answer.ts'
 import type { Context } from './run-check.ts'
 
 const maxPorts: number = 200
@@ -15,7 +15,7 @@ export async function gatherServedTraffic(
   facts: readonly RealServerFacts[],
   noteSource: NoteSource,
   { probes, deadline }: Context,
-): Promise<View['served']> {
+): Promise<HostView['served']> {
   const targets = facts.flatMap(({ local }) =>
     local?.expected.ok === true && local.ownVips === undefined ? local.expected.value.targets : [],
   )

@@ -8,13 +8,13 @@ import { findLoaded, findStartTime } from '@lvs/checks/facts'
 import type { ElectionSettings, ScriptRefusal, Tracker, TrackingLog } from '@lvs/checks/parsers'
 import { valueIfOk } from '@lvs/checks/probe'
 import { findPriority } from '@lvs/checks/simulation'
-import type { Standing, TrackerState } from '#wire/answer.ts'
+import type { InstanceElectionState, TrackerState } from '#wire/answer.ts'
 
 /** With more instances, no election state is sent, because the response of an agent must stay short. */
 const maxInstances = 50
 
 /** What the log of a director shows. */
-interface Logged extends TrackingLog {
+interface TrackerLogEvidence extends TrackingLog {
   readonly now: number
   /** True if the log has each change of priority since the start of keepalived. */
   readonly isComplete: boolean
@@ -22,18 +22,18 @@ interface Logged extends TrackingLog {
 }
 
 /** Returns the election state (priority and trackers) of each instance of this director, by instance name. */
-export function findStandings(facts: LocalFacts): Map<string, Standing> {
+export function findElectionStates(facts: LocalFacts): Map<string, InstanceElectionState> {
   const instances = facts.expected.ok ? facts.expected.value.instances : []
   if (instances.length > maxInstances || findLoaded(facts, 0) !== 'yes') return new Map()
   const logged = readLogged(facts)
   return new Map(
     instances.flatMap(({ name, candidate }) =>
-      candidate === undefined ? [] : [[name, findStanding(name, candidate, logged)] as const],
+      candidate === undefined ? [] : [[name, findElectionState(name, candidate, logged)] as const],
     ),
   )
 }
 
-function readLogged(facts: LocalFacts): Logged {
+function readLogged(facts: LocalFacts): TrackerLogEvidence {
   const log = valueIfOk(facts.log)
   const { tracking = { scripts: [], processes: [], priorities: [], refused: [] }, instances = [] } = log ?? {}
   const since = log?.knowsKeepalived === true && log.tracking !== undefined ? log.completeSince : undefined
@@ -43,11 +43,11 @@ function readLogged(facts: LocalFacts): Logged {
   return { ...tracking, instances, isComplete, now: facts.now }
 }
 
-function findStanding(
+function findElectionState(
   name: string,
   { notify, conduct, ...candidate }: ElectionSettings,
-  logged: Logged,
-): Standing {
+  logged: TrackerLogEvidence,
+): InstanceElectionState {
   const change = logged.priorities.find(({ instance }) => instance === name)
   const effectivePriority = change?.to ?? (logged.isComplete ? candidate.priority : undefined)
   const trackers = candidate.trackers.map(each => ({ ...each, ...findState(each, logged) }))
@@ -57,7 +57,7 @@ function findStanding(
   return {
     ...candidate,
     effectivePriority,
-    trackers: concludeSilent({ ...candidate, trackers, effectivePriority }, hasFallen),
+    trackers: inferUnloggedTracker({ ...candidate, trackers, effectivePriority }, hasFallen),
     notify: notify && {
       ...notify,
       seconds: began && Math.max(0, Math.round((logged.now - began) / 1000)),
@@ -68,7 +68,7 @@ function findStanding(
 
 function findState(
   { kind, name, program, interval = 1, isReversed, ignoredFor }: Tracker,
-  logged: Logged,
+  logged: TrackerLogEvidence,
 ): Pick<TrackerState, 'state' | 'refusal'> {
   if (isReversed || ignoredFor) return { state: 'unknown' }
   if (kind === 'process') {
@@ -93,7 +93,7 @@ function findState(
 function findRefusal(
   program: string | undefined,
   since: number,
-  { refused }: Logged,
+  { refused }: TrackerLogEvidence,
 ): ScriptRefusal | undefined {
   // keepalived adds the folder to a bare name.
   const found = refused.find(each => each.program === program || each.program.endsWith(`/${program}`))
@@ -105,7 +105,7 @@ function findRefusal(
  * Infers the state of the only unknown tracker from the effective priority.
  * keepalived logs neither the content of a tracked file, nor a process that is missing from the start.
  */
-function concludeSilent(standing: Standing, hasFallen: boolean): readonly TrackerState[] {
+function inferUnloggedTracker(standing: InstanceElectionState, hasFallen: boolean): readonly TrackerState[] {
   const { trackers, effectivePriority } = standing
   const open = trackers.filter(
     ({ state, weight, ignoredFor }) => state === 'unknown' && weight !== 0 && !ignoredFor,

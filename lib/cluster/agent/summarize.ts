@@ -32,7 +32,7 @@ export function summarize(result: FindingOf): Omit<Report, 'host' | 'check' | 't
     ({ rule = '', advice }) => advice && (rule in shareRules || rule === 'real-servers-full'),
   )
   const stoppers = statements.filter(({ rule }) => rule === 'script-stops-keepalived')
-  const gaps = finding.unchecked?.filter(isOfCluster) ?? []
+  const gaps = finding.unchecked?.filter(isGapRelevantToCluster) ?? []
   return {
     ...(shares.length > 0 && { shares: shares.slice(0, 3).map(toProblem) }),
     ...(stoppers.length > 0 && { stoppers: stoppers.slice(0, 3).map(toProblem) }),
@@ -58,7 +58,7 @@ export function toOwnReport(host: string, finding: Finding, time?: number): Repo
  * True if a gap is worth reporting for the cluster.
  * A firewall that was not queried is not: the site file decides whether the agents read it.
  */
-function isOfCluster({ kind, subject, reason }: Gap): boolean {
+function isGapRelevantToCluster({ kind, subject, reason }: Gap): boolean {
   return subject !== syncDaemonGap && !(kind === firewallKind && reason === notAsked.text)
 }
 

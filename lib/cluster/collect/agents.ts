@@ -18,7 +18,7 @@ import { findOwnPort } from '#site/file/ssh-login.ts'
 import { agentCommands, agentWords } from '#site/options/agent-commands.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
 import type { Plan, PlanHost } from '#site/plan/plan.ts'
-import type { Report, View } from '#wire/answer.ts'
+import type { HostView, Report } from '#wire/answer.ts'
 import type { CollectionError } from '#wire/collection-error.ts'
 import { splitAnswers } from '#wire/envelope.ts'
 import { readStoredList } from '#wire/fields.ts'
@@ -40,9 +40,9 @@ interface Agent extends Remote, Pick<PlanHost, 'kind' | 'description'> {
 }
 
 /** The results from the agent of one host. */
-export interface Heard {
+export interface AgentResults {
   readonly reports: readonly Report[]
-  readonly view?: View
+  readonly view?: HostView
   /** Why the agent has given no results. */
   readonly lapse?: CollectionError | undefined
 }
@@ -63,7 +63,7 @@ export interface AskedCluster {
   readonly asking: AgentContext
 }
 
-interface Reply extends Heard {
+interface Reply extends AgentResults {
   readonly more: MoreAnswers
   readonly failure?: Failure
   /** The check behind `more.services`, unless NRPE has chosen it. */
@@ -76,7 +76,7 @@ interface Reply extends Heard {
  * The rest then takes further requests.
  * @param turn a repeated query has another number, so that it does not reuse the first response
  */
-export async function askHost(agent: Agent, turn: number, asking: AgentContext): Promise<Heard> {
+export async function askHost(agent: Agent, turn: number, asking: AgentContext): Promise<AgentResults> {
   const { name, address, calls, localCall } = agent
   const isSsh = asking.site.transport === 'ssh'
   const director = asking.survey?.find(agent)
@@ -161,7 +161,7 @@ async function askAboutServices(
   call: readonly string[],
   sent: string | undefined,
   asking: AgentContext,
-): Promise<Pick<Heard, 'reports'> & Pick<View, 'services' | 'programs' | 'whyNoServices'>> {
+): Promise<Pick<AgentResults, 'reports'> & Pick<HostView, 'services' | 'programs' | 'whyNoServices'>> {
   const request = { command: agentCommands.services, words: (seconds: number) => agentWords([call], seconds) }
   const known = sent && readAnswer(sent)
   const run = known ? success(known) : await callAgent(director, request, readAnswer, asking)
@@ -210,7 +210,7 @@ async function giveUpIfSilent<Answer>(
   const isUp = Promise.race([running.then(() => true), agent.isSilent.then(isSilent => !isSilent)])
   if (await waitAtMost(pingMs, isUp)) return running
   const queued: number = estimateQueue()
-  const port = askPort(agent, asking)
+  const port = probeNrpePort(agent, asking)
   if (!(await agent.isSilent)) return running
   if ((await port) === 'silent') return undefined
   // A broken network makes the checks of a host slow, and only they show the cause.
@@ -222,7 +222,7 @@ async function giveUpIfSilent<Answer>(
  * Tests with a second connection whether the NRPE port responds. ssh has a timeout for connecting, but check_nrpe only one
  * for the whole response.
  */
-export async function askPort(
+export async function probeNrpePort(
   { name, address }: Remote,
   { site, options, probes, deadline }: AgentContext,
 ): Promise<'silent' | 'answers' | undefined> {

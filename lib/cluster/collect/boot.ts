@@ -6,7 +6,7 @@ import { systemOf } from '#site/plan/agent-system.ts'
 import { addBoundServices } from '#site/plan/local-calls.ts'
 import type { Plan, PlanHost } from '#site/plan/plan.ts'
 import { nameOf } from '#site/plan/plan-layout.ts'
-import { type HeardBoot, readBootAnswer } from '#wire/boot.ts'
+import { type ParsedBootAnswer, readBootAnswer } from '#wire/boot.ts'
 import type { AskedCluster } from './agents.ts'
 import { callAgent } from './transport.ts'
 
@@ -14,7 +14,7 @@ import { callAgent } from './transport.ts'
 export async function askAboutBoot(
   host: PlanHost,
   { directors, plan: planned, asking }: AskedCluster,
-): Promise<Outcome<HeardBoot>> {
+): Promise<Outcome<ParsedBootAnswer>> {
   const { site, options } = asking
   // Without a site file, the sockets of the directors show their services.
   const plan: Plan = options.site === undefined ? addBoundServices(planned, directors, site) : planned

@@ -5,19 +5,22 @@ import type { ServiceReadiness } from '@lvs/checks/facts'
 import { pause } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { secondsLeft } from '#agent/run-check.ts'
-import type { Report, View } from '#wire/answer.ts'
+import type { HostView, Report } from '#wire/answer.ts'
 import { isUnsettled } from '#wire/floating.ts'
 import type { Layout } from '#wire/layout.ts'
-import type { Heard } from './agents.ts'
+import type { AgentResults } from './agents.ts'
 
 /** Runs the checks again whose results `isOld` selects, and returns all results. */
-export type Repeat = (heard: readonly Heard[], isOld: (each: Heard) => boolean) => Promise<readonly Heard[]>
+export type RepeatChecks = (
+  heard: readonly AgentResults[],
+  isOld: (each: AgentResults) => boolean,
+) => Promise<readonly AgentResults[]>
 
 /**
  * Returns a predicate for directors that hold the same VIP as another one, although their check_vip_conflict is OK.
  * Their agents may have run one after the other, with a failover in between.
  */
-export function matchUnconfirmed(heard: readonly Heard[]): (result: Heard) => boolean {
+export function matchUnconfirmed(heard: readonly AgentResults[]): (result: AgentResults) => boolean {
   const holders = heard.flatMap(({ view, reports }) => {
     const isContent = reports.every(({ check, state }) => check !== 'check_vip_conflict' || state === 'OK')
     const vips = new Set(view?.instances?.flatMap(({ held }) => held))
@@ -33,7 +36,7 @@ export function matchUnconfirmed(heard: readonly Heard[]): (result: Heard) => bo
  * Returns a predicate for results that failed on a VIP which had no director for a part of the run.
  * A failover also changes what each director must serve.
  */
-export function matchInterrupted(heard: readonly Heard[]): (result: Heard) => boolean {
+export function matchInterrupted(heard: readonly AgentResults[]): (result: AgentResults) => boolean {
   const instances = heard.flatMap(({ view }) => view?.instances ?? [])
   const vips = new Set(instances.flatMap(({ isJustTaken, held }) => (isJustTaken ? held : [])))
   const hasMoved =
@@ -54,18 +57,18 @@ export function matchInterrupted(heard: readonly Heard[]): (result: Heard) => bo
 }
 
 /** True if a service is closed on the VIP owner, in a cluster where a notify script starts it. The script may need a moment. */
-export function mayBeStarting(heard: readonly Heard[]): boolean {
+export function mayBeStarting(heard: readonly AgentResults[]): boolean {
   const services = listServices(heard)
   const scripted = new Set(services.flatMap(({ key, socket }) => (socket === 'not started' ? key : [])))
   return services.some(({ key, isHeld, socket }) => isHeld && socket === 'closed' && scripted.has(key))
 }
 
-function listServices(heard: readonly Heard[]): ServiceReadiness[] {
+function listServices(heard: readonly AgentResults[]): ServiceReadiness[] {
   return heard.flatMap(({ view }) => view?.services ?? [])
 }
 
 /** True if the two calls of an agent disagree about its VIPs. */
-function hasInconsistentVips({ instances = [], services = [] }: View): boolean {
+function hasInconsistentVips({ instances = [], services = [] }: HostView): boolean {
   return services.some(({ key, isHeld }) => {
     const vip: string = parseEndpoint(key.slice(key.indexOf(' ') + 1))?.host ?? ''
     return instances.some(({ held, notHeld }) => (isHeld ? notHeld : held).includes(vip))
@@ -80,12 +83,12 @@ const forScript = { wait: 2, look: 6 }
  * A script moves such an address only after the change of role.
  */
 export async function awaitFloating(
-  heard: readonly Heard[],
-  repeat: Repeat,
+  heard: readonly AgentResults[],
+  repeat: RepeatChecks,
   { floating = [] }: Layout,
   deadline: Deadline,
-): Promise<readonly Heard[]> {
-  const listUnsettled = (all: readonly Heard[]) => {
+): Promise<readonly AgentResults[]> {
+  const listUnsettled = (all: readonly AgentResults[]) => {
     const views = all.flatMap(({ view }) => view ?? [])
     return new Set(floating.filter(each => isUnsettled(each, views)).map(({ address }) => address))
   }

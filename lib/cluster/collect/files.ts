@@ -8,7 +8,7 @@ import { type Context, runCheck } from '#agent/run-check.ts'
 import { type Director, nameDirectors } from '#site/file/directors.ts'
 import { readCluster } from '#site/file/read-cluster.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import { makePlan } from '#site/plan/make-plan.ts'
 import { refuseUnknownTrackers } from '#site/plan/mismatches.ts'
 import { describeCluster } from '#site/plan/plan-layout.ts'
@@ -54,12 +54,12 @@ async function readFor(
 ): Promise<Director> {
   const { name, copy } = director
   if (copy === undefined)
-    throw new Refusal(`--files-only needs a copy of keepalived.conf for ${name}`, [
+    throw new UserError(`--files-only needs a copy of keepalived.conf for ${name}`, [
       fix('Name each file', 'lvs-checks what-if --files-only lvs1=lvs1.conf lvs2=lvs2.conf'),
     ])
   if (version === undefined) return director
   const read = await readModel(copy.path, copy.id, probes, deadline, version)
-  if (!read.ok) throw new Refusal(read.text, read.hint)
+  if (!read.ok) throw new UserError(read.text, read.hint)
   return { ...director, model: read.value, copy: { ...copy, model: read.value } }
 }
 

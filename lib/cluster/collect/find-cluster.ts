@@ -1,9 +1,9 @@
 import { failure, type Probes } from '@lvs/checks/probe'
 import type { Context } from '#agent/run-check.ts'
 import { readCluster } from '#site/file/read-cluster.ts'
-import { type FoundCluster, Survey, type Surveying } from './survey.ts'
+import { type FoundCluster, Survey, type SurveyContext } from './survey.ts'
 
-interface Manner {
+interface FindClusterOptions {
   /** Uses only copies and last known descriptions. */
   readonly isOffline?: boolean
   /**
@@ -18,9 +18,9 @@ interface Manner {
  * @throws Refusal
  */
 export async function findCluster(
-  given: Surveying['options'],
+  given: SurveyContext['options'],
   context: Pick<Context, 'probes' | 'deadline' | 'progress'>,
-  { isOffline, trustsMonitoring }: Manner = {},
+  { isOffline, trustsMonitoring }: FindClusterOptions = {},
 ): Promise<FoundCluster> {
   const read: Probes['store']['read'] = async (...asked) => {
     const stored = await context.probes.store.read(...asked)

@@ -6,7 +6,7 @@ import * as z from 'zod'
 import { hideInChecker, type KnownChecker, makeEdition } from '#parsers/keepalived/without-secrets.ts'
 import { readEnvelope } from '#wire/envelope.ts'
 import type { NamedHost } from '#wire/layout.ts'
-import { callAgent, type Reaching } from './transport.ts'
+import { callAgent, type TransportContext } from './transport.ts'
 
 type HealthResult = { readonly isFromDirector: true } & (
   | { readonly kind: 'passed' }
@@ -24,11 +24,11 @@ const answer = z.object({
  * Runs a health check on a director by ssh. Returns undefined if that is impossible:
  * NRPE takes no arguments, and the restricted key of ssh-setup refuses this call because it names a host.
  */
-export async function askDirector(
+export async function runHealthCheckOnDirector(
   checker: KnownChecker,
   seconds: number,
   { name, addresses: [address = name] }: NamedHost,
-  asking: Reaching,
+  asking: TransportContext,
 ): Promise<HealthResult | undefined> {
   const words = asking.site.transport === 'ssh' ? formatCheckArguments(checker) : undefined
   if (words === undefined) return undefined

@@ -2,21 +2,21 @@
 
 import { isPermanent, type Neighbour } from '@lvs/checks/parsers'
 import { readNeighbours, waitAtMost, waitUntilIdle } from '@lvs/checks/probe'
-import type { View } from '#wire/answer.ts'
+import type { HostView } from '#wire/answer.ts'
 import type { Layout } from '#wire/layout.ts'
 import type { VipNeighbour } from '#wire/snapshot.ts'
-import type { AgentContext, Heard } from './agents.ts'
+import type { AgentContext, AgentResults } from './agents.ts'
 
 /**
  * Milliseconds to wait for the checks of the VIPs, and then for the directors.
  * The kernel doubts an entry after 5 s without a response.
  */
-const patience = { vips: 2_500, directors: 1_500 }
+const neighbourWaitMs = { vips: 2_500, directors: 1_500 }
 
 export interface RunningChecks {
   /** True if no check of a VIP has failed. */
   readonly areVipsWell: Promise<boolean>
-  readonly directors: readonly { readonly heard: Promise<Heard>; askAgain(): Promise<Heard> }[]
+  readonly directors: readonly { readonly heard: Promise<AgentResults>; askAgain(): Promise<AgentResults> }[]
 }
 
 /**
@@ -29,17 +29,17 @@ export async function watchNeighbours(
   onStale: (vips: ReadonlySet<string>) => void,
   asking: AgentContext,
 ): Promise<VipNeighbour[] | undefined> {
-  if ((await waitUntilIdle(patience.vips, areVipsWell, asking.deadline)) && (await areVipsWell))
+  if ((await waitUntilIdle(neighbourWaitMs.vips, areVipsWell, asking.deadline)) && (await areVipsWell))
     return undefined
-  const first = await Promise.all(directors.map(({ heard }) => waitAtMost(patience.directors, heard)))
-  const before: View[] = first.flatMap(each => each?.view ?? [])
+  const first = await Promise.all(directors.map(({ heard }) => waitAtMost(neighbourWaitMs.directors, heard)))
+  const before: HostView[] = first.flatMap(each => each?.view ?? [])
   const entries: VipNeighbour[] | undefined = await readVipNeighbours(layout, before, asking)
   const stale = new Set(entries?.flatMap(each => (findMissedHolder(each, before) ? each.vip : [])))
   onStale(stale)
   if (stale.size === 0) return entries
   // The VIP may have moved between the responses of the directors and the reading of the table.
   const second = await Promise.all(directors.map((each, at) => first[at]?.view && each.askAgain()))
-  const after: View[] = second.flatMap(each => each?.view ?? [])
+  const after: HostView[] = second.flatMap(each => each?.view ?? [])
   return entries?.map(each => {
     const holder: string | undefined = findMissedHolder(each, before)
     return holder !== undefined && holder === findMissedHolder(each, after) ? { ...each, holder } : each
@@ -48,7 +48,7 @@ export async function watchNeighbours(
 
 async function readVipNeighbours(
   { vips, directors }: Layout,
-  views: readonly View[],
+  views: readonly HostView[],
   { probes, deadline }: AgentContext,
 ): Promise<VipNeighbour[] | undefined> {
   const table = await readNeighbours(probes, deadline, 'with times')
@@ -69,7 +69,7 @@ async function readVipNeighbours(
 }
 
 /** Returns the director that holds the VIP, if the entry points to another one. */
-function findMissedHolder({ vip, director }: VipNeighbour, views: readonly View[]): string | undefined {
+function findMissedHolder({ vip, director }: VipNeighbour, views: readonly HostView[]): string | undefined {
   const [holder, second] = views.filter(
     ({ instances, addresses }) =>
       instances?.some(({ held }) => held.includes(vip)) || addresses?.includes(vip),

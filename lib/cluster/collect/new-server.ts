@@ -7,14 +7,14 @@ import { secondsLeft } from '#agent/run-check.ts'
 import { agentCommands, agentWords } from '#site/options/agent-commands.ts'
 import { type Call, dropSwitchedOff, valuesOf, wordsOf } from '#site/options/call.ts'
 import { withFirewall } from '#site/plan/firewall.ts'
-import type { View } from '#wire/answer.ts'
+import type { HostView } from '#wire/answer.ts'
 import { readAnswer } from '#wire/read-answer.ts'
-import { type AgentContext, askPort } from './agents.ts'
+import { type AgentContext, probeNrpePort } from './agents.ts'
 import { callAgent, type Remote } from './transport.ts'
 
 type Answer = NonNullable<ReturnType<typeof readAnswer>>
 
-export interface ServerAnswer extends Pick<Answer, 'reports'>, Pick<View, 'tunnelEnds' | 'accepted'> {
+export interface ServerAnswer extends Pick<Answer, 'reports'>, Pick<HostView, 'tunnelEnds' | 'accepted'> {
   /** True if the agent has chosen the calls itself: one for each VIP and each open port of its host. */
   readonly isComplete: boolean
 }
@@ -80,7 +80,7 @@ function listChecked({ method, vip, port }: Call['options']): CheckedVip[] {
 
 async function askByNrpe(host: Remote, asking: AgentContext): Promise<Outcome<ServerAnswer>> {
   // check_nrpe would wait for its whole time limit.
-  if ((await askPort(host, asking)) === 'silent') return failure('timeout', 'no answer in time')
+  if ((await probeNrpePort(host, asking)) === 'silent') return failure('timeout', 'no answer in time')
   const ask = (command: string) => callAgent(host, { command, words: () => [] }, readAnswer, asking)
   const run = await ask(agentCommands.readiness)
   // Files of NRPE from before 0.13.0 lack this command.

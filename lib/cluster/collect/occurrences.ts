@@ -30,13 +30,13 @@ export function openOccurrences(
 export type OccurrenceOptions = ClusterOptions &
   Partial<Pick<StatusOptions, 'forget-sources' | 'confirm-repair'>>
 
-export type Earlier = Pick<Snapshot, 'sightings' | 'hasNoStore' | 'observer'>
+export type LoadedOccurrences = Pick<Snapshot, 'sightings' | 'hasNoStore' | 'observer'>
 
 export async function loadOccurrences(
   layout: Layout,
   options: OccurrenceOptions,
   probes: StateFileProbes,
-): Promise<Earlier> {
+): Promise<LoadedOccurrences> {
   const observer: string = identifyObserver(options)
   const file: StoredFile<Occurrences> = openOccurrences(layout, options, probes)
   const saved: Occurrences | undefined = await file.load()

@@ -12,7 +12,7 @@ import {
   readNeighbours,
 } from '@lvs/checks/probe'
 import { quoteWord } from '@lvs/plugin/text'
-import { type Context, type Gathered, secondsLeft } from '#agent/run-check.ts'
+import { type Context, secondsLeft, type UntimedSnapshot } from '#agent/run-check.ts'
 import { describeFailure } from '#agent/summarize.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { Report } from '#wire/answer.ts'
@@ -26,7 +26,7 @@ const maxPings: number = 10
  * Otherwise it returns undefined, and an outage of the whole cluster stays CRITICAL.
  */
 export async function findOwnOutage(
-  { layout, views, reports }: Gathered,
+  { layout, views, reports }: UntimedSnapshot,
   context: Context,
 ): Promise<Snapshot['problem']> {
   const { deadline } = context

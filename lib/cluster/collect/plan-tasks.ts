@@ -4,7 +4,7 @@
  */
 
 import { splitWords } from '@lvs/plugin/text'
-import { type Checked, runCheck } from '#agent/run-check.ts'
+import { type CheckRun, runCheck } from '#agent/run-check.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import { formatSiteKey } from '#site/file/service-key.ts'
 import { type Call, type Checks, commandOf, valuesOf } from '#site/options/call.ts'
@@ -14,19 +14,19 @@ import { nameOf } from '#site/plan/plan-layout.ts'
 import { protocolOf } from '#site/plan/questions.ts'
 import type { Report } from '#wire/answer.ts'
 import type { Layout } from '#wire/layout.ts'
-import { type AgentContext, askHost, type Heard } from './agents.ts'
+import { type AgentContext, type AgentResults, askHost } from './agents.ts'
 
 type Scope = Pick<Report, 'host' | 'peer' | 'port' | 'protocol'>
 
 /** The number of the attempt. Attempt 2 repeats the work instead of reusing the result. */
-type Turn = 1 | 2
+type AttemptNumber = 1 | 2
 
 export interface Task {
   /** undefined for a check of --call. */
   readonly about?: Scope
-  run(look?: Turn): Promise<Heard>
+  run(look?: AttemptNumber): Promise<AgentResults>
   /** Sends one more request to each real server of a service. */
-  readonly sample?: (() => Promise<Checked['report']>) | undefined
+  readonly sample?: (() => Promise<CheckRun['report']>) | undefined
 }
 
 interface Tasks {
@@ -37,7 +37,7 @@ interface Tasks {
    * Pings a host and queries its agent. Each costs a process.
    * The second attempt on a host with an agent only queries the agent.
    */
-  lookAt(host: PlanHost, look?: Turn): Promise<Heard>
+  lookAt(host: PlanHost, look?: AttemptNumber): Promise<AgentResults>
 }
 
 const overUdp = { protocol: 'UDP' } as const
@@ -46,19 +46,19 @@ export async function listTasks(plan: Plan, layout: Layout, asking: AgentContext
   const { options } = asking
   const loading = Object.entries(asking.checks).map(async ([name, load]) => [name, await load()] as const)
   const checks: Checks = new Map(await Promise.all(loading))
-  const runOnce = (words: readonly string[], subject?: string, look: Turn = 1) =>
-    asking.once([words, look], async (): Promise<Checked> => {
+  const runOnce = (words: readonly string[], subject?: string, look: AttemptNumber = 1) =>
+    asking.once([words, look], async (): Promise<CheckRun> => {
       // The facts of thousands of connections must not stay in memory.
       const { report } = await runCheck(words, asking, subject)
       return { report: { ...report, time: asking.deadline.today() } }
     })
-  const runCall = (call: Call, about: Scope, look?: Turn) =>
+  const runCall = (call: Call, about: Scope, look?: AttemptNumber) =>
     runOnce(commandOf(call, checks), formatSiteKey({ ...about, port: about.port }), look)
-  const runHere = async (call: Call, about: Scope, look?: Turn): Promise<Heard> => ({
+  const runHere = async (call: Call, about: Scope, look?: AttemptNumber): Promise<AgentResults> => ({
     reports: [{ ...about, ...(await runCall(call, about, look)).report }],
   })
   const servicesOf = Map.groupBy(plan.services, ({ host }) => host)
-  const lookAt = async (host: PlanHost, look: Turn = 1) => {
+  const lookAt = async (host: PlanHost, look: AttemptNumber = 1) => {
     if (host.isRedundant) return { reports: [] }
     const name = nameOf(host)
     const own = plan.planLater?.(host.name) ?? servicesOf.get(host.name) ?? []
@@ -80,7 +80,7 @@ export async function listTasks(plan: Plan, layout: Layout, asking: AgentContext
       if (call === undefined || command !== undefined || call.check === 'check_vip_ping') return []
       const port = call.check === 'check_vip_service' ? Number(call.options.port) : undefined
       const about = { host: nameOf(host), peer, port, ...(protocolOf(call) === 'UDP' && overUdp) }
-      const sample = async (): Promise<Checked['report']> => {
+      const sample = async (): Promise<CheckRun['report']> => {
         const words = commandOf({ ...call, options: { ...call.options, connections: '1' } }, checks)
         return (await runCheck(words, asking, formatSiteKey(about))).report
       }
@@ -90,7 +90,7 @@ export async function listTasks(plan: Plan, layout: Layout, asking: AgentContext
     }),
   )
   const added = options.call.map(line => ({
-    run: async (look?: Turn) => {
+    run: async (look?: AttemptNumber) => {
       const words = splitWords(line)
       const { report, options } = await runOnce(words, undefined, look)
       const isUdp = words.includes('--udp') || (words.includes('--dns') && options?.transport !== 'tcp')
@@ -110,7 +110,7 @@ function askIfUp({ options: all, ...call }: Call): Call {
 }
 
 /** Returns the host that a check of --call is about. */
-function locate({ check, target }: Checked['report'], layout: Layout): Pick<Report, 'host' | 'port'> {
+function locate({ check, target }: CheckRun['report'], layout: Layout): Pick<Report, 'host' | 'port'> {
   const [address = '', ...rest] = target.split(' ')
   const hosts = [...layout.directors, ...layout.realServers]
   const host = hosts.find(({ addresses }) => addresses.includes(address))

@@ -11,15 +11,15 @@ import { listPools, listPrograms } from '#wire/older-trees.ts'
 import type { Replica } from '#wire/replication.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 
-type Seen = Pick<Snapshot, 'layout' | 'reports' | 'views' | 'direct'>
-type Named = Omit<Replica, 'service' | 'protocol'>
+type ReplicaSources = Pick<Snapshot, 'layout' | 'reports' | 'views' | 'direct'>
+type ServerReplica = Omit<Replica, 'service' | 'protocol'>
 
 /**
  * Returns the replicas of the cluster. Most servers do not show since when they have not replicated, so that time comes from
  * the occurrences that the monitoring host has saved.
  */
 export function findReplicas(
-  seen: Seen,
+  seen: ReplicaSources,
   occurrences: Occurrences | undefined,
   now: number,
 ): Replica[] | undefined {
@@ -32,7 +32,7 @@ export function findReplicas(
   return replicas.length === 0 ? undefined : replicas
 }
 
-export function listReplicas({ layout, reports, views, direct = [] }: Seen): Replica[] {
+export function listReplicas({ layout, reports, views, direct = [] }: ReplicaSources): Replica[] {
   const asked = reports.filter(({ observed }) => observed?.databases?.length)
   const programs = listPrograms(views)
   const hasPatroni: boolean = programs.some(({ pools }) =>
@@ -48,7 +48,7 @@ export function listReplicas({ layout, reports, views, direct = [] }: Seen): Rep
     const atVip: DatabaseResult | undefined = results.find(({ address }) => address === undefined)
     const pools: Pool[] = allPools.filter(({ services }) => services.includes(service))
     const servers: Server[] = pools.flatMap(each => each.servers)
-    const ofServers = results.flatMap(({ address, port, ...result }): Named | [] => {
+    const ofServers = results.flatMap(({ address, port, ...result }): ServerReplica | [] => {
       const server = servers.find(each => address && each.address === formatEndpoint(address, port ?? 0))
       const isReplica: boolean =
         result.isReadOnly === true ||
@@ -65,7 +65,7 @@ export function listReplicas({ layout, reports, views, direct = [] }: Seen): Rep
         : [],
     )
     // The best source comes first.
-    const all: Named[] = [
+    const all: ServerReplica[] = [
       ...ofDirectors.map(each => ({ ...each, isOnDirector: true as const })),
       ...ofServers,
       ...pools.filter(({ needs }) => needs === 'leader').flatMap(listOfPatroni),
@@ -73,7 +73,7 @@ export function listReplicas({ layout, reports, views, direct = [] }: Seen): Rep
     ]
     const protocol: string = results[0]?.protocol ?? 'postgresql'
     return groupAlike(all, ({ name }) => name).flatMap(same => {
-      const best: Named | undefined = same.find(({ state }) => state !== 'unknown') ?? same[0]
+      const best: ServerReplica | undefined = same.find(({ state }) => state !== 'unknown') ?? same[0]
       return best === undefined ? [] : { ...best, service, protocol }
     })
   })
@@ -83,7 +83,12 @@ export function listReplicas({ layout, reports, views, direct = [] }: Seen): Rep
  * True if the database that has responded runs on this director.
  * Another program there, such as ProxySQL, may lead to the primary on any host.
  */
-function isOwn({ isReadOnly }: DatabaseResult, director: string, key: string, views: Seen['views']): boolean {
+function isOwn(
+  { isReadOnly }: DatabaseResult,
+  director: string,
+  key: string,
+  views: ReplicaSources['views'],
+): boolean {
   const { programs = [] } = views.find(({ host }) => host === director) ?? {}
   const program = programs.find(({ services }) => services.includes(key))
   return (
@@ -93,7 +98,7 @@ function isOwn({ isReadOnly }: DatabaseResult, director: string, key: string, vi
   )
 }
 
-function readOwn(name: string, { replication, hidden, isReadOnly }: DatabaseResult): Named {
+function readOwn(name: string, { replication, hidden, isReadOnly }: DatabaseResult): ServerReplica {
   const reason = isReadOnly === false ? 'no source' : hidden
   return { ...(replication ?? { state: 'unknown', reason }), name }
 }
@@ -102,7 +107,7 @@ function isWaiting({ whyUnused, alive }: Server): boolean {
   return (whyUnused === 'other role' || whyUnused === 'backup') && alive === 'yes'
 }
 
-function listOfPatroni({ servers }: Pool): Named[] {
+function listOfPatroni({ servers }: Pool): ServerReplica[] {
   return servers.flatMap(each =>
     each.replication && each.alive !== 'no' && !isPaused(each)
       ? { ...each.replication, name: each.name }
@@ -114,7 +119,7 @@ function listOfPatroni({ servers }: Pool): Named[] {
  * Returns the state of each replica as the primary sees it.
  * The VIP leads to the primary, which lists the replicas that are connected to it.
  */
-function listOfLeader(pool: Pool, { replicas, hidden, isReadOnly }: DatabaseResult): Named[] {
+function listOfLeader(pool: Pool, { replicas, hidden, isReadOnly }: DatabaseResult): ServerReplica[] {
   if (isReadOnly || pool.needs === 'follower') return []
   const hostOf = ({ address }: Server): string => parseAddress(splitAddress(address).host ?? '')?.text ?? ''
   const hosts = new Set(pool.servers.map(hostOf))
@@ -123,7 +128,7 @@ function listOfLeader(pool: Pool, { replicas, hidden, isReadOnly }: DatabaseResu
   const isAlone = (server: Server): boolean =>
     !pool.servers.some(each => each !== server && hostOf(each) === hostOf(server))
   const find = (server: Server) => replicas?.find(({ address }) => address && address === hostOf(server))
-  return pool.servers.filter(isWaiting).map((server): Named => {
+  return pool.servers.filter(isWaiting).map((server): ServerReplica => {
     const { name, whyUnused } = server
     if (!isAlone(server)) return { name, state: 'unknown', reason: hidden }
     const { state, reason, seconds }: Partial<Replication> = find(server) ?? {}

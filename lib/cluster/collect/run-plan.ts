@@ -24,7 +24,7 @@ import {
 } from '@lvs/checks/probe'
 import { describeTarget } from '@lvs/checks/runtime'
 import { limitWaiting, readCall, type Timer } from '@lvs/plugin/runner'
-import { type Checked, type Gathered, runCheck, secondsLeft } from '#agent/run-check.ts'
+import { type CheckRun, runCheck, secondsLeft, type UntimedSnapshot } from '#agent/run-check.ts'
 import { listByServer, type ServerTraffic } from '#balancers/traffic/select.ts'
 import { runInTurns } from '#probe/concurrency.ts'
 import { hasTrait } from '#rules/rule-index.ts'
@@ -34,30 +34,36 @@ import { type Call, type Checks, checkOf, commandOf } from '#site/options/call.t
 import { AddressIndex } from '#site/plan/address-index.ts'
 import type { Plan, PlanHost } from '#site/plan/plan.ts'
 import { nameOf } from '#site/plan/plan-layout.ts'
-import type { Report, View } from '#wire/answer.ts'
+import type { HostView, Report } from '#wire/answer.ts'
 import type { Layout, VirtualService } from '#wire/layout.ts'
 import { readAnswer } from '#wire/read-answer.ts'
 import type { DirectAnswer } from '#wire/snapshot.ts'
-import type { AgentContext, Heard } from './agents.ts'
-import { awaitFloating, matchInterrupted, matchUnconfirmed, mayBeStarting, type Repeat } from './failover.ts'
+import type { AgentContext, AgentResults } from './agents.ts'
+import {
+  awaitFloating,
+  matchInterrupted,
+  matchUnconfirmed,
+  mayBeStarting,
+  type RepeatChecks,
+} from './failover.ts'
 import { nameInCache } from './last-known.ts'
 import { type RunningChecks, watchNeighbours } from './neighbours.ts'
 import { listTasks, type Task } from './plan-tasks.ts'
 import { callAgent } from './transport.ts'
 
 /** Milliseconds in which a healthy service responds, not counting those in which this process is busy. */
-const patience = 1_000
+const healthyResponseMs = 1_000
 /**
  * The milliseconds for which all pings and agents wait if a service does not respond.
  * `exact` applies if a threshold for the response time needs an exact measurement.
  */
 const headStarts = { usual: 200, exact: 2_000 }
 /** Seconds that are needed to check a VIP again that has not responded. */
-const secondLook = 5
+const recheckSeconds = 5
 /** Milliseconds that a notify script gets to start a service. */
 const startMs = 1_500
 
-export async function runPlan(plan: Plan, layout: Layout, asking: AgentContext): Promise<Gathered> {
+export async function runPlan(plan: Plan, layout: Layout, asking: AgentContext): Promise<UntimedSnapshot> {
   const stale = Promise.withResolvers<ReadonlySet<string>>()
   const isKnownStale = async (address: string) =>
     layout.vips.includes(address) && (await stale.promise).has(address)
@@ -73,7 +79,7 @@ export async function runPlan(plan: Plan, layout: Layout, asking: AgentContext):
   const index = new AddressIndex(layout)
   const waiting = new Map(many.map(host => [nameOf(host), host]))
   const select = (names: readonly string[]) => names.flatMap(name => waiting.get(name) ?? [])
-  const looks = new Map<PlanHost, Promise<Heard>>()
+  const looks = new Map<PlanHost, Promise<AgentResults>>()
   // A silent VIP needs seconds, so it must not queue behind its real servers.
   const starts = { director: new Semaphore(1), 'real server': new Semaphore(1), VIP: new Semaphore(1) }
   // The answers of services are read between two hosts. Otherwise they would seem late on a busy monitoring host.
@@ -84,7 +90,7 @@ export async function runPlan(plan: Plan, layout: Layout, asking: AgentContext):
   const lookEarly = (names: readonly string[]) => {
     for (const host of select(names)) if (looks.size < max) lookOnce(host).catch(() => undefined)
   }
-  const follow = async (running: Promise<Heard>) => {
+  const follow = async (running: Promise<AgentResults>) => {
     const heard = await running
     lookEarly(findSuspects([heard], index))
     return heard
@@ -93,7 +99,7 @@ export async function runPlan(plan: Plan, layout: Layout, asking: AgentContext):
   let guessed: Promise<unknown> = Promise.resolve()
   const followInOrder = ({ run, about }: Task) => {
     const running = run()
-    guessed = Promise.all([waitUntilIdle(patience, running, asking.deadline), guessed]).then(
+    guessed = Promise.all([waitUntilIdle(healthyResponseMs, running, asking.deadline), guessed]).then(
       ([hasEnded]) => {
         if (!hasEnded && about !== undefined) lookEarly(listHosts(index.serviceOf(about), index))
         follow(running).catch(() => undefined)
@@ -121,7 +127,7 @@ export async function runPlan(plan: Plan, layout: Layout, asking: AgentContext):
   askedDirectly.catch(() => undefined)
   // In the order of the results.
   const again = [...few.map(host => () => lookAt(host, 2)), ...here.map(task => () => task.run(2))]
-  const repeat: Repeat = async (heard, isOld) => {
+  const repeat: RepeatChecks = async (heard, isOld) => {
     const later = [...heard]
     const old = [...heard.entries()].filter(([, each]) => isOld(each))
     await runInTurns(old, async ([at, each]) => {
@@ -129,7 +135,7 @@ export async function runPlan(plan: Plan, layout: Layout, asking: AgentContext):
     })
     return later
   }
-  const firsts = new Map(few.map(host => [host, Promise.withResolvers<Heard>()]))
+  const firsts = new Map(few.map(host => [host, Promise.withResolvers<AgentResults>()]))
   const ofFew = runInTurns(few, async host => {
     const heard = await follow(lookFirst(host))
     firsts.get(host)?.resolve(heard)
@@ -147,7 +153,8 @@ export async function runPlan(plan: Plan, layout: Layout, asking: AgentContext):
   )
   watching.catch(() => undefined)
   const results = (await Promise.all([ofFew, connecting])).flat()
-  const isInterrupted = secondsLeft(asking.deadline) >= secondLook ? matchInterrupted(results) : () => false
+  const isInterrupted =
+    secondsLeft(asking.deadline) >= recheckSeconds ? matchInterrupted(results) : () => false
   if (mayBeStarting(results) && results.some(isInterrupted)) await pause(startMs, asking.deadline)
   const first = await awaitFloating(await repeat(results, isInterrupted), repeat, layout, asking.deadline)
   const chosen = select(findSuspects(first, index)).slice(0, max)
@@ -177,7 +184,7 @@ function countServers(hosts: readonly PlanHost[]): number {
 }
 
 /** Returns the real servers and VIPs that some problem points to. Real servers that a problem names come first. */
-function findSuspects(heard: readonly Heard[], index: AddressIndex): string[] {
+function findSuspects(heard: readonly AgentResults[], index: AddressIndex): string[] {
   const reports = heard.flatMap(each => each.reports)
   const subjects = reports.flatMap(report =>
     report.problems.map(problem =>
@@ -210,7 +217,7 @@ const reserve: number = 3
  */
 export async function timeSlowServers(
   tasks: readonly Task[],
-  heard: readonly Heard[],
+  heard: readonly AgentResults[],
   { vips }: Layout,
   index: AddressIndex,
   { options, probes, deadline }: AgentContext,
@@ -309,7 +316,7 @@ async function askUntilSure(question: DirectCall, asking: AgentContext): Promise
 function runUnlessFiltered(
   { host, key, words }: DirectCall,
   asking: AgentContext,
-): Promise<Checked | undefined> {
+): Promise<CheckRun | undefined> {
   // UDP has no connection that could show an open port.
   if (key.startsWith('UDP ')) return waitAtMost(connectMs, runCheck(words, asking, host))
   const { promise: filtered, resolve } = Promise.withResolvers<undefined>()
@@ -332,7 +339,7 @@ function runUnlessFiltered(
  */
 async function askThroughAgents(
   hosts: readonly PlanHost[],
-  views: readonly View[],
+  views: readonly HostView[],
   known: readonly DirectAnswer[],
   checks: Checks,
   asking: AgentContext,

@@ -35,7 +35,11 @@ interface SharedText {
  * Returns the shared file for a subject.
  * @param more whatever else changes the result
  */
-export function findPlace(naming: ClusterKey, subject: string, ...more: readonly unknown[]): SharedFile {
+export function locateSharedFile(
+  naming: ClusterKey,
+  subject: string,
+  ...more: readonly unknown[]
+): SharedFile {
   const question: string = JSON.stringify([version, identifyCluster(naming), subject, ...more])
   return { name: nameInCache(naming, subject, ...more), question }
 }
@@ -46,7 +50,7 @@ export function findPlace(naming: ClusterKey, subject: string, ...more: readonly
  */
 export function findOutputs({ site, 'ssh-option': way }: ClusterKey, address: string): SharedFile {
   const others: string[] = way.filter(each => !each.startsWith('User='))
-  return findPlace({ site, 'ssh-option': others }, `outputs-${address}`)
+  return locateSharedFile({ site, 'ssh-option': others }, `outputs-${address}`)
 }
 
 /** Reads both clocks. Returns undefined without /proc; then nothing is shared. */

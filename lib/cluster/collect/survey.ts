@@ -24,9 +24,9 @@ import type { PlanHost } from '#site/plan/plan.ts'
 import type { Description } from '#wire/description/description.ts'
 import { type ModelCache, readDescription } from '#wire/description/read.ts'
 import { nameInCache } from './last-known.ts'
-import { callAgent, type Reaching } from './transport.ts'
+import { callAgent, type TransportContext } from './transport.ts'
 
-export type Surveying = Reaching & { readonly options: DirectorsOptions }
+export type SurveyContext = TransportContext & { readonly options: DirectorsOptions }
 
 export interface FoundCluster {
   readonly site: Site
@@ -66,7 +66,7 @@ interface DescribeReply {
  * When a survey queries a director for which it has an earlier description or a copy.
  * With `never`, it queries no director at all.
  */
-export type Urgency = 'at once' | 'with the checks' | 'never'
+export type SurveyTiming = 'at once' | 'with the checks' | 'never'
 
 /** Milliseconds in which the agent of a director begins its checks. A second process would slow down a small host. */
 const agentStart = 500
@@ -84,12 +84,12 @@ const maxDirectors = 16
 export class Survey {
   #entries: SurveyEntry[] = []
   readonly #models: ModelCache = new Map()
-  readonly #surveying: Surveying
-  readonly #urgency: Urgency
+  readonly #surveying: SurveyContext
+  readonly #urgency: SurveyTiming
   #seeksPeers = false
   #selection: Record<'before' | 'after', readonly DescribedModel[]> = { before: [], after: [] }
 
-  constructor(surveying: Surveying, urgency: Urgency) {
+  constructor(surveying: SurveyContext, urgency: SurveyTiming) {
     this.#surveying = surveying
     this.#urgency = urgency
   }

@@ -51,7 +51,7 @@ export interface AgentRequest {
 }
 
 /** All that is needed to reach an agent. */
-export type Reaching = Pick<Context, 'probes' | 'deadline' | 'progress'> & {
+export type TransportContext = Pick<Context, 'probes' | 'deadline' | 'progress'> & {
   readonly site: Site
   readonly options: Pick<DirectorsOptions, 'check-nrpe' | 'site'> &
     Partial<Parameters<typeof chosenFamily>[0]>
@@ -77,7 +77,7 @@ export async function callAgent<Answer>(
   remote: Remote,
   request: AgentRequest,
   read: AnswerReader<Answer>,
-  reaching: Reaching,
+  reaching: TransportContext,
 ): Promise<Outcome<Answer>> {
   const host = { family: systemOf(remote.name, reaching.site), ...remote }
   using _ = reaching.progress?.waitFor(host.name)
@@ -96,7 +96,7 @@ async function callByNrpe<Answer>(
   host: Remote,
   request: AgentRequest,
   read: AnswerReader<Answer>,
-  reaching: Reaching,
+  reaching: TransportContext,
 ): Promise<Outcome<Answer>> {
   const run = await runNrpe(host, request, reaching)
   if (!run.ok) return run
@@ -117,7 +117,7 @@ export function nameTransport({ transport }: Site): string {
 async function runNrpe(
   { address }: Remote,
   { command }: AgentRequest,
-  asking: Reaching,
+  asking: TransportContext,
 ): Promise<Outcome<CommandResult>> {
   const { site, options, probes, deadline } = asking
   const program = await findCheckNrpe(asking)
@@ -154,7 +154,7 @@ function isLongerAnswer({ stdout }: CommandResult, cut: CommandResult): boolean 
   return Buffer.byteLength(stdout) > cutBytes.most && stdout.startsWith(cut.stdout.slice(0, 4))
 }
 
-async function findCheckNrpe({ site, options, probes }: Reaching): Promise<Outcome<string>> {
+async function findCheckNrpe({ site, options, probes }: TransportContext): Promise<Outcome<string>> {
   if (options['check-nrpe'] !== undefined) return probes.findProgram(options['check-nrpe'])
   for (const path of [...listPluginFolders(site).map(folder => `${folder}/check_nrpe`), 'check_nrpe']) {
     const found = await probes.findProgram(path)
@@ -168,7 +168,7 @@ async function callBySsh<Answer>(
   { address, family }: Remote,
   { check = 'check_lvs_cluster', words, newer }: AgentRequest,
   read: AnswerReader<Answer>,
-  { site, options, probes, deadline }: Reaching,
+  { site, options, probes, deadline }: TransportContext,
 ): Promise<Outcome<Answer>> {
   const login = await chooseLogin(address, site, probes, deadline)
   const writeCommand = (): string => {
@@ -199,7 +199,7 @@ function listPluginFolders({ nrpe }: Site): string[] {
   return unique([nrpe.plugins ?? [], pluginFolders].flat())
 }
 
-function familyWords(options: Reaching['options']): string[] {
+function familyWords(options: TransportContext['options']): string[] {
   const family = chosenFamily({ 'use-ipv4': false, 'use-ipv6': false, ...options })
   return family === undefined ? [] : [`-${family}`]
 }

@@ -8,7 +8,7 @@ import { inspect } from '@lvs/checks/core'
 import { collectGarbage, type Probes, waitAtMost } from '@lvs/checks/probe'
 import { isStarved } from '@lvs/plugin/runner'
 import { quoteWord } from '@lvs/plugin/text'
-import { type Context, type Gathered, secondsLeft } from '#agent/run-check.ts'
+import { type Context, secondsLeft, type UntimedSnapshot } from '#agent/run-check.ts'
 import { describeFailure } from '#agent/summarize.ts'
 import { showsUse } from '#balancers/pool-use.ts'
 import { shareRoutes } from '#probe/share-routes.ts'
@@ -19,7 +19,7 @@ import type { Site } from '#site/file/site.ts'
 import { listStates } from '#site/file/site-options.ts'
 import { nameCluster } from '#site/options/command-line.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import { emptyLayout } from '#site/plan/layout.ts'
 import { addBoundServices, listBoundPorts, narrowToStandbys } from '#site/plan/local-calls.ts'
 import { makePlan } from '#site/plan/make-plan.ts'
@@ -38,13 +38,13 @@ import { ratePage } from '#wire/website-answers.ts'
 import type { AgentContext, AskedCluster } from './agents.ts'
 import { checkConfiguration } from './configuration.ts'
 import { openOfCluster } from './last-known.ts'
-import { type Earlier, loadOccurrences } from './occurrences.ts'
+import { type LoadedOccurrences, loadOccurrences } from './occurrences.ts'
 import { listOrigins, toSource } from './origins.ts'
 import { findOwnOutage } from './own-router.ts'
 import { findPlannedHosts } from './planned-hosts.ts'
 import { findReplicas } from './replicas.ts'
 import { runPlan } from './run-plan.ts'
-import { Survey, type Urgency } from './survey.ts'
+import { Survey, type SurveyTiming } from './survey.ts'
 import { placeTrafficSettings } from './traffic-settings.ts'
 
 /** Milliseconds that the checks wait for directors about which nothing is known: for the first one, then for the others. */
@@ -63,7 +63,7 @@ const manyReports = 300
 
 /** The results of the checks for one state of knowledge about the directors. */
 interface Round {
-  readonly gathered: Gathered
+  readonly gathered: UntimedSnapshot
   /** Absent if nothing was checked. */
   readonly plan?: Plan
 }
@@ -80,14 +80,14 @@ interface Surveyed {
 export async function surveyWhole(given: ClusterOptions, context: Context): Promise<Surveyed> {
   const { deadline } = context
   const began: number = deadline.today()
-  const finish = (gathered: Gathered): Snapshot => ({
+  const finish = (gathered: UntimedSnapshot): Snapshot => ({
     ...dropNeedlessErrors(gathered),
     began,
     ended: deadline.today(),
   })
   try {
     const { site, options, named } = await readCluster(given, context.probes, deadline)
-    const urgency: Urgency = given.configuration ? 'at once' : 'with the checks'
+    const urgency: SurveyTiming = given.configuration ? 'at once' : 'with the checks'
     const survey = await new Survey({ ...context, site, options }, urgency).start(named)
     const probes = shareRoutes(context.probes, deadline)
     const done = new Map<string, Promise<unknown>>()
@@ -101,7 +101,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
     const problem = options.configuration ? undefined : await findOwnOutage(ofChecks, context)
     if (problem !== undefined)
       return { look: finish({ problem, layout: emptyLayout(ofChecks.layout.name), reports: [], views: [] }) }
-    const gathered: Gathered = await addWebsites(ofChecks, plan, asking)
+    const gathered: UntimedSnapshot = await addWebsites(ofChecks, plan, asking)
     const { sources, silentPeers } = await survey.finish(0)
     const directors = nameDirectors(sources)
     const found: AskedCluster = { directors, plan, asking }
@@ -143,7 +143,11 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
 }
 
 /** Adds the test requests to the websites. They come last, because only the responses of the agents name the websites. */
-async function addWebsites(gathered: Gathered, plan: Plan, asking: AgentContext): Promise<Gathered> {
+async function addWebsites(
+  gathered: UntimedSnapshot,
+  plan: Plan,
+  asking: AgentContext,
+): Promise<UntimedSnapshot> {
   const programs: SentProgram[] = listPrograms(gathered.views)
   const hasAny: boolean =
     asking.site.websites !== undefined || programs.some(({ websites }) => websites?.some(each => each.access))
@@ -180,7 +184,7 @@ async function runRounds(survey: Survey, asking: AgentContext): Promise<Round> {
   return round
 }
 
-function isSilent(address: string, { layout, lapses = [] }: Gathered): boolean {
+function isSilent(address: string, { layout, lapses = [] }: UntimedSnapshot): boolean {
   const name = layout.directors.find(({ addresses }) => addresses[0] === address)?.name
   return lapses.some(each => each.kind === 'silent agent' && each.host === name)
 }
@@ -204,7 +208,7 @@ async function runRound(sources: readonly DirectorSource[], asking: AgentContext
     const plan = planChecks(sources, site)
     const layout = describeCluster(plan, sources, site)
     if (hasOnlyCopies(sources) && layout.vips.length + layout.services.length === 0)
-      throw new Refusal(`${sources[0]?.copy?.path} contains no VIP and no virtual server`, [
+      throw new UserError(`${sources[0]?.copy?.path} contains no VIP and no virtual server`, [
         inspect('Check the file', `check_keepalived_config --copy ${quoteWord(sources[0]?.copy?.path)}`),
       ])
     if (options.configuration) return { plan, gathered: { layout, reports: [], views: [] } }
@@ -252,7 +256,7 @@ function asCopies(sources: readonly DirectorSource[], { directors }: Site): read
  * Removes the logged error of each program, unless test requests or client requests to it fail.
  * An agent cannot decide that, because it does not know the results of the test requests.
  */
-function dropNeedlessErrors(gathered: Gathered): Gathered {
+function dropNeedlessErrors(gathered: UntimedSnapshot): UntimedSnapshot {
   const { reports, views, direct = [], websites } = gathered
   const failing = new Set([
     ...(websites?.visits ?? []).flatMap(each => (ratePage(each) === 'bad' ? each.service : [])),
@@ -274,14 +278,18 @@ function hasFailures({ traffic = [], pools }: SentProgram): boolean {
   return [...traffic, ...ofPools].some(each => sumPresent(each).failed >= minFailures)
 }
 
-function refuse(error: unknown, { cluster }: ClusterOptions): Gathered {
-  if (!(error instanceof Refusal || error instanceof RangeError)) throw error
-  const problem = describeFailure(error.message, error instanceof Refusal ? error.hint : undefined)
+function refuse(error: unknown, { cluster }: ClusterOptions): UntimedSnapshot {
+  if (!(error instanceof UserError || error instanceof RangeError)) throw error
+  const problem = describeFailure(error.message, error instanceof UserError ? error.hint : undefined)
   return { problem, layout: emptyLayout(cluster ?? 'lvs'), reports: [], views: [] }
 }
 
 /** Merges the occurrences that another monitoring node has handed over with a service. Those of this node may be old or missing. */
-export function takeOver(earlier: Earlier, options: ClusterOptions, now: number): Earlier {
+export function takeOver(
+  earlier: LoadedOccurrences,
+  options: ClusterOptions,
+  now: number,
+): LoadedOccurrences {
   const { sightings: own = { list: [] }, observer } = earlier
   const { about, handover } = options
   if (about === undefined || hasTakenOver(own, options)) return earlier

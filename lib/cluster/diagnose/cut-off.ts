@@ -10,7 +10,7 @@ import type { Problem } from '#model/problem.ts'
 import { listProxyTrees } from '#model/trees.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { CutOff, SignOfLife } from './details.ts'
-import { listUsed } from './health-checks.ts'
+import { listUsedServerAddresses } from './health-checks.ts'
 
 /** More silent hosts than this have a common cause, so no sign of life is searched for. */
 const maxSilent = 20
@@ -91,6 +91,7 @@ function findPassingCheck(name: string, cluster: Cluster): string | undefined {
   return directors.find(
     ({ name: host, isActive }) =>
       passing.has(host) ||
-      (isActive && tested.some(({ service, address }) => listUsed(host, service, cluster)?.has(address))),
+      (isActive &&
+        tested.some(({ service, address }) => listUsedServerAddresses(host, service, cluster)?.has(address))),
   )?.name
 }

@@ -1,16 +1,16 @@
-import type { Inquiry } from '#model/group/suspects/suspects.ts'
+import type { SuspectSelection } from '#model/group/suspects/suspects.ts'
 import type { Service } from '#model/parts.ts'
-import type { Standing } from '#wire/answer.ts'
-import type { StayReason } from './stay/reason.ts'
+import type { InstanceElectionState } from '#wire/answer.ts'
+import type { NoFailoverReason } from './stay/reason.ts'
 
 /** Further explanations of a fault. They change no verdict. */
-export interface Details {
+export interface FaultDetails {
   /** Why the VIP has not left the director on which its service fails. */
-  readonly stay?: Stay
-  readonly disagreement?: Disagreement
+  readonly stay?: MissedFailover
+  readonly disagreement?: HealthCheckDisagreement
   readonly cutOff?: CutOff
   /** The changes and differences that may explain the fault. */
-  readonly inquiry?: Inquiry
+  readonly inquiry?: SuspectSelection
 }
 
 /** Hosts that are running, although one host gets no response from them. So the fault lies in the network between them. */
@@ -29,20 +29,20 @@ export type SignOfLife =
   | { readonly of: 'VIP'; readonly vip: string }
 
 /** Why a failover has not saved a service: its VIP stays on the director where it fails, or a notify script had no effect. */
-export interface Stay {
+export interface MissedFailover {
   readonly vip: string
   readonly holder: string
   readonly instance: string
   /** The script that should have started the service, or moved its address. */
-  readonly notify?: NonNullable<Standing['notify']> & { readonly task: 'service' | 'address' }
+  readonly notify?: NonNullable<InstanceElectionState['notify']> & { readonly task: 'service' | 'address' }
   /** Why the VIP does not move. */
-  readonly reason?: StayReason
+  readonly reason?: NoFailoverReason
   /** Why a usual tracked script would not help: it would fail on each standby, or its request would not hit the fault. */
   readonly caveat?: 'started by notify' | 'fault before the socket'
 }
 
 /** One way in which a health check differs from the request of a client. */
-export type CheckGap =
+export type HealthCheckDifference =
   | { readonly of: 'no check' | 'ping' | 'connection only' | 'content' | 'records' | 'source address' }
   | {
       readonly of: 'address' | 'protocol' | 'port' | 'path' | 'timeout'
@@ -53,13 +53,13 @@ export type CheckGap =
   | { readonly of: 'TLS'; readonly isUsed: boolean }
 
 /** A health check and a client get different results from the same real servers. */
-export interface Disagreement {
+export interface HealthCheckDisagreement {
   /** `blind`: clients fail, but keepalived uses the real servers. `wrong`: it has removed them, but they serve a client. */
   readonly kind: 'blind' | 'wrong'
   readonly service: Service
   /** The names of the real servers. */
   readonly servers: readonly string[]
-  readonly gaps: readonly CheckGap[]
+  readonly gaps: readonly HealthCheckDifference[]
   /** The HTTP status that the failing health check gets. */
   readonly status?: string | undefined
   /** Clients get a page with the right status, but with the wrong content. */

@@ -1,5 +1,5 @@
 import type { Cluster } from '#model/cluster.ts'
-import { listRootUpsets } from '#model/evaluate/flapping.ts'
+import { listRootDisturbances } from '#model/evaluate/flapping.ts'
 import type { Fault } from '#model/fault.ts'
 import { isExplained, isTrace } from '#model/occurrences/troubles.ts'
 import { type Problem, problemsOf } from '#model/problem.ts'
@@ -14,7 +14,7 @@ export function belongsToEarlierIncident(fault: Fault, cluster: Cluster): boolea
 
 function hasIncident({ rule, host, values: { seconds, instance } }: Problem, cluster: Cluster): boolean {
   if (rule !== 'flapping') return seconds !== undefined && isExplained(host, seconds, cluster)
-  const upsets = listRootUpsets(host, `${instance}`, cluster)
+  const upsets = listRootDisturbances(host, `${instance}`, cluster)
   const { length } = upsets.filter(each => !isExplained(each.host, each.seconds, cluster))
   return length < upsets.length && length <= usualUpsets
 }

@@ -19,7 +19,7 @@ import { contradictsRoles, listGeneralDoubts } from '#predict/doubts.ts'
 import { predictFailures, predictServerFailures } from '#predict/failures.ts'
 import { listVipAddresses } from '#predict/moves.ts'
 import { hasKeepalived } from '#predict/other-servers.ts'
-import { makeOutlook, type Outlook, type Weakness } from '#predict/outlook/outlook.ts'
+import { type FailoverOutlook, makeOutlook, type Weakness } from '#predict/outlook/outlook.ts'
 import type { Prediction } from '#predict/prediction.ts'
 import { adviseUpgrade, makeGap } from '#predict/words.ts'
 import type { ReasonId } from '#rules/concerns.ts'
@@ -27,7 +27,7 @@ import { findLinks, hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
 import { gatewaysOf } from '#simulation/ipvs/gateways.ts'
 
 /** The failover risks that raise an alarm, and what could not be predicted. */
-export interface FailoverRisks extends Pick<Outlook, 'weaknesses' | 'unseen'> {
+export interface FailoverRisks extends Pick<FailoverOutlook, 'weaknesses' | 'unseen'> {
   /** The keys of the failover risks that this run can neither show nor rule out. */
   readonly undecided?: readonly string[] | 'all'
   /** True if somebody works on a director, so a new risk may be over in a moment. */
@@ -43,8 +43,8 @@ export function findFailoverRisks(observed: Cluster): FailoverRisks | undefined 
   if (!hasConfiguration(observed) || observed.isOnlyConfiguration) return undefined
   if (directors.length < 2) return { weaknesses: [], unseen: [] }
   if (isLate) return { weaknesses: [], unseen: [noTime], undecided: 'all' }
-  const older = directors.flatMap(each => (isOlder(each, observed) ? each.name : []))
-  if (older.length > 0) return { weaknesses: [], unseen: [describeOlder(joinWords(older, 3))] }
+  const older = directors.flatMap(each => (hasOutdatedAgent(each, observed) ? each.name : []))
+  if (older.length > 0) return { weaknesses: [], unseen: [describeOutdatedAgent(joinWords(older, 3))] }
 
   // Such problems would leave each prediction in doubt. listUnsettledVips() limits that to their VIPs.
   const cluster: Cluster = { ...observed, problems: problems.filter(each => !contradictsRoles(each)) }
@@ -112,7 +112,7 @@ function isWorkedOn({ name, isPlanned, next }: Director, { weighed }: Cluster): 
 }
 
 /** True if the agent of this director works, but does not describe the trackers. */
-function isOlder({ name, description, model, isUp }: Director, { problems }: Cluster): boolean {
+function hasOutdatedAgent({ name, description, model, isUp }: Director, { problems }: Cluster): boolean {
   if (description !== undefined)
     return model.instances.some(({ candidate }) => candidate?.conduct === undefined)
   return isUp.or(true) && !problems.some(({ host, state }) => host === name && state === 'UNKNOWN')
@@ -171,7 +171,7 @@ function isSyncUnproven({ situation: { directors } }: Cluster): boolean {
   )
 }
 
-function describeOlder(names: string): Gap {
+function describeOutdatedAgent(names: string): Gap {
   return {
     subject,
     reason: `the trackers of ${names} are unknown`,

@@ -12,16 +12,16 @@ import { doClientsNotice, isOfWebsite, type Problem, problemsOf } from '#model/p
 import { hasTrait } from '#rules/rule-index.ts'
 import { keyForClients } from '#site/plan/address-index.ts'
 import type { ConfiguredServer, HealthCheck, PageRequest } from '#wire/layout.ts'
-import type { CheckGap, Disagreement } from './details.ts'
+import type { HealthCheckDifference, HealthCheckDisagreement } from './details.ts'
 
 /**
  * Compares the health checks of a fault with the test requests of the monitoring host.
  * Returns undefined unless they disagree for a known reason.
  */
-export function findDisagreement(fault: Fault, cluster: Cluster): Disagreement | undefined {
+export function findDisagreement(fault: Fault, cluster: Cluster): HealthCheckDisagreement | undefined {
   const { cause, uncertain } = fault
   if (isOfWebsite(cause)) return undefined
-  if (cause.check === 'check_ipvs_drift') return findWrong(cause, cluster)
+  if (cause.check === 'check_ipvs_drift') return findFalselyFailingCheck(cause, cluster)
   const certain = problemsOf(fault).filter(each => !uncertain.has(each))
   // This health check sees the failure, but keepalived does not react.
   if (certain.some(({ rule }) => rule === 'failed-server-used')) return undefined
@@ -29,7 +29,7 @@ export function findDisagreement(fault: Fault, cluster: Cluster): Disagreement |
   return (cause.place === 'service' ? [cause] : certain)
     .values()
     .filter(each => each.place === 'service' && (doClientsNotice(each) || each.rule === 'realserver-failed'))
-    .map(symptom => findBlind(symptom, cause, cluster))
+    .map(symptom => findBlindHealthCheck(symptom, cause, cluster))
     .find(each => each !== undefined)
 }
 
@@ -37,7 +37,11 @@ export function findDisagreement(fault: Fault, cluster: Cluster): Disagreement |
  * Finds health checks that miss a failure which clients see.
  * keepalived may not have noticed the failure yet, so a health check is only blind if it does not test what has failed.
  */
-function findBlind(symptom: Problem, cause: Problem, cluster: Cluster): Disagreement | undefined {
+function findBlindHealthCheck(
+  symptom: Problem,
+  cause: Problem,
+  cluster: Cluster,
+): HealthCheckDisagreement | undefined {
   const { index, findVip } = cluster
   const [service] = symptom.services ?? []
   const [holder, ...others] = findVip(symptom.host).holders
@@ -51,7 +55,7 @@ function findBlind(symptom: Problem, cause: Problem, cluster: Cluster): Disagree
   // Only a real server can give a wrong response, even if none was tested directly.
   const isAnyServer = cause.place === 'service' && isAnswer && symptom.rule !== 'vip-failed'
   if (named === undefined && !isAnyServer) return undefined
-  const used = listUsed(holder, service, cluster)
+  const used = listUsedServerAddresses(holder, service, cluster)
   const failing = service.servers.filter(
     ({ address, isSorry }) => !isSorry && used?.has(address) && named?.has(index.nameOf(address)) !== false,
   )
@@ -74,7 +78,7 @@ function findBlindSpot(
   service: Service,
   isConnected: boolean,
   isContent: boolean,
-): CheckGap | undefined {
+): HealthCheckDifference | undefined {
   const { checks } = server
   if (checks === undefined) return undefined
   if (checks.length === 0) return { of: 'no check' }
@@ -100,13 +104,13 @@ const forbidding = ['403', '429']
  * Finds health checks that fail on real servers which do serve a test request.
  * The director has already compared its health check with all requests that it can make itself.
  */
-function findWrong(cause: Problem, cluster: Cluster): Disagreement | undefined {
+function findFalselyFailingCheck(cause: Problem, cluster: Cluster): HealthCheckDisagreement | undefined {
   const { shows, values, host, services = [], servers } = cause
   if ((shows !== 'member' && shows !== 'pool') || values.failure === undefined) return undefined
   if (`${values.failure}`.split(',').some(isNetworkCause)) return undefined
   if ((values.checkDiffers ?? values.passing ?? values.reachedByOtherDirector) !== undefined) return undefined
   for (const service of services) {
-    const used = listUsed(host, service, cluster)
+    const used = listUsedServerAddresses(host, service, cluster)
     if (used === undefined) continue
     const served = service.servers.flatMap(server => {
       const name = cluster.index.nameOf(server.address)
@@ -135,7 +139,7 @@ function listGaps(
   service: Service,
   seconds: number,
   { values }: Problem,
-): CheckGap[] {
+): HealthCheckDifference[] {
   const [check, ...others] = server.checks ?? []
   if (check === undefined || check.address === undefined || others.length > 0) return []
   const failure = String(values.failure)
@@ -157,7 +161,11 @@ function listGaps(
     : gaps
 }
 
-function comparePlace(check: HealthCheck, server: ConfiguredServer, service: Service): CheckGap[] {
+function comparePlace(
+  check: HealthCheck,
+  server: ConfiguredServer,
+  service: Service,
+): HealthCheckDifference[] {
   // A firewall mark keeps the port of the client.
   const port = server.port || service.port
   if (check.address !== server.address)
@@ -170,14 +178,17 @@ function comparePlace(check: HealthCheck, server: ConfiguredServer, service: Ser
  * Returns the difference if no health check uses the protocol of the clients.
  * A name server may fail over UDP, but accept TCP connections.
  */
-function compareProtocols(checks: readonly HealthCheck[], service: Service): CheckGap | undefined {
+function compareProtocols(
+  checks: readonly HealthCheck[],
+  service: Service,
+): HealthCheckDifference | undefined {
   const [client, other] = keyForClients(service).startsWith('UDP ') ? ['UDP', 'TCP'] : ['TCP', 'UDP']
   const isSame = ({ type }: HealthCheck) => /^(?:DNS|UDP)_CHECK$/.test(type) === (client === 'UDP')
   return checks.some(isSame) ? undefined : { of: 'protocol', check: other, client }
 }
 
-function comparePages(check: PageRequest, client: PageRequest): CheckGap[] {
-  const gaps: readonly (CheckGap | false)[] = [
+function comparePages(check: PageRequest, client: PageRequest): HealthCheckDifference[] {
+  const gaps: readonly (HealthCheckDifference | false)[] = [
     check.isTls !== client.isTls && { of: 'TLS', isUsed: check.isTls },
     check.path !== client.path && { of: 'path', check: check.path, client: client.path },
     check.host !== client.host && { of: 'Host name', check: check.host, client: client.host },
@@ -186,7 +197,11 @@ function comparePages(check: PageRequest, client: PageRequest): CheckGap[] {
 }
 
 /** Returns the addresses of the real servers to which a director sends new clients; undefined if its table is unknown. */
-export function listUsed(host: string, { key }: Service, { findDirector }: Cluster): Set<string> | undefined {
+export function listUsedServerAddresses(
+  host: string,
+  { key }: Service,
+  { findDirector }: Cluster,
+): Set<string> | undefined {
   const row = findDirector(host)?.table.or(undefined)?.get(key)
   return row && new Set(row.servers.flatMap(([address, , , weight]) => (weight > 0 ? address : [])))
 }

@@ -40,7 +40,7 @@ export function listCertificates(snapshot: Snapshot, chosen?: State): Certificat
     if (certificates === undefined) return state === 'UNKNOWN' ? earlier : []
     const { vip, realServers } = certificates
     const limits = { ...certificates.limits, ...(chosen && { state: chosen }) }
-    const places: Occurrence[] = [
+    const places: CertificateAtHost[] = [
       { chain: vip },
       ...realServers.map(({ address, chain }) => ({ host: index.nameOf(address), chain })),
       ...listOnDirectors(service, vip, snapshot),
@@ -67,15 +67,15 @@ export function listWebsiteCertificates({ websites, ended }: Snapshot, chosen?: 
   return groupAlike(all, identify).map(([first]) => first)
 }
 
-type Occurrence = Pick<Certificate, 'host' | 'chain'>
+type CertificateAtHost = Pick<Certificate, 'host' | 'chain'>
 
 function listOnDirectors(
   { key, scheduler }: VirtualService,
   ofVip: Chain | undefined,
   { layout, views, direct = [] }: Snapshot,
-): Occurrence[] {
+): CertificateAtHost[] {
   if (scheduler !== undefined) return []
-  return layout.directors.flatMap(({ name: host }): Occurrence | Occurrence[] => {
+  return layout.directors.flatMap(({ name: host }): CertificateAtHost | CertificateAtHost[] => {
     const end = direct.find(each => each.host === host && each.key === key)?.certificateEnd
     if (end !== undefined)
       return { host, chain: end === ofVip?.end ? ofVip : { subject: ofVip?.subject ?? '', end } }

@@ -11,19 +11,19 @@ import type { Measured } from '@lvs/plugin/runner'
 import { toSiteKey } from '#site/file/service-key.ts'
 import type { Report } from '#wire/answer.ts'
 import type { Certificate } from '#wire/certificate.ts'
-import type { Occurrence, Terms } from '#wire/occurrences.ts'
+import type { Occurrence, TakeoverTimes } from '#wire/occurrences.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { listCertificates, listWebsiteCertificates } from './certificates.ts'
 import { evaluate } from './evaluate/rules.ts'
 import type { Evidence } from './evidence/evidence.ts'
 import type { Facts } from './facts.ts'
-import { type Grouped, groupByCause } from './group/group.ts'
+import { type GroupedProblems, groupByCause } from './group/group.ts'
 import { joinByChange } from './group/shared/changes.ts'
 import { joinSharedCauses } from './group/shared/join.ts'
 import { joinSymptoms } from './group/shared/symptoms.ts'
 import { normalize } from './normalize/normalize.ts'
 import { continueOccurrences } from './occurrences/continue.ts'
-import type { Parts, Service } from './parts.ts'
+import type { ClusterParts, Service } from './parts.ts'
 import { isBrief, type Problem } from './problem.ts'
 import { ClusterSettings } from './settings/settings.ts'
 import { addFollowers, makeSituation } from './situation.ts'
@@ -31,8 +31,8 @@ import { findChosenState, weigh } from './weigh/weigh.ts'
 
 /** The model of a cluster. Diagnosis, prediction, notifications, the status page and the metrics read nothing else. */
 export interface Cluster
-  extends Parts,
-    Grouped,
+  extends ClusterParts,
+    GroupedProblems,
     Pick<
       Snapshot,
       | 'began'
@@ -53,7 +53,7 @@ export interface Cluster
   readonly evidence: Evidence
   /** The problems before they were grouped. Those that the evidence has dismissed have the state OK. */
   readonly weighed: readonly Problem[]
-  /** From `waitForLasting`: the failures that are too new for a notification. */
+  /** From `withoutBriefFailures`: the failures that are too new for a notification. */
   readonly brief?: readonly Problem[]
   /**
    * True if the model is for a service of the monitoring system.
@@ -65,7 +65,7 @@ export interface Cluster
   readonly certificates: readonly Certificate[]
   /** When this run and the earlier ones have first and last seen each problem. */
   readonly sightings: readonly Occurrence[]
-  readonly terms: Terms | undefined
+  readonly terms: TakeoverTimes | undefined
   readonly settings: ClusterSettings
   /** What the checks could not check. */
   readonly gaps: readonly (Gap & { readonly host: string; readonly check: string })[]
@@ -94,7 +94,7 @@ const kept = new WeakMap<Snapshot['views'], { readonly from: Snapshot; readonly 
 const lateKeys: readonly (keyof Snapshot)[] = ['past', 'hasNoStore', 'notes', 'memory']
 
 /** Builds the model of a new snapshot, and caches it for the history and the judge. */
-export function keepCluster(from: Snapshot): Cluster {
+export function buildAndCacheCluster(from: Snapshot): Cluster {
   const cluster: Cluster = buildCluster(from, readStates(from))
   if (cluster.failure === undefined) kept.set(from.views, { from, cluster })
   return cluster
@@ -150,7 +150,7 @@ function buildCluster(taken: Snapshot, chosen: ReadonlyMap<string, State>): Clus
   const certificates = [listCertificates, listWebsiteCertificates].flatMap(list =>
     list(snapshot, chosen.get('certificate-expires')),
   )
-  const grouped: Grouped = groupByCause(weighed, parts)
+  const grouped: GroupedProblems = groupByCause(weighed, parts)
   const grace: number = snapshot.grace ?? usualGrace
   const occurrences: Occurrence[] = continueOccurrences(taken, { ...facts, ...grouped, evaluated, grace })
   return {
@@ -198,7 +198,7 @@ function rateResults({ snapshot, findings }: Facts, evaluated: readonly Problem[
 }
 
 /** Sets aside the client failures that are too new for a notification. A short burst from some outside client must wake nobody. */
-export function waitForLasting(cluster: Cluster): Cluster {
+export function withoutBriefFailures(cluster: Cluster): Cluster {
   const brief: Problem[] = cluster.problems.filter(isBrief)
   if (brief.length === 0) return cluster
   const lasting: Problem[] = cluster.weighed.filter(each => !isBrief(each))

@@ -34,7 +34,7 @@ export interface Fault {
 }
 
 /** The place at which the connections to a server fail. */
-export type Manner = ReturnType<typeof locateDefect>
+export type FailureLocation = ReturnType<typeof locateDefect>
 
 /** What the servers that fail together have in common. */
 export interface SharedPart {
@@ -45,7 +45,7 @@ export interface SharedPart {
 }
 
 export interface SharedCause extends SharedPart {
-  readonly manner: Manner
+  readonly manner: FailureLocation
   readonly directors: readonly string[]
   readonly servers: readonly Server[]
   /** A change on these directors that may block them all, and that came just before. */
@@ -53,11 +53,11 @@ export interface SharedCause extends SharedPart {
 }
 
 /** What clients use: a service, or a VIP without any. */
-export type Target = Service | string
+export type ClientTarget = Service | string
 
 /** The impact of one fault on the clients of one target. */
 export interface Harm {
-  readonly target: Target
+  readonly target: ClientTarget
   readonly state: 'CRITICAL' | 'WARNING'
   /** Only these websites or pools of the service fail. */
   readonly part?: Pick<ProblemSubjects, 'websites' | 'pools'> | undefined

@@ -1,15 +1,15 @@
 /** Decides whether the firewall of a director drops the VRRP adverts of another director. */
 
 import { type AddressRange, contains, parseAddressRange } from '@lvs/checks/parsers'
-import type { Instance, SentProblem, View } from '#wire/answer.ts'
+import type { HostView, Instance, SentProblem } from '#wire/answer.ts'
 
 /**
  * Returns the problems of a firewall that drops the adverts of another director.
  * It may drop multicast adverts only from some senders.
  */
-export function listDrops(
-  { host, instances = [], advertFilter }: View,
-  views: readonly View[],
+export function listAdvertDrops(
+  { host, instances = [], advertFilter }: HostView,
+  views: readonly HostView[],
 ): SentProblem[] {
   if (advertFilter === undefined) return []
   const known = advertFilter.senders

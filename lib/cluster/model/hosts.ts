@@ -5,29 +5,29 @@ import type { FailingTracker, ObservedFacts } from '@lvs/checks/facts'
 import { namesOf } from '#core/lists.ts'
 import { joinObserved } from '#core/observed.ts'
 import { undescribed } from '#site/file/directors.ts'
-import type { Instance, Report, View } from '#wire/answer.ts'
+import type { HostView, Instance, Report } from '#wire/answer.ts'
 import type { NamedHost } from '#wire/layout.ts'
-import type { Snapshot, Source } from '#wire/snapshot.ts'
-import { listDrops } from './filtered-adverts.ts'
+import type { DirectorConfiguration, Snapshot } from '#wire/snapshot.ts'
+import { listAdvertDrops } from './filtered-adverts.ts'
 import {
+  type ClusterParts,
   type Director,
+  type DirectorTree,
   Observation,
   type ObservedInstance,
-  type OwnTree,
-  type Parts,
   type RealServer,
 } from './parts.ts'
 
 export function listHosts(
   snapshot: Snapshot,
-  findVip: Parts['findVip'],
-): Pick<Parts, 'directors' | 'realServers'> {
+  findVip: ClusterParts['findVip'],
+): Pick<ClusterParts, 'directors' | 'realServers'> {
   const { layout, planned = [] } = snapshot
   const reportsOf = Map.groupBy(snapshot.reports, ({ host }) => host)
   const views = new Map(snapshot.views.toReversed().map(each => [each.host, each]))
   const makeHost = (named: NamedHost): RealServer => {
     const reports: readonly Report[] = reportsOf.get(named.name) ?? []
-    const view: View | undefined = views.get(named.name)
+    const view: HostView | undefined = views.get(named.name)
     const { agentAnswers = view && true, answersPing, fullDisks } = joinFacts(reports)
     return {
       ...named,
@@ -58,12 +58,12 @@ export function joinFacts(reports: readonly Report[]): ObservedFacts {
 }
 
 /** Returns whether a host is up. It is down if neither its host check nor its agent gets a response. */
-export function observeUp(view: View | undefined, reports: readonly Report[]): Observation {
+export function observeUp(view: HostView | undefined, reports: readonly Report[]): Observation {
   return new Observation(view ? true : joinFacts(reports).isUp)
 }
 
 function readConfiguration(name: string, { sources = [], origins = [], reports }: Snapshot) {
-  const source: Source = sources.find(each => each.name === name) ?? {
+  const source: DirectorConfiguration = sources.find(each => each.name === name) ?? {
     name,
     configId: name,
     model: undescribed({}).model,
@@ -78,7 +78,7 @@ function readConfiguration(name: string, { sources = [], origins = [], reports }
 }
 
 function readDirector(
-  view: View | undefined,
+  view: HostView | undefined,
   reports: readonly Report[],
   holdsFloating: boolean,
   snapshot: Snapshot,
@@ -87,7 +87,7 @@ function readDirector(
   const { keepalivedRuns = true, failing = [], stuck = [], lostAdverts = [], ...facts } = joinFacts(reports)
   const runs: boolean | undefined =
     instances && keepalivedRuns && instances.every(({ role }) => role !== 'stopped')
-  const isUnheard: boolean = view !== undefined && listDrops(view, snapshot.views).length > 0
+  const isUnheard: boolean = view !== undefined && listAdvertDrops(view, snapshot.views).length > 0
   return {
     keepalived: new Observation(runs),
     manager: view?.manager,
@@ -180,8 +180,8 @@ export function findProgram(director: Director | undefined, service: string): Ow
 
 /** The program that a tree describes. Undefined for IPVS. */
 export function findProgramOfTree(
-  { director, balancer }: OwnTree,
-  { findDirector }: Parts,
+  { director, balancer }: DirectorTree,
+  { findDirector }: ClusterParts,
 ): OwnProgram | undefined {
   return findDirector(director)?.programs.find(({ name }) => name === balancer.name)
 }

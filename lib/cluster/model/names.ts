@@ -4,7 +4,7 @@ import { partsOf, shortenKey } from '@lvs/checks/core'
 import { formatPhrase, type Placeholder, tidy } from '@lvs/plugin/text'
 import { keyForClients } from '#site/plan/address-index.ts'
 import type { VirtualService } from '#wire/layout.ts'
-import type { Parts } from './parts.ts'
+import type { ClusterParts } from './parts.ts'
 import type { Problem } from './problem.ts'
 
 /** Returns the short name of a service: `192.0.2.10:80`, `192.0.2.10:53/udp`, `FWM 1`. */
@@ -15,15 +15,19 @@ export function nameService(service: VirtualService): string {
 }
 
 /** Returns the command that shows which programs listen, for the protocol of a service. */
-export function listSockets(service: VirtualService): string {
+export function chooseSsCommand(service: VirtualService): string {
   return keyForClients(service).startsWith('UDP ') ? 'ss -lnup' : 'ss -lntp'
 }
 
 /** The length of a sentence. `short` omits what clients would get. `terse` also omits the address of a host that has a name. */
-export type Length = 'whole' | 'short' | 'terse'
+export type SentenceLength = 'whole' | 'short' | 'terse'
 
 /** Returns the sentence of a problem with host names filled in, for a reader who does not know where the check ran. */
-export function describeProblem(problem: Problem, parts: Parts, length: Length = 'whole'): string {
+export function describeProblem(
+  problem: Problem,
+  parts: ClusterParts,
+  length: SentenceLength = 'whole',
+): string {
   const { host, peer, place, text: phrase } = problem
   const { index, isOneHost } = parts
   const isOnHost = !index.isVip(host) && place !== 'monitoring host'
@@ -45,12 +49,16 @@ export function describeProblem(problem: Problem, parts: Parts, length: Length =
   return isClear ? tidy(text) : `on ${host}, ${tidy(text)}`
 }
 
-export function namesHost(problem: Problem, parts: Parts): boolean {
+export function namesHost(problem: Problem, parts: ClusterParts): boolean {
   const isHost = ({ of, address }: Placeholder) => of === 'host' || isOwnAddress(address, problem, parts)
   return partsOf(problem.text).some(part => typeof part !== 'string' && isHost(part))
 }
 
 /** True if this is the address of the problem's host, which the check has tested from outside. */
-function isOwnAddress(address: string | undefined, { about, host }: Problem, { index }: Parts): boolean {
+function isOwnAddress(
+  address: string | undefined,
+  { about, host }: Problem,
+  { index }: ClusterParts,
+): boolean {
   return address !== undefined && address === about.host && !index.isVip(host)
 }

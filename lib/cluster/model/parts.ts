@@ -6,7 +6,7 @@ import type { DescribedModel } from '@lvs/checks/parsers'
 import type { SimulatedIpvsState, TableRow } from '@lvs/checks/simulation'
 import type { KnownValues } from '#rules/findings.ts'
 import type { AddressIndex } from '#site/plan/address-index.ts'
-import type { History, Instance, LocalService, SentProblem, View } from '#wire/answer.ts'
+import type { History, HostView, Instance, LocalService, SentProblem } from '#wire/answer.ts'
 import type { Description } from '#wire/description/description.ts'
 import type {
   ConfiguredInstance,
@@ -16,7 +16,7 @@ import type {
   VirtualService,
 } from '#wire/layout.ts'
 import type { Replica } from '#wire/replication.ts'
-import type { DirectAnswer, Origin, Source } from '#wire/snapshot.ts'
+import type { DirectAnswer, DirectorConfiguration, Origin } from '#wire/snapshot.ts'
 
 /** A value that a run may or may not have observed. To read it, the caller must say what holds if it is unknown. */
 export class Observation<Value = boolean> {
@@ -32,7 +32,7 @@ export class Observation<Value = boolean> {
   }
 }
 
-export interface Parts {
+export interface ClusterParts {
   readonly name: string
   /** Only one host was checked. */
   readonly isOneHost: boolean
@@ -41,7 +41,7 @@ export interface Parts {
   readonly directors: readonly Director[]
   readonly realServers: readonly RealServer[]
   /** One for each balancer on each director, if its agent has shown it. */
-  readonly trees: readonly OwnTree[]
+  readonly trees: readonly DirectorTree[]
   readonly vips: readonly Vip[]
   readonly services: readonly Service[]
   /** For each service with NAT: the VIPs that can be the gateway of its real servers. */
@@ -81,8 +81,8 @@ export interface RealServer extends NamedHost {
 /** A director. It may be a real server too. */
 export interface Director
   extends RealServer,
-    Omit<Source, 'description'>,
-    Pick<View, 'manager' | 'whyNoServices' | 'links'> {
+    Omit<DirectorConfiguration, 'description'>,
+    Pick<HostView, 'manager' | 'whyNoServices' | 'links'> {
   readonly description: Description | undefined
   /** The model of its files, if keepalived still uses an earlier one. */
   readonly next: DescribedModel | undefined
@@ -139,7 +139,7 @@ export interface Vip {
 }
 
 /** The websites, pools and servers of one balancer on one director. */
-export interface OwnTree extends Tree {
+export interface DirectorTree extends Tree {
   readonly director: string
   readonly balancer: Balancer
   /** The socket on which root can send commands to the balancer. */
@@ -147,8 +147,8 @@ export interface OwnTree extends Tree {
   readonly reload?: string | undefined
 }
 
-/** The part of an `OwnTree` that belongs to one service. */
-export interface Branch extends OwnTree {
+/** The part of an `DirectorTree` that belongs to one service. */
+export interface ServiceBranch extends DirectorTree {
   /** This director has the clients of the service. */
   readonly isActive: boolean
 }
@@ -159,7 +159,7 @@ export interface Branch extends OwnTree {
  */
 export interface Service extends VirtualService, Tree {
   /** Its part of each balancer. The director with its clients comes first. */
-  readonly branches: readonly Branch[]
+  readonly branches: readonly ServiceBranch[]
   /** The result of a request to one of its real servers, if there is one. */
   readonly findDirect: (server: Pick<ConfiguredServer, 'address' | 'port'>) => DirectResult | undefined
   /**

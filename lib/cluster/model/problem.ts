@@ -9,7 +9,7 @@ import { findLinks, findRule, hasTrait } from '#rules/rule-index.ts'
 import type { Subjects } from '#site/plan/address-index.ts'
 import type { Report } from '#wire/answer.ts'
 import type { TrafficFinding } from './evaluate/traffic/subject.ts'
-import type { Parts, Service } from './parts.ts'
+import type { ClusterParts, Service } from './parts.ts'
 
 /** Something that would be wrong after an event: a finding of a prediction. `Problem` extends it. */
 export interface Concern<Text extends Phrase = string, Own = ConcernValues> {
@@ -86,7 +86,11 @@ export function aboutOf({ about, host }: Problem): ProblemSubjects {
  * True if a problem affects clients. They use neither a standby, nor a real server that keepalived has removed.
  * `others` are the problems that may show such a removal.
  */
-export function doesHurt(problem: Problem, others: readonly Problem[], { findDirector }: Parts): boolean {
+export function affectsClients(
+  problem: Problem,
+  others: readonly Problem[],
+  { findDirector }: ClusterParts,
+): boolean {
   const { place, host, services } = problem
   if (!doClientsNotice(problem)) return false
   if (place === 'director') return findDirector(host)?.isActive === true

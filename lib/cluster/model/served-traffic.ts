@@ -4,7 +4,7 @@ import { formatEndpoint } from '@lvs/checks/core'
 import type { VirtualService } from '#wire/layout.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import type { Served } from '#wire/traffic.ts'
-import type { OwnTree } from './parts.ts'
+import type { DirectorTree } from './parts.ts'
 
 /** Caches the sums of the logs. Two firewall marks may stand for the same logs of a real server, so each sum exists only once. */
 const sums = new WeakMap<readonly Served[], Map<string, Traffic[]>>()
@@ -13,7 +13,7 @@ const sums = new WeakMap<readonly Served[], Map<string, Traffic[]>>()
  * Adds the traffic from the logs of each real server to a tree.
  * Virtual servers that no log can tell apart get the very same object.
  */
-export function addServedTraffic(tree: OwnTree, { views, layout }: Snapshot): OwnTree {
+export function addServedTraffic(tree: DirectorTree, { views, layout }: Snapshot): DirectorTree {
   const byHost = new Map(views.flatMap(({ host, served }) => (served ? [[host, served] as const] : [])))
   if (byHost.size === 0) return tree
   const services = new Map(layout.services.map(each => [each.key, each]))

@@ -12,24 +12,30 @@ import type { VirtualService } from '#wire/layout.ts'
 import type { Replica } from '#wire/replication.ts'
 import type { DirectAnswer, Snapshot } from '#wire/snapshot.ts'
 import { isFollowerOf } from './leaderships.ts'
-import { type Branch, Observation, type OwnTree, type Parts, type Service } from './parts.ts'
+import {
+  type ClusterParts,
+  type DirectorTree,
+  Observation,
+  type Service,
+  type ServiceBranch,
+} from './parts.ts'
 import { indexBranches, listTrees, readConfigured } from './trees.ts'
 
-type Finders = Pick<Parts, 'directors' | 'realServers' | 'findDirector' | 'findVip' | 'leaderships'>
+type Finders = Pick<ClusterParts, 'directors' | 'realServers' | 'findDirector' | 'findVip' | 'leaderships'>
 
-export function makeServices(snapshot: Snapshot, finders: Finders): Pick<Parts, 'services' | 'trees'> {
+export function makeServices(snapshot: Snapshot, finders: Finders): Pick<ClusterParts, 'services' | 'trees'> {
   const { layout, direct = [] } = snapshot
   const index = new AddressIndex(layout)
   const requests = groupRequests(snapshot, index)
   const findDirect = (key: string): Service['findDirect'] => indexDirect(listResults(requests.get(key)))
-  const trees: OwnTree[] = listTrees(snapshot, { ...finders, index, findDirect })
+  const trees: DirectorTree[] = listTrees(snapshot, { ...finders, index, findDirect })
   const listBranches = indexBranches(trees, finders.findDirector)
   const answers = Map.groupBy(direct, ({ key }) => key)
   const replicas = Map.groupBy(snapshot.replicas ?? [], ({ service }) => service)
   const services = layout.services.map(configured => {
     const own = requests.get(configured.key) ?? []
     const results: RequestResult[] = listResults(own)
-    const branches: Branch[] = listBranches(configured.key, finders.findVip(configured.vip))
+    const branches: ServiceBranch[] = listBranches(configured.key, finders.findVip(configured.vip))
     const { websites, pools } = branches[0] ?? readConfigured(configured, findDirect(configured.key), index)
     const asked = results.filter(({ isUnconfirmed }) => !isUnconfirmed)
     const isRefusal = ({ host, problem }: DirectAnswer): boolean =>
@@ -104,7 +110,7 @@ function findAnswerOn(host: string, service: Service, { findDirector, findVip }:
 export function listGateways<Own extends VirtualService>({
   directors,
   services,
-}: Pick<Parts, 'directors'> & { readonly services: readonly Own[] }): Map<Own, readonly string[]> {
+}: Pick<ClusterParts, 'directors'> & { readonly services: readonly Own[] }): Map<Own, readonly string[]> {
   const known = directors.map(({ model }) => gatewaysOf(model))
   return new Map(
     services.flatMap(service => {
@@ -115,7 +121,7 @@ export function listGateways<Own extends VirtualService>({
 }
 
 /** Returns the services that got a test request through their VIP, with or without success. */
-export function listAsked({ services }: Pick<Parts, 'services'>): Service[] {
+export function listTestedServices({ services }: Pick<ClusterParts, 'services'>): Service[] {
   return services.filter(each => each.test === 'asked' && !isLeftOver(each))
 }
 

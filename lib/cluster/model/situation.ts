@@ -10,22 +10,22 @@ import {
 import type { Instance, TrackerState } from '#wire/answer.ts'
 import { findRole } from './hosts.ts'
 import { listFollowers } from './leaderships.ts'
-import type { Director, Leadership, ObservedInstance, Parts } from './parts.ts'
+import type { ClusterParts, Director, Leadership, ObservedInstance } from './parts.ts'
 
-export function makeSituation(parts: Parts): SimulatedCluster {
+export function makeSituation(parts: ClusterParts): SimulatedCluster {
   return addFollowers(
     { directors: parts.directors.map(each => readDirector(each, parts)) },
     parts.leaderships,
   )
 }
 
-function readDirector(director: Director, parts: Parts): Simulated {
+function readDirector(director: Director, parts: ClusterParts): Simulated {
   const { name, model, description, keepalived, isUp } = director
   const instances = director.instances.or([])
   const runs = keepalived.or(undefined)
   const table = director.table.or(undefined)
   const failing = listFailing(director)
-  const deafTo = listUnheard(director, parts)
+  const deafTo = listBlockedAdvertSenders(director, parts)
   return {
     name,
     model,
@@ -33,7 +33,7 @@ function readDirector(director: Director, parts: Parts): Simulated {
     keepalived: runs === undefined ? (isUp.or(true) ? 'unknown' : 'host down') : runs ? 'running' : 'stopped',
     instances: Object.fromEntries(instances.flatMap(each => readInstance(each, director))),
     failing,
-    unseen: keepDistinct(instances.flatMap(each => (each.past ? [] : listUnlogged(each)))).filter(
+    unseen: keepDistinct(instances.flatMap(each => (each.past ? [] : listUnloggedTrackers(each)))).filter(
       tracker => !failing.some(each => each.name === tracker.name),
     ),
     ...(deafTo.length > 0 && { deafTo }),
@@ -65,7 +65,7 @@ function listFailing({ instances, failing }: Director): TrackerRef[] {
  * It omits those without a weight unless the instance is BACKUP: after their failure, it would not be MASTER.
  * It also omits interfaces, whose state the check reads from the kernel.
  */
-export function listUnlogged(instance: ObservedInstance): TrackerState[] {
+export function listUnloggedTrackers(instance: ObservedInstance): TrackerState[] {
   return (instance.standing?.trackers ?? []).filter(
     ({ state, kind, weight, ignoredFor }) =>
       state === 'unknown' &&
@@ -80,7 +80,7 @@ function keepDistinct(trackers: readonly TrackerRef[]): TrackerRef[] {
 }
 
 /** Returns the directors whose adverts a firewall keeps from this one. */
-function listUnheard(director: Director, { directors }: Parts): string[] {
+function listBlockedAdvertSenders(director: Director, { directors }: ClusterParts): string[] {
   const [other, third] = directors.filter(each => each !== director)
   // The fact does not name the sender, so only a pair is certain.
   if (other === undefined || third !== undefined) return []

@@ -2,7 +2,7 @@
 
 import { findScript, type NotifyScript } from '@lvs/checks/parsers'
 import { listAllServers } from '#parsers/keepalived/all-servers.ts'
-import type { Director, Parts } from './parts.ts'
+import type { ClusterParts, Director } from './parts.ts'
 import type { Problem } from './problem.ts'
 
 /** Returns the notify script of a standby that has no virtual server in its file, or in its IPVS table. */
@@ -21,6 +21,6 @@ export function findTableScript(
  * True if the problem concerns a standby whose notify script fills its table.
  * Its file rightly lacks the virtual servers of the MASTER.
  */
-export function isLeftToScript({ host, peer = host }: Problem, { findDirector }: Parts): boolean {
+export function isLeftToScript({ host, peer = host }: Problem, { findDirector }: ClusterParts): boolean {
   return [host, peer].some(name => findTableScript(findDirector(name)))
 }

@@ -3,19 +3,19 @@
 import type { Pool, Server, Traffic } from '@lvs/checks/balancers'
 import { defaultLimits, type TrafficLimits } from '#balancers/traffic/judge.ts'
 import { chooseTraffic } from '#balancers/traffic/select.ts'
-import type { Verdict } from '#balancers/traffic/verdict.ts'
+import type { TrafficVerdict } from '#balancers/traffic/verdict.ts'
 import type { TrafficSetting } from '#wire/traffic.ts'
-import type { OwnTree, Parts } from './parts.ts'
+import type { ClusterParts, DirectorTree } from './parts.ts'
 
 /** Caches `listActiveTrees`, which the rules and each output call. */
-const knownActive = new WeakMap<Parts['trees'], readonly OwnTree[]>()
+const knownActive = new WeakMap<ClusterParts['trees'], readonly DirectorTree[]>()
 
 /** Returns each tree with only the websites and pools that get clients at present. */
-export function listActiveTrees(parts: Parts): readonly OwnTree[] {
+export function listActiveTrees(parts: ClusterParts): readonly DirectorTree[] {
   return knownActive.getOrInsertComputed(parts.trees, () => selectActive(parts))
 }
 
-function selectActive(parts: Parts): OwnTree[] {
+function selectActive(parts: ClusterParts): DirectorTree[] {
   return parts.trees.flatMap(tree => {
     const { director } = tree
     const held = new Set([...listHeldSockets(director, parts), ...listActiveServices(director, parts)])
@@ -39,7 +39,7 @@ export function listPoolTraffic({ traffic, servers }: Pool): Traffic[] {
 }
 
 /** The traffic of some services, from one source. */
-export interface Seen {
+export interface ServiceTraffic {
   readonly services: readonly string[]
   readonly traffic: Traffic
 }
@@ -48,24 +48,24 @@ export interface Seen {
  * Merges the entries that have the same traffic.
  * Several virtual servers may share the log of a real server, even if different directors have their VIPs.
  */
-export function joinSeen(all: readonly Seen[]): Seen[] {
+export function mergeServiceTraffic(all: readonly ServiceTraffic[]): ServiceTraffic[] {
   return [...Map.groupBy(all, each => each.traffic)].map(([traffic, same]) => ({
     services: same.flatMap(({ services }) => services),
     traffic,
   }))
 }
 
-export function listSeen({ traffic, websites, pools }: OwnTree): Seen[] {
+export function listSeen({ traffic, websites, pools }: DirectorTree): ServiceTraffic[] {
   const whole: Traffic | undefined = chooseTraffic(traffic)
   const ofPools = pools.flatMap(pool =>
     listPoolTraffic(pool).map(each => ({ services: pool.services, traffic: each })),
   )
-  if (whole === undefined) return joinSeen(ofPools)
+  if (whole === undefined) return mergeServiceTraffic(ofPools)
   // Some ports may have no log. If no part has traffic of its own, all websites share one.
   const known = [...websites, ...pools].filter(each => each.traffic !== undefined)
   const parts =
     known.length > 0 ? known : websites.filter(({ access }) => access?.some(each => each.protocol !== 'tls'))
-  const others: Seen[] = ofPools.filter(each => each.traffic.source === 'connections')
+  const others: ServiceTraffic[] = ofPools.filter(each => each.traffic.source === 'connections')
   const unseen = new Set(others.flatMap(({ services }) => services))
   return [
     { services: parts.flatMap(each => each.services).filter(key => !unseen.has(key)), traffic: whole },
@@ -78,7 +78,7 @@ export function listSeen({ traffic, websites, pools }: OwnTree): Seen[] {
  * The requests of websites that share a pool are judged together, by the loosest thresholds.
  * `places` are the names of the subject, then the keys of its services.
  */
-export function findLimits(
+export function findTrafficThresholds(
   settings: readonly TrafficSetting[] = [],
   ...places: readonly (readonly string[])[]
 ): TrafficLimits | undefined {
@@ -97,18 +97,18 @@ export function findLimits(
 }
 
 /** The services whose VIP a director holds, among those that it serves itself. */
-export function listHeldSockets(director: string, { findDirector }: Parts): string[] {
+export function listHeldSockets(director: string, { findDirector }: ClusterParts): string[] {
   return findDirector(director)?.sockets.flatMap(({ key, isHeld }) => (isHeld ? key : [])) ?? []
 }
 
 /** Returns the keys of the services whose clients a director balances at present. */
-export function listActiveServices(director: string, { services }: Parts): string[] {
+export function listActiveServices(director: string, { services }: ClusterParts): string[] {
   return services.flatMap(({ key, branches }) =>
     branches.some(each => each.director === director && each.isActive) ? key : [],
   )
 }
 
 /** The servers that do worse than the others of their pool. Undefined if none stands out. */
-export function findOutliers({ outliers }: Pick<Verdict, 'outliers'>): Server[] | undefined {
+export function findOutliers({ outliers }: Pick<TrafficVerdict, 'outliers'>): Server[] | undefined {
   return outliers.length > 0 ? outliers.map(({ server }) => server) : undefined
 }

@@ -17,25 +17,25 @@ import { isLoopbackAddress, parseAddress, unique } from '@lvs/checks/core'
 import type { ObservedFacts } from '@lvs/checks/facts'
 import { readVirtualServer } from '#balancers/ipvs/tree.ts'
 import type { AddressIndex } from '#site/plan/address-index.ts'
-import type { Report, View } from '#wire/answer.ts'
+import type { HostView, Report } from '#wire/answer.ts'
 import type { VirtualService } from '#wire/layout.ts'
 import { readTree } from '#wire/older-trees.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { joinFacts } from './hosts.ts'
-import type { Branch, Director, OwnTree, Parts, Service, Vip } from './parts.ts'
+import type { ClusterParts, Director, DirectorTree, Service, ServiceBranch, Vip } from './parts.ts'
 import { addServedTraffic } from './served-traffic.ts'
 
-interface Sources extends Pick<Parts, 'directors' | 'realServers'> {
+interface Sources extends Pick<ClusterParts, 'directors' | 'realServers'> {
   readonly index: AddressIndex
   readonly findDirect: (key: string) => Service['findDirect']
 }
 
-export function listTrees(snapshot: Snapshot, sources: Sources): OwnTree[] {
+export function listTrees(snapshot: Snapshot, sources: Sources): DirectorTree[] {
   const findHost = indexHosts(snapshot, sources)
   return sources.directors.flatMap(director => {
-    const view: View | undefined = snapshot.views.find(({ host }) => host === director.name)
+    const view: HostView | undefined = snapshot.views.find(({ host }) => host === director.name)
     const reports: Report[] = snapshot.reports.filter(({ host }) => host === director.name)
-    const proxies = (view?.programs ?? []).flatMap((program): OwnTree | [] => {
+    const proxies = (view?.programs ?? []).flatMap((program): DirectorTree | [] => {
       const { websites, pools } = readTree(program, reports)
       const placed: Pool[] = pools.map(pool => ({
         ...pool,
@@ -45,7 +45,7 @@ export function listTrees(snapshot: Snapshot, sources: Sources): OwnTree[] {
       const own = { director: director.name, balancer: findBalancer(name), socket, reload }
       return websites.length + pools.length === 0 ? [] : { ...own, websites, pools: placed, traffic }
     })
-    const ofIpvs: OwnTree[] = readIpvs(view, snapshot, reports, director, sources)
+    const ofIpvs: DirectorTree[] = readIpvs(view, snapshot, reports, director, sources)
     return [...ofIpvs.map(tree => addServedTraffic(tree, snapshot)), ...proxies]
   })
 }
@@ -75,12 +75,12 @@ function indexHosts(
 }
 
 function readIpvs(
-  view: View | undefined,
+  view: HostView | undefined,
   { layout: { services }, timings = [] }: Snapshot,
   reports: readonly Report[],
   director: Director,
   { index, findDirect }: Sources,
-): OwnTree[] {
+): DirectorTree[] {
   const table = director.table.or(undefined)
   if (table === undefined) return []
   const loads = view?.kernel?.services
@@ -138,9 +138,9 @@ export function readConfigured(
 
 /** Returns a function that finds the parts of all trees that belong to a service. The director with its clients comes first. */
 export function indexBranches(
-  trees: readonly OwnTree[],
-  findDirector: Parts['findDirector'],
-): (key: string, vip: Vip) => Branch[] {
+  trees: readonly DirectorTree[],
+  findDirector: ClusterParts['findDirector'],
+): (key: string, vip: Vip) => ServiceBranch[] {
   const indexed = trees.map(tree => ({
     tree,
     websites: groupByService(tree.websites),
@@ -148,9 +148,9 @@ export function indexBranches(
   }))
   return (key, { holders, instances }) => {
     const isBusy = (director: string): boolean => findDirector(director)?.isActive === true
-    const rankOf = ({ director }: Branch): number =>
+    const rankOf = ({ director }: ServiceBranch): number =>
       holders.includes(director) ? 0 : isBusy(director) ? 1 : 2
-    const branches = indexed.flatMap(({ tree, websites, pools }): Branch | [] => {
+    const branches = indexed.flatMap(({ tree, websites, pools }): ServiceBranch | [] => {
       const isActive: boolean = instances.size > 0 ? holders.includes(tree.director) : isBusy(tree.director)
       const own = { websites: websites.get(key) ?? [], pools: pools.get(key) ?? [] }
       return own.websites.length + own.pools.length === 0 ? [] : { ...tree, ...own, isActive }
@@ -173,8 +173,8 @@ export function listMissingWebsites(
   standby: string,
   directors: readonly Director[],
 ): string[] {
-  const now: Branch | undefined = branches.find(({ isActive }) => isActive)
-  const next: Branch | undefined = branches.find(({ director }) => director === standby)
+  const now: ServiceBranch | undefined = branches.find(({ isActive }) => isActive)
+  const next: ServiceBranch | undefined = branches.find(({ director }) => director === standby)
   if (now === undefined || next === undefined || now === next) return []
   const known = new Map<string, Route[]>()
   for (const { names, routes } of next.websites)
@@ -201,13 +201,13 @@ export function listMissingWebsites(
 }
 
 /** Returns what the manuals of these balancers call their servers. */
-export function nameKind(trees: readonly Pick<OwnTree, 'balancer' | 'pools'>[]): string {
+export function chooseServerNoun(trees: readonly Pick<DirectorTree, 'balancer' | 'pools'>[]): string {
   const [noun = ipvs.noun, other] = new Set(
     trees.flatMap(({ balancer, pools }) => (pools.length > 0 ? balancer.noun : [])),
   )
   return other === undefined ? noun : 'server'
 }
 
-export function listProxyTrees({ trees }: Pick<Parts, 'trees'>): OwnTree[] {
+export function listProxyTrees({ trees }: Pick<ClusterParts, 'trees'>): DirectorTree[] {
   return trees.filter(({ balancer }) => balancer.proxy)
 }

@@ -2,17 +2,17 @@
 
 import { unique } from '@lvs/checks/core'
 import { namesOf } from '#core/lists.ts'
-import type { View } from '#wire/answer.ts'
-import { listOccurrences, type Occurrence } from '#wire/floating.ts'
+import type { HostView } from '#wire/answer.ts'
+import { type FloatingAddressState, listFloatingStates } from '#wire/floating.ts'
 import type { Layout } from '#wire/layout.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { observeUp } from './hosts.ts'
-import { Observation, type Parts, type Vip } from './parts.ts'
+import { type ClusterParts, Observation, type Vip } from './parts.ts'
 
-type Claim = Pick<Occurrence, 'host' | 'instance' | 'isHeld'>
+type Claim = Pick<FloatingAddressState, 'host' | 'instance' | 'isHeld'>
 
 /** Returns a function that finds a VIP by its address. That includes the floating addresses of the site file. */
-export function indexVips(snapshot: Snapshot): Parts['findVip'] {
+export function indexVips(snapshot: Snapshot): ClusterParts['findVip'] {
   const { layout, reports } = snapshot
   const views = orderViews(snapshot)
   const claims = listClaims(layout, views)
@@ -50,11 +50,11 @@ export function indexVips(snapshot: Snapshot): Parts['findVip'] {
  * Returns the views of the directors in their configured order.
  * The order of the responses must not decide which VIP owner is named first.
  */
-export function orderViews({ layout, views }: Snapshot): View[] {
+export function orderViews({ layout, views }: Snapshot): HostView[] {
   return layout.directors.flatMap(({ name }) => views.filter(({ host }) => host === name))
 }
 
-function listClaims({ floating = [] }: Layout, ordered: readonly View[]): Map<string, Claim[]> {
+function listClaims({ floating = [] }: Layout, ordered: readonly HostView[]): Map<string, Claim[]> {
   const claims = new Map<string, Claim[]>()
   for (const { host, instances = [] } of ordered) {
     for (const instance of instances) {
@@ -63,7 +63,7 @@ function listClaims({ floating = [] }: Layout, ordered: readonly View[]): Map<st
     }
   }
   for (const each of floating) {
-    for (const { host, instance, isHeld } of listOccurrences(each, ordered)) {
+    for (const { host, instance, isHeld } of listFloatingStates(each, ordered)) {
       if (isHeld === undefined) continue
       const held = isHeld || instance.role === 'MASTER' ? [each.address] : instance.held
       claims.getOrInsert(each.address, []).push({ host, instance: { ...instance, held }, isHeld })
@@ -78,6 +78,6 @@ export function hasUnseenHolder({ holders, isCertain }: Vip): boolean {
 }
 
 /** The directors that have one of the VIPs. */
-export function listHolders({ directors, vips }: Parts): string[] {
+export function listHolders({ directors, vips }: ClusterParts): string[] {
   return namesOf(directors).filter(name => vips.some(({ holders }) => holders.includes(name)))
 }

@@ -10,27 +10,27 @@ export function keepDeclared<Schema extends z.ZodType>(
 }
 
 type UnionByKind = z.ZodDiscriminatedUnion<z.ZodType<{ kind: string }>[], 'kind'>
-type Keeper = (value: object) => unknown
+type KeyFilter = (value: object) => unknown
 
 /** Caches the filter of each schema. A large cluster has thousands of equal blocks. */
-const keepers = new WeakMap<z.core.$ZodType, Keeper>()
+const keyFilters = new WeakMap<z.core.$ZodType, KeyFilter>()
 
 function keepKeys(schema: z.core.$ZodType, value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value
-  return keepers.getOrInsertComputed(schema, makeKeeper)(value)
+  return keyFilters.getOrInsertComputed(schema, makeKeyFilter)(value)
 }
 
 /**
  * Builds the function that keeps the declared keys of a schema. It drops an object where the schema has none.
  * A union must be discriminated by `kind`.
  */
-function makeKeeper(schema: z.core.$ZodType): Keeper {
+function makeKeyFilter(schema: z.core.$ZodType): KeyFilter {
   const { def } = schema as z.ZodArray | z.ZodOptional | z.ZodCatch | z.ZodPipe | z.ZodUnion | z.ZodObject
   const item = def.type === 'array' ? def.element : itemsOfLists.get(schema)
   if (item !== undefined)
     return value => (Array.isArray(value) ? value.map(each => keepKeys(item, each)) : undefined)
-  if (def.type === 'optional' || def.type === 'catch') return makeKeeper(def.innerType)
-  if (def.type === 'pipe') return makeKeeper(def.in)
+  if (def.type === 'optional' || def.type === 'catch') return makeKeyFilter(def.innerType)
+  if (def.type === 'pipe') return makeKeyFilter(def.in)
   if (def.type === 'union')
     return value => {
       const option = z.getDiscriminatedOption(schema as UnionByKind, Reflect.get(value, 'kind'))

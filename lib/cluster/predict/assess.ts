@@ -7,7 +7,7 @@ import { severity } from '@lvs/plugin'
 import { withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
-import type { ServiceCourse } from '#simulation/ipvs/course.ts'
+import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
 import { moveServices } from '#simulation/ipvs/move.ts'
 import { translateKey } from '#simulation/ipvs/twins.ts'
 import { judgeCables } from './cables.ts'
@@ -17,36 +17,40 @@ import { judgeLeaders } from './leaders.ts'
 import {
   findLeaders,
   findSimulated,
-  formatLongestGap,
+  formatLongestOutage,
   hasMoved,
   listNames,
   listVariants,
   makeIdleEvent,
   nameHolders,
-  playAll,
+  simulateEvents,
 } from './moves.ts'
 import { describeDifferences, judgeGateway } from './path/differences.ts'
 import type { StateAfterEvent } from './path/follow.ts'
 import { judgeServicePaths } from './path/judge.ts'
-import { listProven } from './path/past-failovers.ts'
+import { listProvenFailovers } from './path/past-failovers.ts'
 import { listScripts } from './path/standby-faults.ts'
 import {
   countBroken,
   makePrediction,
-  type Played,
   type Prediction,
-  type Question,
+  type SimulatedPrediction,
   sortConcerns,
   stateOf,
+  type WhatIfQuestion,
 } from './prediction.ts'
 import { judgePresent } from './present.ts'
 import { judgeStandbyData } from './replicas.ts'
 import { judgeCutConnections } from './services/losses.ts'
 
 /** Simulates events in VRRP and IPVS, and judges what clients get afterwards. */
-export function assess(cluster: Cluster, question: Question, events: readonly Event[]): Played {
+export function assess(
+  cluster: Cluster,
+  question: WhatIfQuestion,
+  events: readonly Event[],
+): SimulatedPrediction {
   const isPlanned = question.kind !== 'fail'
-  const { after, vips: moves } = playAll(cluster, events)
+  const { after, vips: moves } = simulateEvents(cluster, events)
   const variants = listVariants(moves).map(vips => {
     const services = moveServices(cluster.situation, { after, vips }, findLeaders(cluster))
     const ofReplicas = judgeStandbyData(vips, cluster)
@@ -57,7 +61,7 @@ export function assess(cluster: Cluster, question: Question, events: readonly Ev
       ...judgeGateway(vips, cluster),
       ...judgePresent(vips, cluster),
     ]
-    const proven = listProven(events, vips, cluster)
+    const proven = listProvenFailovers(events, vips, cluster)
     return {
       proven,
       services,
@@ -96,7 +100,11 @@ export function assess(cluster: Cluster, question: Question, events: readonly Ev
  * Predicts a start of keepalived with an empty IPVS table.
  * Without `model`, keepalived loads the configuration that it had before.
  */
-export function assessStart(cluster: Cluster, question: Question, model?: DescribedModel): Played {
+export function assessStart(
+  cluster: Cluster,
+  question: WhatIfQuestion,
+  model?: DescribedModel,
+): SimulatedPrediction {
   const empty = { keepalived: 'stopped', instances: {}, table: undefined, kernel: undefined } as const
   const situation = changeDirector(cluster.situation, question.host, model ? { ...empty, model } : empty)
   return assess({ ...cluster, situation }, question, [{ kind: 'starts', director: question.host }])
@@ -120,13 +128,13 @@ function describeMoves(courses: readonly VipFailoverResult[]): string {
   const parts = [...Map.groupBy(moved, each => nameHolders(each) ?? 'an unknown director')].map(
     ([holder, own]) => `${withVerb(own.flatMap(listNames), 'moves', 'move', 3)} to ${holder}`,
   )
-  const gap = formatLongestGap(courses)
+  const gap = formatLongestOutage(courses)
   const start = parts.length === 0 ? 'no VIP moves' : parts.join(', ')
   return gap === undefined ? start : `${start}, and clients get no answer for up to ${gap}`
 }
 
 /** Merges into a prediction what else happens in the same event. */
-export function combine(main: Prediction, others: readonly Prediction[]): Prediction {
+export function combinePredictions(main: Prediction, others: readonly Prediction[]): Prediction {
   if (others.length === 0) return main
   const all = [main, ...others]
   return {
@@ -146,17 +154,17 @@ export function addServers(
   losses: readonly Prediction[],
   { situation }: Cluster,
 ): Prediction {
-  const services = new Map<string, ServiceCourse>()
+  const services = new Map<string, PredictedServiceImpact>()
   for (const course of [main, ...losses].flatMap(each => each.services)) {
     const director = findSimulated(situation, course.director)
     const place = `${course.director} ${director && translateKey(course.key, director, situation)} ${course.pool}`
     const earlier = services.get(place)
     services.set(place, earlier === undefined ? course : joinCourses(earlier, course))
   }
-  return { ...combine(main, losses), services: [...services.values()] }
+  return { ...combinePredictions(main, losses), services: [...services.values()] }
 }
 
-function joinCourses(earlier: ServiceCourse, later: ServiceCourse): ServiceCourse {
+function joinCourses(earlier: PredictedServiceImpact, later: PredictedServiceImpact): PredictedServiceImpact {
   const { key, before, was, after } = earlier
   const remaining = later.after.filter(each => after.includes(each) || !later.before.includes(each))
   return { ...earlier, ...later, key, before, was, after: remaining, broken: countBroken([earlier, later]) }
@@ -164,7 +172,7 @@ function joinCourses(earlier: ServiceCourse, later: ServiceCourse): ServiceCours
 
 /** Judges the cluster as it is, without an event. An event that moves no VIP is only safe if clients already pass each hop. */
 export function judgeIdle(cluster: Cluster): Pick<StateAfterEvent, 'vips'> & Pick<Prediction, 'concerns'> {
-  const { after, vips } = playAll(cluster, [makeIdleEvent(cluster)])
+  const { after, vips } = simulateEvents(cluster, [makeIdleEvent(cluster)])
   const doubts = listGeneralDoubts(cluster)
   const aftermath = { events: [], after, vips, services: [], isPlanned: false }
   return { vips, concerns: doubts.length > 0 ? doubts : judgeServicePaths(cluster, aftermath) }

@@ -9,7 +9,7 @@ import type { Cluster } from '#model/cluster.ts'
 import { describeProblem } from '#model/names.ts'
 import type { Concern, Problem } from '#model/problem.ts'
 import { hasTrait } from '#rules/rule-index.ts'
-import type { Member } from '#simulation/ipvs/pool.ts'
+import type { SimulatedServer } from '#simulation/ipvs/pool.ts'
 import { addHost } from './words.ts'
 
 /** One use of a script on a director. */
@@ -73,7 +73,7 @@ export function findBrokenCheck(
   cluster: Cluster,
   host: string,
   service: string,
-  { address: server, real }: Member,
+  { address: server, real }: SimulatedServer,
 ): Problem | undefined {
   if (!real?.checkers.length) return undefined
   const blind: Problem | undefined = listProblems(cluster, host).find(
@@ -109,7 +109,10 @@ export function findBrokenSync(cluster: Cluster, hosts: readonly string[]): Prob
 }
 
 /** Returns the reason and the advice for a concern that results from a problem. */
-export function blame(problem: Problem, cluster: Cluster): Pick<Concern, 'because' | 'actions' | 'values'> {
+export function explainByProblem(
+  problem: Problem,
+  cluster: Cluster,
+): Pick<Concern, 'because' | 'actions' | 'values'> {
   const actions: Action[] = problem.actions.map(each => addHost(each, problem.host))
   return { because: describeProblem(problem, cluster, 'short'), actions, values: { reason: problem.rule } }
 }

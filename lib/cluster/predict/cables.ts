@@ -11,8 +11,8 @@ import type { Cluster } from '#model/cluster.ts'
 import type { Director } from '#model/parts.ts'
 import type { Concern } from '#model/problem.ts'
 import type { OwnSubnet } from '#model/settings/settings.ts'
-import { type Move, playAll } from './moves.ts'
-import type { Question } from './prediction.ts'
+import { type Move, simulateEvents } from './moves.ts'
+import type { WhatIfQuestion } from './prediction.ts'
 import { cannotPredict, makeGap } from './words.ts'
 
 /** A tracked link on which no other host is known. */
@@ -23,7 +23,7 @@ interface Cable extends OwnSubnet {
 
 export function judgeCables(
   cluster: Cluster,
-  question: Question,
+  question: WhatIfQuestion,
   events: readonly Event[],
   moves: readonly Move[],
 ): { concerns: Concern[]; unseen: Gap[] } {
@@ -42,7 +42,7 @@ export function judgeCables(
     if (!losesLink(device)) continue
     const otherEnd: Event = { kind: 'fails', director: peer.name, tracker: { kind: 'interface', name: end } }
     const vips: string[] = [
-      ...listHeld(moves).difference(listHeld(playAll(cluster, [...events, otherEnd]).vips)),
+      ...listHeld(moves).difference(listHeld(simulateEvents(cluster, [...events, otherEnd]).vips)),
     ]
     if (vips.length === 0) continue
     const harm: string = `both directors lose the link, and neither has ${joinWords(vips, 3)}`

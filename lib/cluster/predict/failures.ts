@@ -16,10 +16,16 @@ import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { addDirectors, addServers, assess } from './assess.ts'
-import { blame, findBrokenScript, isCertain } from './broken.ts'
+import { explainByProblem, findBrokenScript, isCertain } from './broken.ts'
 import { describePromotions, listPromotions } from './leaders.ts'
 import { findSimulated, listVipAddresses, makeIdleEvent } from './moves.ts'
-import { describeQuestion, type Played, type Prediction, sortConcerns, stateOf } from './prediction.ts'
+import {
+  describeQuestion,
+  type Prediction,
+  type SimulatedPrediction,
+  sortConcerns,
+  stateOf,
+} from './prediction.ts'
 import { listKnownPrograms, listSelfFinding, predictUntracked } from './programs.ts'
 import { findServerOn, findUsedServer, listPrograms } from './services/places.ts'
 import { predictServerFailure } from './services/server.ts'
@@ -180,7 +186,10 @@ function judgeBrokenTracker({ host, tracker }: Failure, cluster: Cluster): Conce
   if (problem === undefined) return []
   const vips: string[] = listVipAddresses(users)
   const instances: string[] = namesOf(users)
-  const common = { ...blame(problem, cluster), about: { host, vips, instances, trackers: [tracker.name] } }
+  const common = {
+    ...explainByProblem(problem, cluster),
+    about: { host, vips, instances, trackers: [tracker.name] },
+  }
   if (!isCertain(problem)) return { ...common, ...unpredictable, text: 'keepalived may not notice it' }
   const text: string = `keepalived does not notice it, and keeps ${joinWords(vips, 3) || 'the role MASTER'} there`
   return { ...common, rule: 'vip-would-stay', state: 'CRITICAL', text }
@@ -242,11 +251,15 @@ function applyStoppingScript(event: Event, cluster: Cluster): Event {
 }
 
 /** Names what a prediction has assumed about each failed script. */
-function qualifyScripts(played: Played, events: readonly Event[], cluster: Cluster): Played {
+function qualifyScripts(
+  played: SimulatedPrediction,
+  events: readonly Event[],
+  cluster: Cluster,
+): SimulatedPrediction {
   return events.reduce((prediction, event) => qualifyScript(prediction, event, cluster), played)
 }
 
-function qualifyScript(played: Played, event: Event, cluster: Cluster): Played {
+function qualifyScript(played: SimulatedPrediction, event: Event, cluster: Cluster): SimulatedPrediction {
   const script: DetailedTracker | undefined = findFailedScript(event, cluster)
   if (script === undefined) return played
   const { name, looksFor, program = '' } = script

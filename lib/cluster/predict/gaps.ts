@@ -8,7 +8,7 @@ import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import { describeProblem } from '#model/names.ts'
 import { hostsOf, type Problem } from '#model/problem.ts'
-import { listUnlogged } from '#model/situation.ts'
+import { listUnloggedTrackers } from '#model/situation.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import { findCause, fitToHost, makeGap } from './words.ts'
 
@@ -32,7 +32,7 @@ function* findGaps(cluster: Cluster): Generator<Gap> {
   for (const director of cluster.directors) {
     const { name, whyNoServices, filterGrant: grant } = director
     const instances = director.instances.or([])
-    const trackers = unique(instances.flatMap(listUnlogged).map(each => each.name))
+    const trackers = unique(instances.flatMap(listUnloggedTrackers).map(each => each.name))
     if (trackers.length > 0)
       yield makeGap(
         `the state of ${joinWords(trackers, 3)} on ${name}`,
@@ -83,7 +83,8 @@ export function adviseReload(host: string, cluster: Cluster): Action | undefined
   const hasNoLog = cluster.problems.some(
     each => each.host === host && (each.rule === 'log-unreadable' || each.rule === 'log-silent'),
   )
-  if (hasNoLog || !instances.flatMap(listUnlogged).some(({ kind }) => kind === 'script')) return undefined
+  if (hasNoLog || !instances.flatMap(listUnloggedTrackers).some(({ kind }) => kind === 'script'))
+    return undefined
   return fitToHost(cluster, host, fix(`Make keepalived on ${host} log its scripts again`, daemon.reload))
 }
 

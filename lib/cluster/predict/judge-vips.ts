@@ -18,7 +18,7 @@ import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { type Explanation, explainDoubt } from './doubts.ts'
 import { explainStandby } from './leaders.ts'
-import { findGap, findSimulated, hasMoved, listNames, type Move } from './moves.ts'
+import { findOutageSeconds, findSimulated, hasMoved, listNames, type Move } from './moves.ts'
 import { explainStay } from './stay.ts'
 import {
   describeUnknownHolder,
@@ -33,18 +33,20 @@ import {
  * Thresholds for the seconds without a response.
  * A usual tracked script needs less than `slow`, and clients give up before `harmful`.
  */
-const gaps = { slow: 30, harmful: 120 }
+const outageThresholds = { slow: 30, harmful: 120 }
 /** The seconds for which two directors may share a VIP. With preemption, both have it until the next advert. */
 const usualOverlap = 1.5
 
 /** A concern that several VIPs with the same outcome can share. */
-interface Fate extends Partial<Explanation>, Pick<Concern, 'rule' | 'state' | 'isByDesign' | 'values'> {
+interface SharedVipConcern
+  extends Partial<Explanation>,
+    Pick<Concern, 'rule' | 'state' | 'isByDesign' | 'values'> {
   describe(names: readonly string[]): string
 }
 
 export function judgeVips(moves: readonly Move[], cluster: Cluster): Concern[] {
   const fates = moves.flatMap(move => {
-    const fate = findFate(move, cluster)
+    const fate = findSharedVipConcern(move, cluster)
     return fate === undefined ? [] : { move, fate }
   })
   const alike = groupAlike(fates, ({ fate }) => `${fate.state} ${fate.describe(['VIP'])} ${fate.because}`)
@@ -61,7 +63,7 @@ export function judgeVips(moves: readonly Move[], cluster: Cluster): Concern[] {
   })
 }
 
-function findFate(move: Move, cluster: Cluster): Fate | undefined {
+function findSharedVipConcern(move: Move, cluster: Cluster): SharedVipConcern | undefined {
   const { doubt, after, isRestless, shared } = move
   if (doubt !== undefined)
     return {
@@ -71,7 +73,7 @@ function findFate(move: Move, cluster: Cluster): Fate | undefined {
       ...explainDoubt(doubt, cluster),
     }
   if (after.length === 0) return judgeVacancy(move, cluster)
-  const split = (state: State, describe: Fate['describe']): Fate => ({
+  const split = (state: State, describe: SharedVipConcern['describe']): SharedVipConcern => ({
     rule: 'vip-would-split',
     state,
     describe,
@@ -101,7 +103,7 @@ function findFate(move: Move, cluster: Cluster): Fate | undefined {
 function judgeEndOfSplit(
   { before, after: [holder = ''], vips, instance }: Move,
   cluster: Cluster,
-): Fate | undefined {
+): SharedVipConcern | undefined {
   const others: string[] = before.filter(each => each !== holder)
   if (vips.length === 0 || others.length === 0 || others.length === before.length) return undefined
   const { instances = [] } = findSimulated(cluster.situation, holder)?.model ?? {}
@@ -124,7 +126,10 @@ function judgeEndOfSplit(
 }
 
 /** Explains why no other director takes over. Having a single director counts as a decision, not as a fault. */
-function explain(move: Move, cluster: Cluster): Partial<Explanation> & Pick<Fate, 'isByDesign' | 'values'> {
+function explain(
+  move: Move,
+  cluster: Cluster,
+): Partial<Explanation> & Pick<SharedVipConcern, 'isByDesign' | 'values'> {
   const obstacle = chooseObstacle(move, cluster)
   if (obstacle !== undefined)
     return {
@@ -168,7 +173,7 @@ function explainMove(obstacle: FailoverObstacle, move: Move, cluster: Cluster): 
   }
 }
 
-function judgeVacancy(move: Move, cluster: Cluster): Fate {
+function judgeVacancy(move: Move, cluster: Cluster): SharedVipConcern {
   const start = move.before.length === 0 ? 'still no director has' : 'no director has'
   return {
     rule: 'vip-would-vanish',
@@ -178,7 +183,7 @@ function judgeVacancy(move: Move, cluster: Cluster): Fate {
   }
 }
 
-function judgeStay(move: Move, cluster: Cluster): Fate | undefined {
+function judgeStay(move: Move, cluster: Cluster): SharedVipConcern | undefined {
   const own = move.failed.filter(({ director }) => move.after.includes(director))
   if (own.length === 0) return undefined
   const last = own.findLast(({ tracker }) => !cluster.preferences.includes(tracker.name))
@@ -211,22 +216,22 @@ function judgeStay(move: Move, cluster: Cluster): Fate | undefined {
   }
 }
 
-function judgeGap(move: Move, cluster: Cluster): Fate | undefined {
-  const { most = 0 } = findGap(move) ?? {}
+function judgeGap(move: Move, cluster: Cluster): SharedVipConcern | undefined {
+  const { most = 0 } = findOutageSeconds(move) ?? {}
   const isPreferred =
     move.failed.length > 0 && move.failed.every(({ tracker }) => cluster.preferences.includes(tracker.name))
-  if (most <= gaps.slow || isPreferred) return undefined
+  if (most <= outageThresholds.slow || isPreferred) return undefined
   const delay = move.obstacles.find(({ kind }) => kind === 'preempt delay')
   return {
     rule: 'failover-slow',
-    state: most > gaps.harmful ? 'CRITICAL' : 'WARNING',
+    state: most > outageThresholds.harmful ? 'CRITICAL' : 'WARNING',
     describe: names => `clients of ${joinWords(names, 3)} get no answer for up to ${formatSeconds(most)}`,
     values: { seconds: Math.round(most) },
     ...(delay === undefined ? explainTimers(move) : explainMove(delay, move, cluster)),
   }
 }
 
-function explainTimers({ failed }: Move): Explanation & Pick<Fate, 'isByDesign'> {
+function explainTimers({ failed }: Move): Explanation & Pick<SharedVipConcern, 'isByDesign'> {
   const tracker = failed.at(-1)?.tracker.name
   const [event, setting] =
     tracker === undefined

@@ -14,7 +14,7 @@ import {
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Vip } from '#model/parts.ts'
-import type { Leaders } from '#simulation/ipvs/holders.ts'
+import type { ServiceAnchors } from '#simulation/ipvs/holders.ts'
 import { findInstance } from '#wire/floating.ts'
 import { findMax } from './prediction.ts'
 import { formatSeconds } from './words.ts'
@@ -26,7 +26,7 @@ export interface Move extends VipFailoverResult {
 }
 
 /** Simulates the events one after the other. Only the first and the last state count, and the times add up. */
-export function playAll(
+export function simulateEvents(
   cluster: Cluster,
   events: readonly Event[],
 ): { readonly after: SimulatedCluster; readonly vips: readonly Move[] } {
@@ -159,15 +159,15 @@ export function hasMoved({ before, after }: Pick<VipFailoverResult, 'before' | '
  * Returns the seconds in which clients get no response, or undefined if the outage is permanent.
  * A service is down from the moment at which its tracker begins to fail.
  */
-export function findGap(move: VipFailoverResult): SecondsRange | undefined {
+export function findOutageSeconds(move: VipFailoverResult): SecondsRange | undefined {
   if (move.before.length === 0 || move.after.length === 0) return undefined
   if (!hasMoved(move)) return move.vacant
   return move.isTracked ? (move.settled ?? move.vacant) : move.vacant
 }
 
 /** Formats the longest time without a response. Returns undefined if it is too short to notice. */
-export function formatLongestGap(courses: readonly VipFailoverResult[]): string | undefined {
-  const seconds = findMax(courses, each => findGap(each)?.most)
+export function formatLongestOutage(courses: readonly VipFailoverResult[]): string | undefined {
+  const seconds = findMax(courses, each => findOutageSeconds(each)?.most)
   return seconds < 0.05 ? undefined : formatSeconds(seconds)
 }
 
@@ -177,13 +177,13 @@ export function listNames({ vips, instance }: VipFailoverResult): readonly strin
 }
 
 /** Caches the result of `findLeaders`, because each simulated failure needs it. */
-const knownLeaders = new WeakMap<Cluster['services'], Leaders>()
+const knownLeaders = new WeakMap<Cluster['services'], ServiceAnchors>()
 
 /**
  * Maps each service with a firewall mark to its VIP, and each on a floating address to the instance that it follows.
  * Only the site file knows these.
  */
-export function findLeaders(cluster: Cluster): Leaders {
+export function findLeaders(cluster: Cluster): ServiceAnchors {
   return knownLeaders.getOrInsertComputed(cluster.services, () => {
     const floating = new Map(
       [...findFollowers(cluster)].flatMap(([name, vips]) => vips.map(({ address }) => [address, name])),

@@ -8,7 +8,7 @@ import type { Gap } from '@lvs/plugin'
 import type { Cluster } from '#model/cluster.ts'
 import type { Director, Service } from '#model/parts.ts'
 import type { Concern } from '#model/problem.ts'
-import type { Subject } from './services/subjects.ts'
+import type { ServerOrHost } from './services/subjects.ts'
 import { aboutServices, cannotPredict, makeGap, nameServices } from './words.ts'
 
 export function hasKeepalived(director: Director | undefined): boolean {
@@ -19,7 +19,7 @@ export function hasKeepalived(director: Director | undefined): boolean {
 const knownOthers = new WeakMap<Cluster['services'], readonly Service[]>()
 
 /** Returns the virtual servers of a real server that keepalived does not provide. */
-export function listOtherServices({ services }: Cluster, { addresses }: Subject): Service[] {
+export function listOtherServices({ services }: Cluster, { addresses }: ServerOrHost): Service[] {
   return knownOthers
     .getOrInsertComputed(services, () =>
       services.filter(({ origin, isUnused }) => origin !== undefined && !isUnused),
@@ -31,7 +31,10 @@ export function listOtherServices({ services }: Cluster, { addresses }: Subject)
  * Judges whether a dead server still gets clients.
  * A rules file rarely comes with a program that removes servers, so the prediction assumes none.
  */
-export function judgeRemoval(cluster: Cluster, subject: Subject): { concerns: Concern[]; unseen: Gap[] } {
+export function judgeRemoval(
+  cluster: Cluster,
+  subject: ServerOrHost,
+): { concerns: Concern[]; unseen: Gap[] } {
   const { name, addresses } = subject
   const sendsClients = ({ isActive, table }: Director, key: string): boolean =>
     isActive &&
@@ -67,7 +70,7 @@ export function judgeRemoval(cluster: Cluster, subject: Subject): { concerns: Co
  * Returns a doubt whether anything removes the server from the table.
  * `isStop` is true if the administrator stops the server on purpose, and false if it dies.
  */
-export function doubtRemoval(cluster: Cluster, subject: Subject, isStop: boolean): Concern[] {
+export function doubtRemoval(cluster: Cluster, subject: ServerOrHost, isStop: boolean): Concern[] {
   const services: Service[] = listOtherServices(cluster, subject)
   if (services.length === 0) return []
   const { name, addresses } = subject

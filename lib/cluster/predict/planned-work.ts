@@ -4,22 +4,22 @@ import { type Action, daemon, elsewhere, fix, inspect } from '@lvs/checks/core'
 import { joinWords, plural } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
-import { addServers, assess, assessStart, combine } from './assess.ts'
+import { addServers, assess, assessStart, combinePredictions } from './assess.ts'
 import { findSimulated, hasMoved } from './moves.ts'
 import { hasKeepalived } from './other-servers.ts'
 import {
   describeQuestion,
   isAllowed,
   type Prediction,
-  type Question,
   type Step,
   sortConcerns,
+  type WhatIfQuestion,
 } from './prediction.ts'
-import type { Return } from './reboot/judge.ts'
+import type { RebootOutcome } from './reboot/judge.ts'
 import { findUsedServer } from './services/places.ts'
 import { judgeSchedulers } from './services/schedulers.ts'
 import { predictServerStop } from './services/server.ts'
-import { findProgress } from './services/stop/progress.ts'
+import { findDrainProgress } from './services/stop/progress.ts'
 import { listDrainSteps, listReturnSteps } from './services/stop/steps.ts'
 import { judgeUnknownPools } from './services/takeover.ts'
 import { fitToHost } from './words.ts'
@@ -36,7 +36,7 @@ export function predictStop(cluster: Cluster, host: string): Prediction {
 }
 
 /** Predicts a reboot of a director. `restored` is what its agent has found out about its next boot. */
-export function predictReboot(cluster: Cluster, host: string, restored: Return): Prediction {
+export function predictReboot(cluster: Cluster, host: string, restored: RebootOutcome): Prediction {
   const [down, up, undo] = stopAndStart(cluster, { kind: 'reboot', host })
   const returned = addReturn(down, restored)
   const concerns = [...up.concerns, ...judgeSchedulers(cluster, host)]
@@ -53,12 +53,12 @@ function addStart(prediction: Prediction, down: Prediction, up: Prediction): Pre
     known.has(keyOf(each)) ? [] : { ...each, text: later(each.text) },
   )
   const hasReturn = up.vips.some(hasMoved)
-  const both = combine(prediction, [{ ...up, concerns, outcome: later(up.outcome), services: [] }])
+  const both = combinePredictions(prediction, [{ ...up, concerns, outcome: later(up.outcome), services: [] }])
   return hasReturn ? both : { ...both, outcome: down.outcome }
 }
 
-export function addReturn(prediction: Prediction, { concerns, changes, unseen }: Return): Prediction {
-  const question: Question = { kind: 'reboot', host: prediction.question.host }
+export function addReturn(prediction: Prediction, { concerns, changes, unseen }: RebootOutcome): Prediction {
+  const question: WhatIfQuestion = { kind: 'reboot', host: prediction.question.host }
   return {
     ...prediction,
     question,
@@ -75,7 +75,7 @@ export function addReturn(prediction: Prediction, { concerns, changes, unseen }:
  */
 function stopAndStart(
   cluster: Cluster,
-  question: Question,
+  question: WhatIfQuestion,
 ): [down: Prediction, up: Prediction, undo: Step[]] {
   const { host } = question
   const { after, ...own } = assess(cluster, question, [{ kind: 'stops', director: host }])
@@ -90,7 +90,7 @@ function stopAndStart(
   ])
   const server = findUsedServer(host, stopped)
   const lost: Prediction[] = server === undefined ? [] : [predictServerStop(stopped, server)]
-  const progress = server && findProgress(stopped, server)
+  const progress = server && findDrainProgress(stopped, server)
   const steps = progress && listDrainSteps(progress, !cluster.isFilesOnly)
   return [
     { ...addServers({ ...own, notes, concerns }, lost, cluster), steps },

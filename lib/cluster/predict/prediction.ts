@@ -2,11 +2,11 @@ import { type Action, sumOf, unique, uniqueBy } from '@lvs/checks/core'
 import type { SimulatedCluster, TrackerRef, VipFailoverResult } from '@lvs/checks/simulation'
 import { type Gap, type State, severity, worst } from '@lvs/plugin'
 import type { Concern } from '#model/problem.ts'
-import type { ServiceCourse } from '#simulation/ipvs/course.ts'
+import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
 
 /** The answer to one question of `lvs-checks what-if`. */
 export interface Prediction {
-  readonly question: Question
+  readonly question: WhatIfQuestion
   /** The question in words: `chk_haproxy fails on lvs1`, `you reload lvs2`. */
   readonly condition: string
   /** What happens if nothing is wrong: `192.0.2.10 moves to lvs2 within 3.6 s`. */
@@ -15,7 +15,7 @@ export interface Prediction {
   readonly concerns: readonly Concern[]
   readonly vips: readonly VipFailoverResult[]
   /** The services that the event changes. */
-  readonly services: readonly ServiceCourse[]
+  readonly services: readonly PredictedServiceImpact[]
   /** The number of open connections that break. Absent if that is unknown. */
   readonly broken?: number
   /** Further sentences, such as the order of a reload. */
@@ -23,7 +23,7 @@ export interface Prediction {
   /** Sentences about the real failovers that support the prediction. */
   readonly precedents?: readonly string[]
   /** For a reload or a reboot: what differs afterwards. */
-  readonly changes?: readonly Change[]
+  readonly changes?: readonly PredictedChange[]
   /** For planned work: all steps in their order. */
   readonly steps?: readonly Step[]
   /** What the prediction could not check. A gap that could change the verdict is a concern too. */
@@ -31,16 +31,16 @@ export interface Prediction {
 }
 
 /** A prediction, with the simulated situation after its events. */
-export interface Played extends Prediction {
+export interface SimulatedPrediction extends Prediction {
   readonly after: SimulatedCluster
 }
 
-export type Question =
+export type WhatIfQuestion =
   /** Without a tracker or a program, the director or real server dies. Without a host, clients are already affected. */
   | { readonly kind: 'fail'; readonly host: string; readonly tracker?: TrackerRef; readonly program?: string }
   | { readonly kind: 'stop' | 'reboot' | 'reload' | 'restart'; readonly host: string }
 
-export interface Change {
+export interface PredictedChange {
   /** `added`, `made again`, `not found` */
   readonly effect: string
   /** `real server 192.0.2.22:80 of TCP 192.0.2.10:80` */
@@ -71,14 +71,14 @@ export function sortConcerns(concerns: readonly Concern[]): Concern[] {
 }
 
 export function makePrediction(
-  question: Question,
+  question: WhatIfQuestion,
   parts: Pick<Prediction, 'outcome' | 'concerns'> & Partial<Prediction>,
 ): Prediction {
   const usual = { condition: describeQuestion(question), vips: [], services: [], notes: [], unseen: [] }
   return { ...usual, ...parts, question, concerns: sortConcerns(parts.concerns) }
 }
 
-export function describeQuestion(question: Question): string {
+export function describeQuestion(question: WhatIfQuestion): string {
   if (question.kind !== 'fail') return `you ${question.kind} ${question.host}`
   const { host, tracker, program } = question
   if (program !== undefined) return `${program} dies on ${host}`

@@ -14,12 +14,12 @@ import type { Move } from './moves.ts'
 import { findCause, unpredictable } from './words.ts'
 
 /** What an event does to a problem that already affects clients. */
-type Fate = 'cured' | 'lasts' | 'unknown'
+type ProblemOutcome = 'cured' | 'lasts' | 'unknown'
 
 /** The rules that a director reports, but that a server causes. */
 const ofServer: readonly Problem['rule'][] = ['server-outlier', 'real-server-restless']
 
-/** Caches the result of `listHurting`, because each simulated failure needs it. */
+/** Caches the result of `listClientProblems`, because each simulated failure needs it. */
 const known = new WeakMap<Cluster['problems'], readonly Problem[]>()
 /** Caches a judge for each list of moves. The failures of all real servers have the same moves. */
 const judgesAfter = new WeakMap<readonly Move[], Map<readonly Problem[], Judge>>()
@@ -27,7 +27,7 @@ const judgesAfter = new WeakMap<readonly Move[], Map<readonly Problem[], Judge>>
 type Judge = (leaving: string | undefined) => readonly Concern[]
 
 /** Returns the problems that affect clients at present. Those that a connection has shown come first. */
-export function listHurting({ problems, faults }: Cluster): readonly Problem[] {
+export function listClientProblems({ problems, faults }: Cluster): readonly Problem[] {
   return known.getOrInsertComputed(problems, () => {
     const felt = new Set(
       faults.flatMap(({ hurting, harms }) => [...hurting, ...harms.map(({ problem }) => problem)]),
@@ -48,7 +48,7 @@ export function listHurting({ problems, faults }: Cluster): readonly Problem[] {
  * `moves` says where each VIP is afterwards, and `leaving` is the real server that the event takes out.
  */
 export function judgePresent(moves: readonly Move[], cluster: Cluster, leaving?: string): readonly Concern[] {
-  const hurting = listHurting(cluster)
+  const hurting = listClientProblems(cluster)
   if (hurting.length === 0) return []
   const judges = judgesAfter.getOrInsertComputed(moves, () => new Map())
   return judges.getOrInsertComputed(hurting, () => makeJudge(hurting, moves, cluster))(leaving)
@@ -57,7 +57,7 @@ export function judgePresent(moves: readonly Move[], cluster: Cluster, leaving?:
 /** Builds the function that judges the loss of one real server. All servers that cause no problem share one result. */
 function makeJudge(hurting: readonly Problem[], moves: readonly Move[], cluster: Cluster): Judge {
   const next = new Map(moves.flatMap(({ vips, after }) => vips.map(vip => [vip, after] as const)))
-  const fates = new Map(hurting.map(each => [each, findFate(each, next, cluster)]))
+  const fates = new Map(hurting.map(each => [each, findProblemOutcome(each, next, cluster)]))
   const byCulprit = Map.groupBy(hurting, each => findCulprit(each, cluster))
   const judgeWithout = (cured: readonly Problem[]): Concern[] => {
     const { lasts = [], unknown = [] } = Object.groupBy(hurting, each =>
@@ -115,12 +115,16 @@ function findCulprit(problem: Problem, cluster: Cluster): string | undefined {
   return names.size === 1 ? [...names][0] : undefined
 }
 
-function findFate(problem: Problem, next: ReadonlyMap<string, readonly string[]>, cluster: Cluster): Fate {
+function findProblemOutcome(
+  problem: Problem,
+  next: ReadonlyMap<string, readonly string[]>,
+  cluster: Cluster,
+): ProblemOutcome {
   const { rule, place, host, shows, services, servers, values } = problem
   const vips = problem.vips?.size ? [...problem.vips].map(cluster.findVip) : cluster.vips
   // The same setting on the standby has no alarm of its own, but a failover does not end the doubt.
   const others: readonly Problem[] = problem.isDoubted ? cluster.weighed : cluster.problems
-  const fates = vips.map(({ address, holders, isCertain }): Fate => {
+  const fates = vips.map(({ address, holders, isCertain }): ProblemOutcome => {
     const after = next.get(address)
     // The next director sends clients to the same server.
     if (ofServer.includes(rule)) return 'lasts'
@@ -153,7 +157,7 @@ function findFate(problem: Problem, next: ReadonlyMap<string, readonly string[]>
  * Decides whether a problem ends when its VIP moves.
  * That needs evidence: a request that only the new director answers, or a fault of the one that the VIP leaves.
  */
-function judgeMove(problem: Problem, from: readonly string[], to: string, cluster: Cluster): Fate {
+function judgeMove(problem: Problem, from: readonly string[], to: string, cluster: Cluster): ProblemOutcome {
   const [service] = problem.services ?? []
   const answers = from.includes(to) ? undefined : service?.answersOn(to).or(undefined)
   if (answers === false) return 'lasts'
@@ -174,7 +178,7 @@ function listRelated({ services: [service] = new Set() }: Problem, cluster: Clus
       vips?.has(service.vip ?? '') ??
       (service.scheduler !== undefined || breaks.includes('arrival')))
   const isFelt = (each: Problem) =>
-    each.place === 'real server' ? listHurting(cluster).includes(each) : doClientsNotice(each)
+    each.place === 'real server' ? listClientProblems(cluster).includes(each) : doClientsNotice(each)
   return cluster.problems.filter(
     each => each.place !== 'service' && each.shows !== 'answers' && isOnThePath(each) && isFelt(each),
   )

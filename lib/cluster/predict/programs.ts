@@ -18,21 +18,24 @@ import { explainStay } from './stay.ts'
 import { findCause, joinServices, makeGap } from './words.ts'
 
 /** Whether a tracker notices the death of a program. */
-type Sight = 'notices' | 'may notice' | 'blind'
+type TrackerDetection = 'notices' | 'may notice' | 'blind'
 
 /** An instance that is MASTER, and whose VIPs need a program. */
-interface Dependent {
+interface DependentInstance {
   readonly instance: string
   /** The services on the VIPs of the instance that the program serves. */
   readonly services: readonly Service[]
   /** The trackers of the instance and of its sync group. */
-  readonly trackers: readonly (DetailedTracker & { readonly sight: Sight; readonly isFailing: boolean })[]
+  readonly trackers: readonly (DetailedTracker & {
+    readonly sight: TrackerDetection
+    readonly isFailing: boolean
+  })[]
 }
 
 /** Returns one prediction for each program of a director whose death no tracker can notice. */
 export function predictUntracked(host: string, cluster: Cluster): Prediction[] {
   return listKnownPrograms(host, cluster).flatMap(program => {
-    const blind: Dependent[] = listDependents(host, program, cluster).filter(({ trackers }) =>
+    const blind: DependentInstance[] = listDependents(host, program, cluster).filter(({ trackers }) =>
       trackers.every(({ sight }) => sight === 'blind'),
     )
     if (blind.length === 0 || listGeneralDoubts(cluster).length > 0) return []
@@ -85,7 +88,7 @@ export function listSelfFinding(host: string, { problems }: Cluster): Set<string
   )
 }
 
-function listDependents(host: string, program: OwnProgram, cluster: Cluster): Dependent[] {
+function listDependents(host: string, program: OwnProgram, cluster: Cluster): DependentInstance[] {
   const { model, instances: states = {}, failing = [] } = findSimulated(cluster.situation, host) ?? {}
   const all: readonly DescribedInstance[] = model?.instances ?? []
   const others: OwnProgram[] = listKnownPrograms(host, cluster).filter(each => each !== program)
@@ -110,14 +113,19 @@ function listDependents(host: string, program: OwnProgram, cluster: Cluster): De
     const trackers = watches.map(each => {
       // A tracker that fails while the program runs cannot fail once more.
       const isFailing: boolean = failing.some(one => isSameTracker(one, each))
-      const sight: Sight = isFailing || findsItself(each) ? 'blind' : findSight(each, program, others)
+      const sight: TrackerDetection =
+        isFailing || findsItself(each) ? 'blind' : findTrackerDetection(each, program, others)
       return { ...each, sight, isFailing }
     })
     return { instance: name, services, trackers }
   })
 }
 
-function findSight({ looksFor }: DetailedTracker, program: OwnProgram, others: readonly OwnProgram[]): Sight {
+function findTrackerDetection(
+  { looksFor }: DetailedTracker,
+  program: OwnProgram,
+  others: readonly OwnProgram[],
+): TrackerDetection {
   if (looksFor === undefined) return 'may notice'
   const matches = (each: OwnProgram): boolean =>
     listNames(each).some(name =>
@@ -133,7 +141,7 @@ function listNames({ name, unit, process }: OwnProgram): string[] {
   return names.filter(each => each !== undefined)
 }
 
-function reportUntracked(host: string, { name }: OwnProgram, blind: readonly Dependent[]): Concern {
+function reportUntracked(host: string, { name }: OwnProgram, blind: readonly DependentInstance[]): Concern {
   const services: Service[] = blind.flatMap(each => each.services)
   const vips: string[] = unique(services.flatMap(({ vip }) => vip ?? []))
   const instances: string[] = blind.map(({ instance }) => instance)
@@ -156,7 +164,7 @@ function reportUntracked(host: string, { name }: OwnProgram, blind: readonly Dep
   }
 }
 
-function explainBlindness({ name, looksFor, isFailing }: Dependent['trackers'][number]): string {
+function explainBlindness({ name, looksFor, isFailing }: DependentInstance['trackers'][number]): string {
   if (isFailing) return `${name} already fails`
   return looksFor === undefined
     ? `${name} finds itself`

@@ -13,15 +13,15 @@ import { listReplicaGaps } from '#model/evaluate/replicas.ts'
 import { nameService } from '#model/names.ts'
 import type { Service } from '#model/parts.ts'
 import type { Concern } from '#model/problem.ts'
-import type { ServiceCourse } from '#simulation/ipvs/course.ts'
+import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
 import type { Replica } from '#wire/replication.ts'
 import type { Move } from './moves.ts'
 import { groupArrivals } from './path/standby-faults.ts'
-import type { Subject } from './services/subjects.ts'
+import type { ServerOrHost } from './services/subjects.ts'
 import { aboutServices, cannotPredict } from './words.ts'
 
 /** The replicas of which one gets the writes of a service after an event. */
-interface Succession {
+interface ReplicaTakeover {
   readonly service: Service
   readonly candidates: readonly Replica[]
 }
@@ -35,11 +35,15 @@ export function judgeStandbyData(moves: readonly Move[], cluster: Cluster): Judg
   return judgeSuccessions(listTakeovers(moves, cluster), cluster)
 }
 
-export function judgeSuccessors(courses: readonly ServiceCourse[], lost: Subject, cluster: Cluster): Judged {
+export function judgeSuccessors(
+  courses: readonly PredictedServiceImpact[],
+  lost: ServerOrHost,
+  cluster: Cluster,
+): Judged {
   return judgeSuccessions(listPromotions(courses, lost, cluster), cluster)
 }
 
-function listTakeovers(moves: readonly Move[], { services }: Cluster): Succession[] {
+function listTakeovers(moves: readonly Move[], { services }: Cluster): ReplicaTakeover[] {
   const databases: Service[] = services.filter(({ replicas }) => replicas.length > 0)
   if (databases.length === 0) return []
   return [...groupArrivals(moves)].flatMap(([host, vips]) =>
@@ -54,7 +58,11 @@ function listTakeovers(moves: readonly Move[], { services }: Cluster): Successio
  * Lists the replicas that take over from a lost server: the database chooses a new leader, or the balancer begins to use a
  * backup.
  */
-function listPromotions(courses: readonly ServiceCourse[], lost: Subject, { index }: Cluster): Succession[] {
+function listPromotions(
+  courses: readonly PredictedServiceImpact[],
+  lost: ServerOrHost,
+  { index }: Cluster,
+): ReplicaTakeover[] {
   return courses.flatMap(({ key, cause, before, after }) => {
     const [service] = index.findServices(key)
     if (service === undefined || service.replicas.length === 0) return []
@@ -69,7 +77,7 @@ function listPromotions(courses: readonly ServiceCourse[], lost: Subject, { inde
   })
 }
 
-function judgeSuccessions(all: readonly Succession[], cluster: Cluster): Judged {
+function judgeSuccessions(all: readonly ReplicaTakeover[], cluster: Cluster): Judged {
   const unknown: Replica[] = all.flatMap(({ candidates }) =>
     candidates.filter(({ state }) => state === 'unknown'),
   )
@@ -80,7 +88,7 @@ function lacksWrites(replica: Replica): boolean {
   return isReplicationBroken(replica) && !replica.isDesynced
 }
 
-function judgeSuccession({ service, candidates }: Succession, { problems }: Cluster): Concern | [] {
+function judgeSuccession({ service, candidates }: ReplicaTakeover, { problems }: Cluster): Concern | [] {
   // --state may have switched the rule off.
   const isReported: boolean = problems.some(({ rule }) => rule === 'replica-outdated')
   const broken: Replica[] = isReported ? candidates.filter(lacksWrites) : []

@@ -6,17 +6,17 @@ import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { poolsOf } from '#simulation/ipvs/pool.ts'
-import { assess, assessStart, combine } from './assess.ts'
-import { findGap, findSimulated, hasMoved, indexCourses, listKeys } from './moves.ts'
+import { assess, assessStart, combinePredictions } from './assess.ts'
+import { findOutageSeconds, findSimulated, hasMoved, indexCourses, listKeys } from './moves.ts'
 import { judgeOtherWork, markCondition } from './planned-work.ts'
 import {
   findMax,
   isAllowed,
-  type Played,
   type Prediction,
-  type Question,
+  type SimulatedPrediction,
   type Step,
   sortConcerns,
+  type WhatIfQuestion,
 } from './prediction.ts'
 import { reportFatal } from './reload/judge-file.ts'
 import { preventsStart } from './reload/pending.ts'
@@ -26,9 +26,9 @@ import { judgeSchedulers } from './services/schedulers.ts'
 import { aboutServices, fitToHost, formatSeconds, nameServices, unpredictable } from './words.ts'
 
 /** The approximate seconds that keepalived needs to stop and to start. */
-const pause = 2
+const restartSeconds = 2
 /** Failures that end within this many seconds count as `degraded`. */
-const brief = 120
+const maxDegradedSeconds = 120
 
 /** Predicts a restart of keepalived. `newServers` are the real servers that its edited files add. */
 export function predictRestart(
@@ -36,7 +36,7 @@ export function predictRestart(
   host: string,
   newServers: readonly Readiness[] = [],
 ): Prediction {
-  const question: Question = { kind: 'restart', host }
+  const question: WhatIfQuestion = { kind: 'restart', host }
   const { description, next } = cluster.findDirector(host) ?? {}
   const down = assess(cluster, question, [{ kind: 'stops', director: host }])
   const { mistakes = [] } = description?.edited ?? description ?? {}
@@ -66,20 +66,25 @@ export function predictRestart(
 }
 
 /** Merges the predictions of the stop and the start. The stop only affects clients for as long as the VIPs are away. */
-function join(down: Played, up: Played): Played {
+function join(down: SimulatedPrediction, up: SimulatedPrediction): SimulatedPrediction {
   const { host } = down.question
   const later = indexCourses(up.vips)
   const findLater = (course: VipFailoverResult) => later.get(listKeys(course)[0] ?? '')
   const secondsAway = (course: VipFailoverResult): number => {
     const { after = [], doubt, settled } = findLater(course) ?? {}
-    return after.join() === host && !doubt ? pause + (settled?.most ?? 0) : Number.POSITIVE_INFINITY
+    return after.join() === host && !doubt ? restartSeconds + (settled?.most ?? 0) : Number.POSITIVE_INFINITY
   }
   const moved = down.vips.filter(hasMoved)
   const limit = (concern: Concern): Concern => {
     const { vips = [] } = concern.about
     const own = moved.filter(each => vips.length === 0 || each.vips.some(vip => vips.includes(vip)))
     const seconds = findMax(own, secondsAway)
-    if (concern.state !== 'CRITICAL' || concern.values?.isPresent || own.length === 0 || seconds > brief)
+    if (
+      concern.state !== 'CRITICAL' ||
+      concern.values?.isPresent ||
+      own.length === 0 ||
+      seconds > maxDegradedSeconds
+    )
       return concern
     return { ...concern, state: 'WARNING', text: `${concern.text} for up to ${formatSeconds(seconds)}` }
   }
@@ -92,7 +97,7 @@ function join(down: Played, up: Played): Played {
   }
   const vips = down.vips.map((first): VipFailoverResult => {
     const second = findLater(first) ?? first
-    const gaps = [findGap(first)?.most ?? 0, findGap(second)?.most ?? 0]
+    const gaps = [findOutageSeconds(first)?.most ?? 0, findOutageSeconds(second)?.most ?? 0]
     const away = first.after.length === 0 && first.before.length > 0 ? secondsAway(first) : 0
     const max = Math.max(...gaps, away)
     const vacant = max > 0 && Number.isFinite(max) ? { least: 0, most: max } : undefined
@@ -103,7 +108,7 @@ function join(down: Played, up: Played): Played {
   const outcome = up.vips.some(hasMoved) ? {} : { outcome: down.outcome }
   // The sync daemon and the programs of the standby have nothing to report yet, so only the stop counts connections.
   const broken = moved.some(({ after }) => after.length === 0) ? undefined : down.broken
-  const whole = combine(stop, [start])
+  const whole = combinePredictions(stop, [start])
   return { ...whole, ...outcome, vips, services, broken: up.broken ? whole.broken : broken, after: up.after }
 }
 
@@ -111,7 +116,7 @@ function join(down: Played, up: Played): Played {
  * Turns a present problem into a doubt. An outage may be the reason for the restart, and the model does not know every
  * cause, so it cannot predict whether the outage lasts.
  */
-function doubtCure(concern: Concern, { question, vips }: Played): Concern {
+function doubtCure(concern: Concern, { question, vips }: SimulatedPrediction): Concern {
   if (!concern.values?.isPresent || !vips.some(({ after }) => after.includes(question.host))) return concern
   const services = joinWords(concern.about.services?.map(key => nameServices([{ key }])) ?? [], 3)
   const text = `it is unknown whether that ends the problem of ${services || 'clients'}`

@@ -11,7 +11,7 @@ import { findCauseOn } from './words.ts'
 export type Trackers = readonly [TrackerState, ...TrackerState[]]
 
 /** A reason why keepalived does not notice a failure, so that no election begins. */
-export type Unnoticed =
+export type UnnoticedReason =
   | { readonly kind: 'untracked' | 'track-unknown' }
   | { readonly kind: 'script-unused'; readonly script: string }
   | { readonly kind: 'no-sync-group'; readonly other: string; readonly director: string }
@@ -22,7 +22,10 @@ export type Unnoticed =
 
 type Explained = readonly [because: string, action: Action]
 
-export function explainStay(reason: Unnoticed | FailoverObstacle, subject: ExpectedFailover): Explained {
+export function explainStay(
+  reason: UnnoticedReason | FailoverObstacle,
+  subject: ExpectedFailover,
+): Explained {
   const { instance } = subject
   const untracked = 'keepalived does not track the service'
   const track = `to track_script of ${instance} on all directors`

@@ -19,7 +19,7 @@ import type { Cluster } from '#model/cluster.ts'
 import { nameService } from '#model/names.ts'
 import type { Service } from '#model/parts.ts'
 import type { Concern } from '#model/problem.ts'
-import type { ServiceCourse } from '#simulation/ipvs/course.ts'
+import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
 
 /** Formats seconds as `0.6 s`, `45 s` or `5 min`. */
 export function formatSeconds(seconds: number): string {
@@ -37,7 +37,7 @@ export function formatPlace(
 }
 
 /** Names services as `192.0.2.10:80, 192.0.2.10:53/udp and fwmark 1`, or by their websites. */
-export function nameServices(services: readonly Pick<ServiceCourse, 'key' | 'websites'>[]): string {
+export function nameServices(services: readonly Pick<PredictedServiceImpact, 'key' | 'websites'>[]): string {
   const names = services.flatMap(
     ({ key, websites }) => websites ?? shortenKey(key).replace(/^FWM /, 'fwmark '),
   )
@@ -45,7 +45,7 @@ export function nameServices(services: readonly Pick<ServiceCourse, 'key' | 'web
 }
 
 export function aboutServices(
-  services: readonly Pick<ServiceCourse, 'key' | 'vip'>[],
+  services: readonly Pick<PredictedServiceImpact, 'key' | 'vip'>[],
   host?: string,
   realServers: readonly string[] = [],
 ): ProblemSubjects {
@@ -129,6 +129,6 @@ export function joinServices(services: readonly Service[]): string {
   return joinWords(services.map(nameService), 3)
 }
 
-export function listWrong(group: readonly ServiceCourse[]): string[] {
+export function listWrong(group: readonly PredictedServiceImpact[]): string[] {
   return unique(group.flatMap(({ wrong = [] }) => wrong))
 }

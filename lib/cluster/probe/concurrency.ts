@@ -6,10 +6,10 @@ const atOnce = 12
  * Milliseconds after which the next item begins.
  * A check that takes longer only waits for the network, and must not hold up the others.
  */
-const patience = 100
+const maxTurnMs = 100
 
 /** Like `patience`, for when this process has nothing else to do. */
-const idlePatience = 20
+const maxIdleTurnMs = 20
 
 /** Works on all items, but begins only a few at a time. The results are in the order of the items. */
 export async function runInTurns<Item, Result>(
@@ -21,7 +21,7 @@ export async function runInTurns<Item, Result>(
   const begin = (item: Item) => {
     const result = work(item)
     results.push(result)
-    return waitUntilIdle(idlePatience, waitAtMost(patience, result))
+    return waitUntilIdle(maxIdleTurnMs, waitAtMost(maxTurnMs, result))
   }
   await Promise.all(items.map(item => turns.run(() => begin(item))))
   return Promise.all(results)

@@ -18,7 +18,7 @@ import {
   parseWritableMounts,
 } from '#parsers/host/resources.ts'
 
-export interface Use {
+export interface ResourceUse {
   readonly used: number
   readonly limit: number
 }
@@ -93,7 +93,7 @@ export async function countSockets(probes: Probes): Promise<{ open: number; clos
 }
 
 /** The local ports of the connections to one address and port. */
-export interface PortUse extends Use {
+export interface PortUse extends ResourceUse {
   readonly peer: string
   readonly range: readonly [first: number, last: number]
   /** True if most of these connections are closed, but wait in the state TIME-WAIT. */
@@ -138,16 +138,16 @@ export async function findCrowdedPorts(
 }
 
 /** The resource use of the service or the container of a process. */
-export interface GroupUse {
+export interface ControlGroupUse {
   /** The used and the allowed tasks. undefined without a limit. */
-  readonly tasks?: Use | undefined
+  readonly tasks?: ResourceUse | undefined
   /** The processes that the kernel has killed for lack of memory, since the start of the group. */
   readonly kills?: number | undefined
   /** The memory limit in bytes. */
   readonly memoryLimit?: number | undefined
 }
 
-export async function readGroupUse(pid: number, probes: Probes): Promise<GroupUse> {
+export async function readGroupUse(pid: number, probes: Probes): Promise<ControlGroupUse> {
   const read = async (folder: string | undefined, name: string): Promise<string | undefined> => {
     if (folder === undefined) return undefined
     const text = await readKernelFile(`${folder}/${name}`, 65_536, formats.controlGroup, probes)

@@ -9,7 +9,7 @@ const intervalMs = 250
 /** After this many queries at once, the interval is longer. The checks of a large cluster wait for seconds anyway. */
 const crowd = { questions: 10, intervalMs: 600 }
 /** The time limit of a shared program, in seconds. If it hangs, each check runs its own query, within its own time limit. */
-const patience = 2
+const sharedTimeoutSeconds = 2
 const matchRoute = 'route get fibmatch'
 
 type Answers = ReadonlyMap<string, CommandOutcome>
@@ -19,8 +19,8 @@ type Answers = ReadonlyMap<string, CommandOutcome>
  * service queries its route, the interfaces and the neighbours, and with thousands of open connections, starting a program
  * blocks this process for 10 ms or more. Each response is still read after its query.
  */
-export function batchQuestions(probes: Probes, deadline: Deadline): Probes['command'] {
-  const limit = () => withinSeconds(patience, deadline)
+export function batchIpQueries(probes: Probes, deadline: Deadline): Probes['command'] {
+  const limit = () => withinSeconds(sharedTimeoutSeconds, deadline)
   const askRoute = makeBatches(addresses => matchRoutes(addresses, probes, limit()), deadline)
   const askList = makeBatches(async lines => {
     const answers = lines.map(
@@ -104,7 +104,7 @@ export function shareRoutes(probes: Probes, deadline: Deadline): Probes {
     kept.set(path, { until: deadline.elapsed() + sharedRoutes.ms, read })
     return read
   }
-  return { ...probes, readFile, command: batchQuestions(probes, deadline) }
+  return { ...probes, readFile, command: batchIpQueries(probes, deadline) }
 }
 
 /**

@@ -36,7 +36,7 @@ done`
  * The commands that the shell may run. They only read, so they may run twice.
  * They start no other program, and print no zero byte.
  */
-const readers: RegExp = /^(?:ip (?!netns )|ss |tc |journalctl |arping -V$)/
+const readOnlyCommands: RegExp = /^(?:ip (?!netns )|ss |tc |journalctl |arping -V$)/
 const plainWord: RegExp = /^[ -~]+$/
 /** How long a command waits for the shell before it runs as a child. A slow program must not hold up the others. */
 const patienceMs: number = 100
@@ -49,7 +49,7 @@ export class Starter {
   #hasFailed: boolean = false
 
   /** `suitable` matches the command lines that the shell may run. */
-  constructor(suitable: RegExp = readers) {
+  constructor(suitable: RegExp = readOnlyCommands) {
     this.#suitable = suitable
   }
 

@@ -7,7 +7,7 @@ import { emptySite, type Site } from '#site/file/site.ts'
 import { addSiteOptions } from '#site/file/site-options.ts'
 import { narrowToHost } from '#site/file/ssh-login.ts'
 import { directorsOptions } from '#site/options/directors-options.ts'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import type { RelayFacts } from './judge.ts'
 import type { RelayOptions } from './options.ts'
 
@@ -33,7 +33,7 @@ export async function askRelay(
     )
     return answer.ok ? answer.value : { kind: 'agent-silent', text: answer.text, hint: answer.hint }
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error
+    if (!(error instanceof UserError)) throw error
     return { kind: 'cluster-unreadable', text: error.message, hint: error.hint }
   }
 }

@@ -1,7 +1,7 @@
 import type { Probes } from '@lvs/checks/probe'
 import type { Deadline, State } from '@lvs/plugin'
 import { quote, splitWords } from '@lvs/plugin/text'
-import type { Loaders } from '#agent/run-check.ts'
+import type { CheckLoaders } from '#agent/run-check.ts'
 import { findOutputs, findShared } from '#collect/shared.ts'
 import { noteAge } from '#site/options/sharing.ts'
 import { findOutput, versionCall } from '#wire/outputs.ts'
@@ -14,7 +14,7 @@ const outputLimit = 65_000
 
 /** Gets the result of one check on another host: from the shared snapshot, or else by ssh or NRPE. */
 export async function gatherRelay(
-  checks: Loaders,
+  checks: CheckLoaders,
   options: RelayOptions,
   probes: Probes,
   deadline: Deadline,

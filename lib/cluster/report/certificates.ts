@@ -17,10 +17,10 @@ import { joinWords, mentionGaps } from '@lvs/plugin/text'
 import { dayMs } from '#model/certificates.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { adviseReload } from '#model/group/renewals.ts'
-import { type Finding, forReaders } from '#rules/findings.ts'
+import { castToKnownValues, type Finding } from '#rules/findings.ts'
 import { writeCommandLine } from '#site/options/command-line.ts'
 import type { Certificate, Chain } from '#wire/certificate.ts'
-import { makeRobust } from './pager/mail.ts'
+import { sanitizeForNotification } from './pager/mail.ts'
 
 const maxListed: number = 20
 
@@ -73,7 +73,7 @@ export function judgeCertificates(cluster: Cluster): Finding {
   if (first === undefined || unknown !== undefined) {
     const subject: string = unknown ? `the certificate of ${namePlace(unknown, cluster)}` : 'any certificate'
     const status: string = writeCommandLine('status', cluster.naming)
-    return state('UNKNOWN', makeRobust(`The check cannot see ${subject}`), {
+    return state('UNKNOWN', sanitizeForNotification(`The check cannot see ${subject}`), {
       actions: [inspect('Look for the reason on the monitoring host', status)],
     })
   }
@@ -83,8 +83,8 @@ export function judgeCertificates(cluster: Cluster): Finding {
   const text: string = `No certificate needs a renewal yet. The ${next}`
   const past: string = `The check cannot see a certificate now. The last known ${next}`
   return old.length === rated.length
-    ? state('OK', makeRobust(past))
-    : state('OK', makeRobust(text + mentionGaps(unique(hidden))))
+    ? state('OK', sanitizeForNotification(past))
+    : state('OK', sanitizeForNotification(text + mentionGaps(unique(hidden))))
 }
 
 /** Reports an expiring certificate. `own` are the certificates of one service, worst first. */
@@ -109,12 +109,12 @@ function reportExpiring(own: NonEmpty<RatedCertificate>, cluster: Cluster, more 
   const name: string = nameCertificate(worst, cluster, alike.length < own.length ? hosts : [])
   const text: string = `The ${name} ${describeEnd(latest, cluster)}${more}. ${action.text}`
   return {
-    ...state(worst.state, makeRobust(text)),
+    ...state(worst.state, sanitizeForNotification(text)),
     ...(reload?.command && { actions: [runCommand(reload.command)] }),
     rule: 'certificate-expires',
     about: { services: [worst.service], ...(worst.website && { websites: [worst.website] }) },
     clients: worst.days < 0 ? 'unknown' : 'nothing yet',
-    values: forReaders({ daysLeft: Math.floor(worst.days) }),
+    values: castToKnownValues({ daysLeft: Math.floor(worst.days) }),
   }
 }
 

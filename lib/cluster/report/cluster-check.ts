@@ -3,7 +3,7 @@
 import { type Action, aboutAll, inspect } from '@lvs/checks/core'
 import { group, type Metric, state } from '@lvs/plugin'
 import { count, fitsFirstLine, formatAction, withVerb } from '@lvs/plugin/text'
-import { type Cluster, waitForLasting } from '#model/cluster.ts'
+import { type Cluster, withoutBriefFailures } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import { describeProblem } from '#model/names.ts'
 import { aboutOf, type Problem, problemsOf } from '#model/problem.ts'
@@ -13,7 +13,7 @@ import { type ClusterOptions, isBrief, isService } from '#site/options/options.t
 import { noteAge } from '#site/options/sharing.ts'
 import { handOver } from './pager/handover.ts'
 import { judgeQuestion } from './pager/judge.ts'
-import { makeRobust, maxBodyLines, writeStep } from './pager/mail.ts'
+import { maxBodyLines, sanitizeForNotification, writeStep } from './pager/mail.ts'
 import { measureCluster } from './rates.ts'
 import { type Summary, summarizeCluster } from './summary.ts'
 import { usualFreeLength } from './words/first-line.ts'
@@ -25,7 +25,7 @@ const maxListed = 20
 /** Returns the verdict on a whole cluster, with the advice about its site file. */
 export function judgeCluster(cluster: Cluster, options: ClusterOptions): Finding {
   const finding: Finding = judgeFaults(
-    isService(options) ? { ...waitForLasting(cluster), isForMail: true } : cluster,
+    isService(options) ? { ...withoutBriefFailures(cluster), isForMail: true } : cluster,
     options,
   )
   const all: string[] = [...cluster.notes, ...noteAge(cluster.age, finding.state)]
@@ -33,7 +33,8 @@ export function judgeCluster(cluster: Cluster, options: ClusterOptions): Finding
   const maxNotes: number = isMail
     ? Math.max(0, maxBodyLines - (finding.explanation?.length ?? 0))
     : all.length
-  const notes: string[] = options.about === undefined ? all : all.slice(0, maxNotes).map(makeRobust)
+  const notes: string[] =
+    options.about === undefined ? all : all.slice(0, maxNotes).map(sanitizeForNotification)
   return notes.length === 0 ? finding : { ...finding, notes }
 }
 
@@ -45,7 +46,7 @@ function judgeFaults(cluster: Cluster, options: ClusterOptions): Finding {
   const { causes, sentence, remarks, unknowns } = summary
   const [first] = causes
   const metrics = cluster.failure === undefined ? metricsOf(summary, options) : []
-  const write = about === undefined ? String : makeRobust
+  const write = about === undefined ? String : sanitizeForNotification
   const history = options.since === undefined ? [] : listHistory(cluster, options.since, write)
   if (about !== undefined) {
     const finding = handOver(judgeQuestion(summary, options), cluster, options)

@@ -3,23 +3,28 @@
 import type { NonEmpty } from '@lvs/checks/core'
 import { type Folded, maxFirstLineLength } from '@lvs/plugin/text'
 import { findCutOff } from '#diagnose/cut-off.ts'
-import type { Details } from '#diagnose/details.ts'
+import type { FaultDetails } from '#diagnose/details.ts'
 import { findDisagreement } from '#diagnose/health-checks.ts'
-import { findStay } from '#diagnose/stay/stay.ts'
+import { findMissedFailover } from '#diagnose/stay/stay.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import { isUnexplained } from '#model/group/group-faults.ts'
 import { addStandbys } from '#model/group/suspects/standbys.ts'
-import { type Inquiry, inquire, listCutOff } from '#model/group/suspects/suspects.ts'
+import { listCutOffHosts, type SuspectSelection, selectSuspects } from '#model/group/suspects/suspects.ts'
 import { isOfWebsite, type Problem } from '#model/problem.ts'
 import { lowerFirst } from '#predict/words.ts'
 import { isMistakeInFile } from '#rules/rule-index.ts'
 import { type Line, listTexts, makeCauseLines, makeLines } from './words/budget.ts'
 import { describeHarms, isMeasured } from './words/clients.ts'
-import { type Brief, summarizeConsequences } from './words/consequences.ts'
+import { type ConsequenceSummary, summarizeConsequences } from './words/consequences.ts'
 import { usualFreeLength, writeFirstLine } from './words/first-line.ts'
 import { adviseHealthCheck, describeDisagreement, isFirstStep } from './words/health-checks.ts'
-import { describeCause, describeEvidence, describeFullDisks, describeVacancy } from './words/sentence.ts'
+import {
+  describeCause,
+  describeEvidence,
+  describeFullDisks,
+  describeMissingMaster,
+} from './words/sentence.ts'
 import { adviseOnShared, describeShared } from './words/shared.ts'
 import { adviseStay, describeStay } from './words/stay.ts'
 import { listSteps, listStepsForSymptoms, type NextStep } from './words/steps.ts'
@@ -30,11 +35,11 @@ import {
   describeLead,
   describeSuspect,
   describeUnchanged,
-  describeWeak,
+  describeWeakSuspect,
 } from './words/suspects.ts'
 
 /** The text for one fault. */
-export interface Explanation {
+export interface FaultExplanation {
   /** The first line: who is affected, then the cause. */
   readonly sentence: string
   /** The sentences that follow the first line. */
@@ -48,27 +53,32 @@ export interface Explanation {
   /** The sentences that follow the reason, such as why the VIP stays. */
   readonly background: readonly Line[]
   /** The main consequence. */
-  readonly headline: Brief | undefined
+  readonly headline: ConsequenceSummary | undefined
   /** All other consequences. */
   readonly follows: readonly string[]
   readonly steps: readonly NextStep[]
-  readonly details: Details
+  readonly details: FaultDetails
 }
 
 /** Finds further details about a fault. With `inquires`, it also compares the settings, which takes the most time. */
-export function findDetails(fault: Fault, cluster: Cluster, inquires: boolean): Details {
+export function findDetails(fault: Fault, cluster: Cluster, inquires: boolean): FaultDetails {
   // Each detail would advise a change.
   if (fault.hurtsUsers && fault.hurting.every(({ isDoubted }) => isDoubted)) return {}
   return {
-    stay: findStay(fault, cluster),
+    stay: findMissedFailover(fault, cluster),
     disagreement: findDisagreement(fault, cluster),
     cutOff: findCutOff(fault, cluster),
-    inquiry: inquires ? inquire(fault, cluster) : undefined,
+    inquiry: inquires ? selectSuspects(fault, cluster) : undefined,
   }
 }
 
 /** Writes the text for a fault. `served` is the sentence about clients if none is affected. */
-export function explainFault(fault: Fault, cluster: Cluster, details: Details, served?: string): Explanation {
+export function explainFault(
+  fault: Fault,
+  cluster: Cluster,
+  details: FaultDetails,
+  served?: string,
+): FaultExplanation {
   const { consequences, uncertain, harms } = fault
   const { stay, disagreement, inquiry } = details
   const isInFirstLine = (each: Problem): boolean =>
@@ -83,7 +93,7 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
     all.find(({ isHeadline }) => isHeadline && fault.cause.place !== 'service'),
   )
   // The sentence about clients covers the services that fail.
-  const isNews = ({ problems }: Brief): boolean =>
+  const isNews = ({ problems }: ConsequenceSummary): boolean =>
     problems.some(each =>
       each.place === 'service'
         ? !fault.hurting.includes(each)
@@ -117,13 +127,13 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
   }))
   // "As a result" must not seem to follow from a change.
   const nearest: Line[] = inquiry?.isWeak
-    ? [...suspects, ...makeLines('effect', describeWeak(inquiry, ofRule[0]))]
+    ? [...suspects, ...makeLines('effect', describeWeakSuspect(inquiry, ofRule[0]))]
     : [...effects, ...suspects]
   const further: Line[] = [
     ...makeLines('evidence', describeEvidence(fault, cluster)),
     ...makeLines('reason', describeFullDisks(fault, cluster)),
     ...makeLines('reason', describeStay(stay)),
-    ...makeLines('evidence', describeVacancy(fault, cluster)),
+    ...makeLines('evidence', describeMissingMaster(fault, cluster)),
     ...makeLines('reason', disagreement ? [describeDisagreement(disagreement)] : []),
     ...makeLines(
       suspects.length > 0 ? 'detail' : 'remark',
@@ -177,14 +187,17 @@ export function explainFault(fault: Fault, cluster: Cluster, details: Details, s
       ...mainSteps,
       ...adviseStay(stay),
       ...(disagreement && !isFirstStep(disagreement) ? [adviseHealthCheck(disagreement)] : []),
-      ...adviseOnConsole(listCutOff(fault, cluster), cluster),
+      ...adviseOnConsole(listCutOffHosts(fault, cluster), cluster),
       ...(inquiry ? adviseOnMore(inquiry, cluster) : []),
     ],
   }
 }
 
 /** Describes a clear suspect change, which replaces "the cause is unknown". */
-function describeClearLead({ cause }: Fault, inquiry: Inquiry | undefined): NonEmpty<string> | undefined {
+function describeClearLead(
+  { cause }: Fault,
+  inquiry: SuspectSelection | undefined,
+): NonEmpty<string> | undefined {
   const isBare: boolean = cause.servers === undefined && cause.values.comparison === undefined
   return inquiry?.isClear && cause.place === 'service' && isUnexplained(cause) && isBare
     ? [describeLead(inquiry)]
@@ -195,7 +208,7 @@ function describeClearLead({ cause }: Fault, inquiry: Inquiry | undefined): NonE
 function listMainSteps(
   fault: Fault,
   cluster: Cluster,
-  { disagreement, cutOff, inquiry }: Details,
+  { disagreement, cutOff, inquiry }: FaultDetails,
 ): NextStep[] {
   const { cause } = fault
   // The rule for a mistake in a file has the exact fix. But that need not restore a service that the same edit has cut off.

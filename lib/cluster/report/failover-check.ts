@@ -3,9 +3,9 @@
 import { group, type Level, type Metric, state } from '@lvs/plugin'
 import { count, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
-import { type Outlook, playFailures, type Weakness } from '#predict/outlook/outlook.ts'
+import { type FailoverOutlook, simulateFailures, type Weakness } from '#predict/outlook/outlook.ts'
 import { report } from '#rules/failover.ts'
-import { type Finding, forReaders } from '#rules/findings.ts'
+import { castToKnownValues, type Finding } from '#rules/findings.ts'
 import { writeCommandLine } from '#site/options/command-line.ts'
 import { noteAge } from '#site/options/sharing.ts'
 import { adviseWeakness, describeWeakness } from './words/outlook.ts'
@@ -13,7 +13,7 @@ import { adviseWeakness, describeWeakness } from './words/outlook.ts'
 export function judgeFailover(cluster: Cluster): Finding {
   const { name, failure, planned, naming } = cluster
   if (failure !== undefined) return report('cluster-unreadable', failure.text, { actions: failure.actions })
-  const outlook = playFailures(cluster)
+  const outlook = simulateFailures(cluster)
   const command = writeCommandLine('what-if', naming)
   const findings = outlook.weaknesses.map(each => reportWeakness(each, command))
   const text = `${name}: ${describeOutlook(outlook, planned)}`
@@ -47,12 +47,12 @@ function reportWeakness(weakness: Weakness, command: string): Finding {
     rule,
     about,
     clients: level === 'UNKNOWN' ? 'unknown' : 'nothing yet',
-    values: forReaders({ ...values, forecast, condition: conditions[0], failures, place }),
+    values: castToKnownValues({ ...values, forecast, condition: conditions[0], failures, place }),
   }
 }
 
 /** Returns the summary line. It must be true whatever the states of the failover risks are. */
-function describeOutlook({ failures, weaknesses }: Outlook, planned: readonly string[]): string {
+function describeOutlook({ failures, weaknesses }: FailoverOutlook, planned: readonly string[]): string {
   const isSafe = weaknesses.every(({ state }) => state === 'OK')
   const maintenance =
     planned.length === 0 ? '' : `, while ${withVerb(planned, 'is', 'are', 3)} in maintenance`
@@ -60,7 +60,7 @@ function describeOutlook({ failures, weaknesses }: Outlook, planned: readonly st
   return `${isSafe ? `clients are served after ${failures === 1 ? 'the only' : 'each of'} ${played}` : `the check has simulated ${played}`}${maintenance}`
 }
 
-function listMetrics({ failures, unsafe, unknown, longestGap, weaknesses }: Outlook): Metric[] {
+function listMetrics({ failures, unsafe, unknown, longestGap, weaknesses }: FailoverOutlook): Metric[] {
   const problems = weaknesses.filter(each => findLevel(each) === 'WARNING')
   return [
     { label: 'weaknesses', value: problems.length, unit: '', min: 0 },

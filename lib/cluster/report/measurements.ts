@@ -6,7 +6,7 @@
 import { isUsable, type Pool, type Server, summarizeServer } from '@lvs/checks/balancers'
 import { groupAlike, orderBy, uniqueBy } from '@lvs/checks/core'
 import type { Cluster } from '#model/cluster.ts'
-import type { Branch } from '#model/parts.ts'
+import type { ServiceBranch } from '#model/parts.ts'
 
 /** How an instance got its present MASTER. */
 export interface Takeover {
@@ -26,7 +26,7 @@ export interface Takeover {
 }
 
 /** The servers of all pools of one service on one director, each once. */
-export interface Table extends Pick<Branch, 'director' | 'isActive'>, Pick<Pool, 'forwarded'> {
+export interface ServiceTable extends Pick<ServiceBranch, 'director' | 'isActive'>, Pick<Pool, 'forwarded'> {
   /** The service, as `formatService` writes it. */
   readonly service: string
   /** True if the sorry server gets clients. Absent without a sorry server. */
@@ -90,7 +90,7 @@ export function listTakeovers({ directors, began, ended, isOneHost }: Cluster): 
  * Returns the table of each service on each director: in the order of the layout, and the director with the clients first.
  * Virtual servers that only a kernel has come last.
  */
-export function listTables({ services, trees, findDirector }: Cluster): Table[] {
+export function listTables({ services, trees, findDirector }: Cluster): ServiceTable[] {
   const known = new Set(services.map(({ key }) => key))
   const configured = services.map(({ key, branches }) =>
     branches.flatMap(branch => (branch.pools.length > 0 ? makeTable(key, branch) : [])),
@@ -107,7 +107,7 @@ export function listTables({ services, trees, findDirector }: Cluster): Table[] 
   )
 }
 
-function makeTable(service: string, { director, balancer, isActive, pools }: Branch): Table {
+function makeTable(service: string, { director, balancer, isActive, pools }: ServiceBranch): ServiceTable {
   const all: Server[] = pools.flatMap(({ servers }) => servers)
   const servers: TableServer[] = balancer.proxy ? listBackEnds(all) : listRealServers(all)
   const sorry: Server | undefined = balancer.proxy ? undefined : all.find(({ isBackup }) => isBackup)

@@ -15,8 +15,8 @@ import {
 } from '@lvs/checks/balancers'
 import { sumOf, unique } from '@lvs/checks/core'
 import { chooseTraffic } from '#balancers/traffic/select.ts'
-import type { OwnTree, Parts } from '#model/parts.ts'
-import { joinSeen, listActiveTrees, listPoolTraffic, listSeen } from '#model/traffic.ts'
+import type { ClusterParts, DirectorTree } from '#model/parts.ts'
+import { listActiveTrees, listPoolTraffic, listSeen, mergeServiceTraffic } from '#model/traffic.ts'
 
 /** The present traffic as numbers. A value that is unknown is absent, never 0. */
 export interface Rates {
@@ -38,7 +38,7 @@ export interface Rates {
 }
 
 /** Measures the traffic of a program, a website, a pool or a server from its best source. */
-export function measureTraffic(part: OwnTree | Website | Pool | Server): Rates | undefined {
+export function measureTraffic(part: DirectorTree | Website | Pool | Server): Rates | undefined {
   if (!('servers' in part)) return measureSource(chooseTraffic(part.traffic))
   const sources: Traffic[] = listPoolTraffic(part)
   const sum: Rates | undefined = sumRates(sources.map(measureSource))
@@ -111,9 +111,9 @@ function round(value: number): number {
 }
 
 /** Measures all traffic that the sources show. `connections` are those whose requests no source shows. */
-export function measureCluster(cluster: Parts): Record<'requests' | 'connections', Rates | undefined> {
+export function measureCluster(cluster: ClusterParts): Record<'requests' | 'connections', Rates | undefined> {
   const { request = [], connection = [] } = Object.groupBy(
-    joinSeen(listActiveTrees(cluster).flatMap(listSeen)).flatMap(
+    mergeServiceTraffic(listActiveTrees(cluster).flatMap(listSeen)).flatMap(
       ({ traffic }) => measureSource(traffic) ?? [],
     ),
     ({ unit }) => unit,
@@ -124,7 +124,7 @@ export function measureCluster(cluster: Parts): Record<'requests' | 'connections
 export type RatesOfParts = ReadonlyMap<Website | Pool | Server, Rates | undefined>
 
 /** Returns the rates of each website, pool and server. A standby only gets test requests, so it has none. */
-export function indexRates({ trees, services }: Parts): RatesOfParts {
+export function indexRates({ trees, services }: ClusterParts): RatesOfParts {
   const branches = services.flatMap(each => each.branches).filter(({ isActive }) => isActive)
   const active = new Set<Website | Pool>(branches.flatMap(({ websites, pools }) => [...websites, ...pools]))
   const rates = new Map<Website | Pool | Server, Rates | undefined>()

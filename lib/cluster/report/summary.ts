@@ -5,32 +5,37 @@ import { unique } from '@lvs/checks/core'
 import { type State, worst } from '@lvs/plugin'
 import { count, formatPhrase, joinWords, plural, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
-import type { Details } from '#diagnose/details.ts'
+import type { FaultDetails } from '#diagnose/details.ts'
 import { type FailoverRisks, findFailoverRisks } from '#diagnose/failover-risks.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import { isUnexplained } from '#model/group/group-faults.ts'
 import { isDoubt } from '#model/group/harms.ts'
 import type { Service } from '#model/parts.ts'
-import { listAsked } from '#model/services.ts'
+import { listTestedServices } from '#model/services.ts'
 import { listHolders } from '#model/vips.ts'
-import { type Claim, findClaim } from '#model/weigh/claim.ts'
+import { findClaim, type HealthClaim } from '#model/weigh/claim.ts'
 import { followClients } from '#predict/path/follow.ts'
-import { type Explanation, explainFault, findDetails } from './explanation.ts'
+import { explainFault, type FaultExplanation, findDetails } from './explanation.ts'
 import { type Line, listTexts, makeLines } from './words/budget.ts'
 import {
   claimsOwnRequests,
-  describeBrief,
+  describePendingImpact,
   describeServed,
   describeUnconfirmed,
   listTargets,
   noLastingFault,
 } from './words/clients.ts'
-import { describeUnchecked, describeUnknown, describeUnreadProxies, mentionUnchecked } from './words/gaps.ts'
-import { describeReservation, describeUntested } from './words/local-services.ts'
-import { describeOutlook } from './words/outlook.ts'
-import { describeBasis } from './words/traffic.ts'
-import { adviseOnServices, describeLack } from './words/unchecked-services.ts'
+import {
+  describeUnchecked,
+  describeUnknownConfigurations,
+  describeUnreadProxies,
+  mentionUnchecked,
+} from './words/gaps.ts'
+import { describeUntested, mentionUntestedStandbys } from './words/local-services.ts'
+import { describeFailoverRisks } from './words/outlook.ts'
+import { describeTrafficEvidence } from './words/traffic.ts'
+import { adviseOnServices, mentionUncheckedServices } from './words/unchecked-services.ts'
 import { countAnswering, describeWebsites } from './words/websites.ts'
 
 /** What is wrong with a cluster. */
@@ -57,7 +62,7 @@ export interface Summary {
   /** The risks of the next failover, without those that would only repeat a fault. */
   readonly outlook: FailoverRisks | undefined
   /** Returns the text for one of these faults. It is written once, at the first call. */
-  explain(fault: Fault): Explanation
+  explain(fault: Fault): FaultExplanation
 }
 
 const maxPlanned = 10
@@ -70,10 +75,10 @@ export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
     each.isPlanned ? 'planned' : 'causes',
   )
   const [first] = causes
-  const explanations = new Map<Fault, Explanation>()
-  const explain = (fault: Fault): Explanation =>
+  const explanations = new Map<Fault, FaultExplanation>()
+  const explain = (fault: Fault): FaultExplanation =>
     explanations.getOrInsertComputed(fault, () => {
-      const details: Details = findDetails(fault, cluster, faults.indexOf(fault) < maxInquiries)
+      const details: FaultDetails = findDetails(fault, cluster, faults.indexOf(fault) < maxInquiries)
       return explainFault(
         fault,
         cluster,
@@ -83,11 +88,11 @@ export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
     })
   const outlook = foresees ? findFailoverRisks(cluster) : undefined
   const isHurt: boolean = causes.some(({ hurtsUsers }) => hurtsUsers)
-  const brief: string | undefined = describeBrief(cluster)
+  const brief: string | undefined = describePendingImpact(cluster)
   const calm = (): string => (brief === undefined ? describeHealthy(cluster) : `${noLastingFault}. ${brief}`)
   const notes: Line[] = [
     ...makeLines('planned', describePlanned(cluster, planned, explain)),
-    ...describeOutlook(outlook, cluster),
+    ...describeFailoverRisks(outlook, cluster),
     ...describeUntested(cluster),
     ...makeLines('remark', describeShares(cluster)),
     ...makeLines('gap', [...adviseOnServices(cluster), ...describeUnchecked(cluster)]),
@@ -104,7 +109,7 @@ export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
     state: worst(['OK', ...causes.map(({ state }) => state)]),
     sentence: first || brief ? headline : headline + mentionUnchecked(cluster),
     headline,
-    basis: isHurt ? [] : describeBasis(cluster, first !== undefined && claimsOwnRequests(cluster)),
+    basis: isHurt ? [] : describeTrafficEvidence(cluster, first !== undefined && claimsOwnRequests(cluster)),
     causes,
     planned,
     outlook,
@@ -112,7 +117,7 @@ export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
     alarms: cluster.results.filter(({ state }) => state !== 'OK').length,
     notes,
     remarks: listTexts(notes),
-    unknowns: describeUnknown(cluster),
+    unknowns: describeUnknownConfigurations(cluster),
   }
 }
 
@@ -122,7 +127,7 @@ export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
  */
 function describeWell(cluster: Cluster, faults: readonly Fault[]): string | undefined {
   const isWell: boolean =
-    listAsked(cluster).length > 0 &&
+    listTestedServices(cluster).length > 0 &&
     !faults.some(({ hurtsUsers, harms }) => hurtsUsers || harms.length > 0) &&
     !cluster.problems.some(isDoubt) &&
     followClients(cluster).ways.every(({ service, vip }) => service || vip)
@@ -143,7 +148,7 @@ function describePlanned(
 function describeHealthy(cluster: Cluster): string {
   return cluster.isOnlyConfiguration
     ? describeAgreement(cluster)
-    : describeRunning(cluster) + (describeLack(cluster) ?? describeReservation(cluster))
+    : describeRunning(cluster) + (mentionUncheckedServices(cluster) ?? mentionUntestedStandbys(cluster))
 }
 
 /** Returns the sentence for `--configuration`. */
@@ -157,7 +162,7 @@ function describeAgreement({ directors, vips, services }: Cluster): string {
 
 function describeRunning(cluster: Cluster): string {
   const { directors, vips, services, isOneHost, results } = cluster
-  const claim: Claim = findClaim(cluster)
+  const claim: HealthClaim = findClaim(cluster)
   const active = listHolders(cluster)
   const isStandby =
     isOneHost && active.length === 0 && directors.some(({ instances }) => instances.or([]).length > 0)
@@ -182,7 +187,7 @@ function joinClauses(parts: readonly string[]): string {
   return parts.length < 3 ? parts.join(', and ') : `${parts.slice(0, -1).join(', ')}, and ${parts.at(-1)}`
 }
 
-function describeAnswers(asked: readonly Service[], cluster: Cluster, { strength }: Claim): string[] {
+function describeAnswers(asked: readonly Service[], cluster: Cluster, { strength }: HealthClaim): string[] {
   const { directors, realServers, index } = cluster
   if (asked.length === 0) return []
   const used = new Set(asked.flatMap(({ servers }) => servers.map(({ address }) => index.nameOf(address))))

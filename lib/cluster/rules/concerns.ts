@@ -3,7 +3,7 @@
 import type { Doubt, FailoverObstacle } from '@lvs/checks/simulation'
 import type { State } from '@lvs/plugin'
 import type { Obstacle as BootObstacle } from '#probe/boot/effect.ts'
-import type { Loss, Outcome, OutcomeReason } from '#simulation/ipvs/course.ts'
+import type { ConnectionLossReason, Outcome, OutcomeReason } from '#simulation/ipvs/course.ts'
 import type { RuleId } from './findings.ts'
 
 /** The concerns that only planned work has. Those of failures are the rules of check_lvs_failover. */
@@ -93,7 +93,7 @@ export interface ConcernValues {
   readonly isPresent?: boolean
   readonly outcome?: Outcome
   readonly cause?: OutcomeReason | `flows ${string}`
-  readonly loss?: Loss
+  readonly loss?: ConnectionLossReason
   readonly quorum?: number
   /** The rule id of a mistake in a file. */
   readonly rule?: string

@@ -20,6 +20,6 @@ export type KnownValues = ValuesOf<typeof tables>
 export type Finding = FindingOf<RuleId, KnownValues>
 
 /** Casts any values to `KnownValues`. Only for the final result of a check, whose values no code reads. */
-export function forReaders(values: object | undefined): KnownValues | undefined {
+export function castToKnownValues(values: object | undefined): KnownValues | undefined {
   return values
 }

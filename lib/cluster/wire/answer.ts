@@ -170,7 +170,7 @@ const tracker = z.object({
 } satisfies KeysOf<Tracker & { state: unknown; refusal: unknown }>)
 export type TrackerState = TypeOf<typeof tracker>
 
-const standing = z.object({
+const electionStateSchema = z.object({
   priority,
   /** With all weights. Absent if the log does not show it. */
   effectivePriority: priority.optional(),
@@ -184,7 +184,7 @@ const standing = z.object({
     .optional(),
 } satisfies KeysOf<Omit<ElectionSettings, 'conduct'> & { effectivePriority: unknown }>)
 /** The priority, preemption and trackers of an instance in the VRRP election, according to its configuration and the log. */
-export type Standing = TypeOf<typeof standing>
+export type InstanceElectionState = TypeOf<typeof electionStateSchema>
 
 const cause = z
   .object({
@@ -195,13 +195,13 @@ const cause = z
   } satisfies KeysOf<LoggedCause>)
   .extend({ seconds })
 /** `ended`: if this director took over, when it gave the role back. */
-const upset = cause.extend({ ended: seconds })
+const roleDisruptionSchema = cause.extend({ ended: seconds })
 /** An event that began a series of role changes, with its cause. */
-export type Upset = TypeOf<typeof upset>
+export type RoleDisruption = TypeOf<typeof roleDisruptionSchema>
 
-const past = z.object({
+const instanceHistorySchema = z.object({
   /** The events that began role changes, within --since of check_lvs_director, oldest first. */
-  upsets: z.array(upset).max(200),
+  upsets: z.array(roleDisruptionSchema).max(200),
   /**
    * For how long the instance has not been MASTER: at least `seconds`, if that is not exact.
    * `last` is the event that has made it FAULT or has stopped it.
@@ -218,7 +218,7 @@ const past = z.object({
   ),
 })
 /** What the log of a director shows about an instance. Seconds count back from its check, so they need no clock. */
-export type Past = TypeOf<typeof past>
+export type InstanceHistory = TypeOf<typeof instanceHistorySchema>
 
 const instance = z.object({
   name,
@@ -230,11 +230,11 @@ const instance = z.object({
   /** True if the VIPs have come to this director while its checks ran. */
   isJustTaken: flag,
   /** The priority, preemption and trackers. Absent if keepalived may use another configuration than its files contain. */
-  standing: lenient(standing),
+  standing: lenient(electionStateSchema),
   /** The addresses from which it may send multicast adverts. */
   sources: lenient(z.array(name).max(20)),
   /** What the log shows about the instance. Absent without a log, and from agents before 0.10.0. */
-  past: lenient(past),
+  past: lenient(instanceHistorySchema),
 })
 export type Instance = TypeOf<typeof instance>
 
@@ -392,4 +392,4 @@ export const viewSchema = sentView.extend({
   clock: z.object({ ahead: z.number().min(-1e13).max(1e13), error: time }).optional(),
 })
 /** What a host knows about itself, with what the monitoring host adds to it. */
-export type View = TypeOf<typeof viewSchema>
+export type HostView = TypeOf<typeof viewSchema>

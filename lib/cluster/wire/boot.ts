@@ -43,7 +43,7 @@ const need = z.object({
   type: word.optional(),
 })
 /** Something that the cluster needs from a host, and that a reboot removes. */
-export type Need = TypeOf<typeof need>
+export type BootRequirement = TypeOf<typeof need>
 
 const obstacle = z.object({
   reason: z.enum(reasons),
@@ -54,7 +54,7 @@ const obstacle = z.object({
   isUnused: flag,
 } satisfies KeysOf<Obstacle>)
 
-const fate = z.object({
+const bootOutcomeSchema = z.object({
   /** What a reboot does to the requirement. `not found`: the host may restore it in a way that the agent has not seen. */
   effect: z.enum(['restored', 'lost', 'not found']),
   /** What restores it, or would without the obstacle. Usually a file with its line. */
@@ -65,9 +65,9 @@ const fate = z.object({
   hiddenBy: z.int().min(0).optional(),
 })
 /** Whether a reboot restores a requirement, and by what. */
-export type Fate = TypeOf<typeof fate>
+export type BootOutcome = TypeOf<typeof bootOutcomeSchema>
 
-const fact = need.extend(fate.shape)
+const fact = need.extend(bootOutcomeSchema.shape)
 export type BootFact = TypeOf<typeof fact>
 
 const answer = z.object({
@@ -84,15 +84,15 @@ const answer = z.object({
 export type BootAnswer = TypeOf<typeof answer>
 
 /** A boot response as the monitoring host has parsed it. `unknown` counts the facts that this version does not understand. */
-export type HeardBoot = BootAnswer & { readonly unknown: number }
+export type ParsedBootAnswer = BootAnswer & { readonly unknown: number }
 
-const heard = answer.extend({ facts: z.array(lenient(fact)).max(maxFacts) })
+const lenientAnswer = answer.extend({ facts: z.array(lenient(fact)).max(maxFacts) })
 
 /** Reads what answerBoot() has written on another host. Returns undefined for anything else. */
-export function readBootAnswer(output: string): Outcome<HeardBoot> | undefined {
+export function readBootAnswer(output: string): Outcome<ParsedBootAnswer> | undefined {
   const sent = readEnvelope(output, { key: 'boot', number: bootFormat, noun: 'answer' })
   if (!sent?.ok) return sent
-  const { data, error } = heard.safeParse(sent.value)
+  const { data, error } = lenientAnswer.safeParse(sent.value)
   if (data === undefined) return explainExcess(error)
   const facts = data.facts.filter(each => each !== undefined)
   const { filter = [], ...rest } = data

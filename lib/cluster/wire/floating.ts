@@ -1,10 +1,10 @@
 /** Determines from the views of the directors which of them has a floating address: one that a script moves, not keepalived. */
 
-import type { Instance, View } from './answer.ts'
+import type { HostView, Instance } from './answer.ts'
 import type { FloatingAddress } from './layout.ts'
 
 /** What one director shows of a floating address. */
-export interface Occurrence {
+export interface FloatingAddressState {
   readonly host: string
   readonly instance: Instance
   /** True if the address is on an interface. undefined: the agent does not list its addresses. */
@@ -21,7 +21,10 @@ export function findInstance<Named extends { readonly name: string }>(
   return instances.length === 1 ? instances[0] : undefined
 }
 
-export function listOccurrences(floating: FloatingAddress, views: readonly View[]): Occurrence[] {
+export function listFloatingStates(
+  floating: FloatingAddress,
+  views: readonly HostView[],
+): FloatingAddressState[] {
   return views.flatMap(({ host, instances = [], addresses }) => {
     const instance = findInstance(floating, instances)
     if (instance === undefined) return []
@@ -32,10 +35,10 @@ export function listOccurrences(floating: FloatingAddress, views: readonly View[
 }
 
 /** True unless exactly one director is MASTER, and holds the address. */
-export function isUnsettled(floating: FloatingAddress, views: readonly View[]): boolean {
-  const known = listOccurrences(floating, views).filter(({ isHeld }) => isHeld !== undefined)
+export function isUnsettled(floating: FloatingAddress, views: readonly HostView[]): boolean {
+  const known = listFloatingStates(floating, views).filter(({ isHeld }) => isHeld !== undefined)
   const holders = known.filter(({ isHeld }) => isHeld)
-  const isWrong = ({ instance: { role }, isHeld }: Occurrence) =>
+  const isWrong = ({ instance: { role }, isHeld }: FloatingAddressState) =>
     role !== 'unknown' && (role === 'MASTER') !== isHeld
   return known.length > 0 && (holders.length !== 1 || known.some(isWrong))
 }

@@ -8,7 +8,7 @@ import { clusterLimits } from '#core/limits.ts'
 import type { Finding } from '#rules/findings.ts'
 import type { HandoverContent } from './handover-content.ts'
 import { maxMemoryBytes } from './memory.ts'
-import type { Occurrences, Question } from './occurrences.ts'
+import type { AlarmTopic, Occurrences } from './occurrences.ts'
 
 export const handoverLabel: string = 'for the next node: '
 
@@ -34,7 +34,7 @@ export const handoverLine: OptionValueType<Handover | null> = {
 }
 
 interface HandoverOptions {
-  readonly about?: Question | undefined
+  readonly about?: AlarmTopic | undefined
   readonly handover?: Handover | null | undefined
 }
 

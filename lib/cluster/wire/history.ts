@@ -13,7 +13,7 @@ export const historyLimits = { looks: 200, bytes: 32_000_000, look: clusterFiles
 export type Recorder = 'check' | 'status'
 
 /** What all snapshots of a period have in common. Times are milliseconds since the epoch. */
-export interface Heading {
+export interface PeriodHeader {
   /** Identifies the cluster. */
   readonly key: string
   readonly recorder: Recorder
@@ -34,13 +34,13 @@ interface StoredSnapshot {
 }
 
 /** Snapshots with the same result, without a gap between them. The state directory keeps the first and the last one. */
-export interface Period extends Heading {
+export interface HistoryPeriod extends PeriodHeader {
   readonly end: number
   /** The saved snapshots, oldest first. */
   readonly looks: readonly (StoredSnapshot & { readonly time: number })[]
 }
 
-export function nameSnapshot(heading: Heading, time: number): string {
+export function nameSnapshot(heading: PeriodHeader, time: number): string {
   const { key, recorder, number, start, interval, state, verdict } = heading
   return [key, recorder, number, start, interval, state, verdict, time, 'json'].join('.')
 }
@@ -49,8 +49,8 @@ const pattern: RegExp =
   /^([\w.-]{1,120})\.(check|status)\.(\d{1,15})\.(\d{1,13})\.(\d{1,7})\.(OK|PLANNED|WARNING|CRITICAL|UNKNOWN)\.([\da-f]{1,8})\.(\d{1,13})\.json$/
 
 /** Groups the files into periods, in the order in which they were recorded. Other files are ignored. */
-export function listPeriods(files: readonly StoredSnapshot[]): Period[] {
-  const periods = new Map<string, Heading & { end: number; looks: Period['looks'][number][] }>()
+export function listPeriods(files: readonly StoredSnapshot[]): HistoryPeriod[] {
+  const periods = new Map<string, PeriodHeader & { end: number; looks: HistoryPeriod['looks'][number][] }>()
   for (const file of files) {
     const [, key, recorder, number, first, interval, state, verdict = '', own] = pattern.exec(file.name) ?? []
     const [start, time] = [Number(first), Number(own)]
@@ -61,7 +61,7 @@ export function listPeriods(files: readonly StoredSnapshot[]): Period[] {
       number: Number(number),
       start,
       interval: Number(interval),
-      state: state as Heading['state'],
+      state: state as PeriodHeader['state'],
       verdict,
       end: time,
       looks: [],
@@ -77,19 +77,19 @@ export function listPeriods(files: readonly StoredSnapshot[]): Period[] {
 const slack: number = 60_000
 
 /** True if a snapshot at this time comes on schedule after the period. */
-export function isOnSchedule({ end, interval }: Period, time: number): boolean {
+export function isOnSchedule({ end, interval }: HistoryPeriod, time: number): boolean {
   return time > end - slack && time <= end + interval * 1_500 + slack
 }
 
-export type Gap = 'removed' | 'clock' | 'pause'
+export type HistoryGapReason = 'removed' | 'clock' | 'pause'
 
 /** Returns why snapshots are missing between two periods, or undefined if none is missing. */
-export function findGap(before: Period, after: Period): Gap | undefined {
+export function findGap(before: HistoryPeriod, after: HistoryPeriod): HistoryGapReason | undefined {
   if (after.number > before.number + 1) return 'removed'
   if (isOnSchedule(before, after.start)) return undefined
   return after.start < before.end ? 'clock' : 'pause'
 }
 
-export function hasFault({ state }: Heading): boolean {
+export function hasFault({ state }: PeriodHeader): boolean {
   return state !== 'OK' && state !== 'PLANNED'
 }

@@ -64,7 +64,7 @@ const service = z.object({
   unasked: z.enum(['no question', 'secret', 'older agent']).optional(),
 })
 export type VirtualService = TypeOf<typeof service>
-export type WhyUnasked = NonNullable<VirtualService['unasked']>
+export type NoRequestReason = NonNullable<VirtualService['unasked']>
 
 const host = z.object({
   name,

@@ -1,26 +1,26 @@
 import type { State } from '@lvs/plugin'
 
 /** The state of each alarm, by its key. A key stands for a service, or for a fault of a host. */
-export type Levels = ReadonlyMap<string, State>
+export type AlarmLevels = ReadonlyMap<string, State>
 
 /** The states from best to worst. A known problem after UNKNOWN notifies again, but UNKNOWN adds nothing to a known problem. */
 const order: readonly State[] = ['OK', 'UNKNOWN', 'WARNING', 'CRITICAL']
 
 /** Returns the rank of a state: a higher number is worse. A key without a level is OK. */
-export function weigh(level: State = 'OK'): number {
+export function rankLevel(level: State = 'OK'): number {
   return order.indexOf(level)
 }
 
 export function findWorst(levels: Iterable<State | undefined>): State {
-  return order[[...levels].reduce((max, each) => Math.max(max, weigh(each)), 0)] ?? 'OK'
+  return order[[...levels].reduce((max, each) => Math.max(max, rankLevel(each)), 0)] ?? 'OK'
 }
 
-export function toLevels(keys: readonly string[], level: State): Levels {
+export function toLevels(keys: readonly string[], level: State): AlarmLevels {
   return new Map(keys.map(key => [key, level]))
 }
 
 /** The worst level of each key. */
-export function joinLevels(all: readonly (Iterable<readonly [string, State]> | undefined)[]): Levels {
+export function joinLevels(all: readonly (Iterable<readonly [string, State]> | undefined)[]): AlarmLevels {
   const joined = new Map<string, State>()
   for (const [key, level] of all.flatMap(each => [...(each ?? [])]))
     joined.set(key, findWorst([level, joined.get(key)]))

@@ -2,7 +2,7 @@
 
 import type { OptionValueType, State } from '@lvs/plugin'
 import { parseState } from '@lvs/plugin/runner'
-import type { Levels } from './levels.ts'
+import type { AlarmLevels } from './levels.ts'
 
 /** The number of services for one value of `--about`: the main one, and those with a number. */
 export const alarmCount = 3
@@ -27,14 +27,14 @@ export interface LostKey {
 }
 
 /** The alarm state that a run saves for the next one. The monitoring system keeps it, or a receipt for it. */
-export interface Memory {
+export interface SavedAlarmState {
   readonly stamp: string
-  readonly seen: Levels
+  readonly seen: AlarmLevels
   /** The state that `seen` means, and the one that the check has returned. */
   readonly seenState: State
   readonly state: State
   /** What each service has notified about, the main one first. An empty list: none has notified yet. */
-  readonly told: readonly Levels[]
+  readonly told: readonly AlarmLevels[]
   /** Keys that have left `told` since the last notification about an end. */
   readonly ended: readonly string[]
   /** The results for the numbered services. */
@@ -46,7 +46,7 @@ export interface Memory {
 }
 
 /** The last results of the main service and the numbered services, as the monitoring system passes them in `--previous`. */
-export interface Previous {
+export interface PreviousResults {
   /** The states of the services, the main one first. */
   readonly states: readonly State[]
   /** True if the state of the main service is HARD, so it has notified if that is a problem. */
@@ -58,7 +58,7 @@ export interface Previous {
    */
   readonly stamp: string
   /** The saved alarm state. undefined if the last output has none. */
-  readonly memory: Memory | undefined
+  readonly memory: SavedAlarmState | undefined
   /** The line of the last output that refers to alarm state in the state directory. */
   readonly receipt?: string | undefined
 }
@@ -83,7 +83,7 @@ export function writeReceipt(time: number): string {
 }
 
 /** Adds the saved alarm state to the options. `line` is the state that the receipt in --previous refers to. */
-export function withMemory<Options extends { readonly previous?: Previous }>(
+export function withMemory<Options extends { readonly previous?: PreviousResults }>(
   options: Options,
   line: string | undefined,
 ): Options {
@@ -93,7 +93,7 @@ export function withMemory<Options extends { readonly previous?: Previous }>(
 }
 
 /** Parses `HARD,STAMP,CRITICAL,OK,OK,OUTPUT`, from the macros of the monitoring system. */
-export const previousResults: OptionValueType<Previous> = {
+export const previousResults: OptionValueType<PreviousResults> = {
   placeholder: 'RESULTS',
   expected: `a state type, a stamp, ${alarmCount} states and the last output, with commas between them`,
   example: 'HARD,0,OK,OK,OK,',
@@ -102,13 +102,13 @@ export const previousResults: OptionValueType<Previous> = {
     const states = words.flatMap(word => parseState(word) ?? [])
     if ((type !== 'HARD' && type !== 'SOFT') || states.length < alarmCount) return undefined
     const receipt: string | undefined = receiptLine.exec(text)?.[1]
-    const memory: Memory | undefined = receipt === undefined ? readMemory(text) : undefined
+    const memory: SavedAlarmState | undefined = receipt === undefined ? readMemory(text) : undefined
     return { states, isHard: type === 'HARD', stamp: stamp.slice(0, 40), memory, receipt }
   },
 }
 
 /** Encodes the alarm state as one line that no monitoring system and no shell changes. */
-export function writeMemory(memory: Memory): string {
+export function writeMemory(memory: SavedAlarmState): string {
   const { stamp, seen, seenState, state, told, ended, notices, isChanging = false, lost = [] } = memory
   const pairs = notices.map(each => each && [each.state, each.text, ...(each.lines ?? [])])
   const json = JSON.stringify([
@@ -127,7 +127,7 @@ export function writeMemory(memory: Memory): string {
 }
 
 /** Decodes the alarm state in an output. Returns undefined if it is missing or damaged. */
-export function readMemory(output: string): Memory | undefined {
+export function readMemory(output: string): SavedAlarmState | undefined {
   // In a long output, it is the first line that `--previous` has. Names in other lines may look like it.
   const at = beforeMemory.exec(output)?.[0].length ?? output.lastIndexOf(memoryLabel)
   if (at < 0) return undefined
@@ -171,7 +171,7 @@ function toState(value: unknown): State {
   return state
 }
 
-function toLevels(value: unknown): Levels {
+function toLevels(value: unknown): AlarmLevels {
   const pairs = toList(value).map(toList)
   return new Map(pairs.map(([key, state]) => [toText(key), toState(state)]))
 }

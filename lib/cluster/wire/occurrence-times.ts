@@ -2,7 +2,7 @@
 
 import { maxPastSeconds } from '@lvs/checks/balancers'
 import { clusterFiles } from '#probe/stored-files.ts'
-import type { Occurrence, Seen } from './occurrences.ts'
+import type { Occurrence, OccurrenceData } from './occurrences.ts'
 import type { Replica } from './replication.ts'
 import type { Snapshot } from './snapshot.ts'
 
@@ -43,7 +43,14 @@ export function isWaitingReplica({ state }: Replica): boolean {
   return state === 'interrupted' || state === 'starting'
 }
 
-export function identifyOccurrence({ kind, subject, pool, isOfPage, host, observer }: Seen): string {
+export function identifyOccurrence({
+  kind,
+  subject,
+  pool,
+  isOfPage,
+  host,
+  observer,
+}: OccurrenceData): string {
   return `${kind} ${subject} ${pool} ${isOfPage} ${host} ${observer}`
 }
 

@@ -37,7 +37,7 @@ const alarmSchema = z.object({
   outliers: z.array(z.object({ name, proof: windowSchema })).max(clusterLimits.partsOfAlarm),
 })
 /** The last evidence that real clients were affected. */
-export type Alarm = TypeOf<typeof alarmSchema>
+export type TrafficAlarm = TypeOf<typeof alarmSchema>
 
 export const occurrenceSchema = z.object({
   kind: z.enum(kinds),
@@ -65,12 +65,12 @@ export const occurrenceSchema = z.object({
 export type Occurrence = TypeOf<typeof occurrenceSchema>
 
 /** The part of an occurrence that one run knows. */
-export type Seen = Omit<Occurrence, 'before' | 'first' | 'last' | 'after'>
+export type OccurrenceData = Omit<Occurrence, 'before' | 'first' | 'last' | 'after'>
 
 /** For each value of `--about`, when this node has last taken its services over from another node. */
 const termsSchema = z.object({ clients: time.optional(), redundancy: time.optional() })
-export type Terms = TypeOf<typeof termsSchema>
-export type Question = keyof Terms
+export type TakeoverTimes = TypeOf<typeof termsSchema>
+export type AlarmTopic = keyof TakeoverTimes
 
 export const occurrencesSchema = z.object({
   /** The run that has saved them. */

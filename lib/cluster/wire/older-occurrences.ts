@@ -5,7 +5,7 @@
 import { uniqueBy } from '@lvs/checks/core'
 import { identifyOccurrence, measureSince } from './occurrence-times.ts'
 import type { Occurrence } from './occurrences.ts'
-import type { SettingsPast } from './settings/schema.ts'
+import type { SettingsHistory } from './settings/schema.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /** Reads the occurrences of a snapshot of 0.12.0. Its `spells` and `onsets` already include its own run. */
@@ -53,7 +53,7 @@ export function addOlderKeys(snapshot: Snapshot, current: readonly Occurrence[])
   }
 }
 
-export function readOnsets(onsets: SettingsPast['onsets'], last: number): Occurrence[] {
+export function readOnsets(onsets: SettingsHistory['onsets'], last: number): Occurrence[] {
   return onsets.map(({ problem, before }) => ({
     kind: 'problem',
     subject: problem,

@@ -40,7 +40,7 @@ export function isOlder(version: unknown): boolean {
 }
 
 /** Returns a response or a snapshot with only the known parts of its quotations. */
-export function admitOlder<Value>(value: Value): Value {
+export function filterOlderQuotations<Value>(value: Value): Value {
   return visit(value, text => text) as Value
 }
 

@@ -12,7 +12,7 @@ import {
   type Server,
   type Tree,
 } from '@lvs/checks/balancers'
-import type { Report, View } from './answer.ts'
+import type { HostView, Report } from './answer.ts'
 import type { SentProgram } from './program.ts'
 
 type SentPool = SentProgram['pools'][number]
@@ -102,11 +102,11 @@ function readDefect(reason: string): Defect {
 }
 
 /** The programs that serve clients on these hosts. */
-export function listPrograms(views: readonly View[]): SentProgram[] {
+export function listPrograms(views: readonly HostView[]): SentProgram[] {
   return views.flatMap(({ programs = [] }) => programs)
 }
 
 /** The pools of all these programs. */
-export function listPools(views: readonly View[]): Pool[] {
+export function listPools(views: readonly HostView[]): Pool[] {
   return listPrograms(views).flatMap(each => readTree(each).pools)
 }

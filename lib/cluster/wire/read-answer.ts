@@ -3,7 +3,7 @@ import type { Failure } from '@lvs/checks/probe'
 import * as z from 'zod'
 import { sentReport, sentView } from './answer.ts'
 import { explainExcess, readEnvelope } from './envelope.ts'
-import { admitOlder, isOlder } from './older-text.ts'
+import { filterOlderQuotations, isOlder } from './older-text.ts'
 import { snapshotSchema } from './snapshot.ts'
 
 export const answerSchema = snapshotSchema.pick({ problem: true, began: true, ended: true }).extend({
@@ -17,7 +17,7 @@ export function readAnswer(output: string): AgentAnswer | undefined {
   const sent = readEnvelope(output)
   if (!sent?.ok) return undefined
   const { data } = answerSchema.safeParse(sent.value)
-  return isOlder(Object(sent.value).version) ? admitOlder(data) : data
+  return isOlder(Object(sent.value).version) ? filterOlderQuotations(data) : data
 }
 
 /** True if the outputs of the checks come from an older agent and may quote another program. They must not be saved then. */

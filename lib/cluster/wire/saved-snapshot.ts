@@ -10,8 +10,8 @@ import * as z from 'zod'
 import { namesOf } from '#core/lists.ts'
 import { describeExcess } from './excess.ts'
 import * as field from './fields.ts'
-import { admitOlder, isOlder } from './older-text.ts'
-import { type Snapshot, type Source, snapshotSchema } from './snapshot.ts'
+import { filterOlderQuotations, isOlder } from './older-text.ts'
+import { type DirectorConfiguration, type Snapshot, snapshotSchema } from './snapshot.ts'
 
 /** The format number. A later version may add keys. Any other change needs a new number. */
 const format = 1
@@ -130,7 +130,7 @@ export function readSavedSnapshot(file: string): Outcome<SavedSnapshot> {
   const { data, error } = content.safeParse(sent)
   const path = error?.issues[0]?.path ?? findChange(data, sent)
   if (data !== undefined && path === undefined)
-    return limitWork(isOlder(sent.version) ? admitOlder(data) : data)
+    return limitWork(isOlder(sent.version) ? filterOlderQuotations(data) : data)
   const excess: string | undefined = describeExcess(error)
   if (excess !== undefined) return refuse(excess, saveOne)
   const place = (path ?? []).map(key => (typeof key === 'number' ? `[${key}]` : `.${String(key)}`)).join('')
@@ -150,7 +150,7 @@ function limitWork(saved: SavedSnapshot): Outcome<SavedSnapshot> {
       directors.length *
       (realServers.length + vips.length + sumOf(services, ({ servers }) => 1 + servers.length)),
   )
-  const countTracked = ({ model }: Source): number =>
+  const countTracked = ({ model }: DirectorConfiguration): number =>
     new Set(
       model.instances.flatMap(({ candidate }) => candidate?.conduct?.watches ?? []).map(({ name }) => name),
     ).size

@@ -31,7 +31,7 @@ const source = z.object({
   silence: z.object({ text, hint: actions.optional() }).optional(),
 })
 /** The configuration of one director. */
-export type Source = TypeOf<typeof source>
+export type DirectorConfiguration = TypeOf<typeof source>
 
 const directAnswer = z.object({
   host: name,

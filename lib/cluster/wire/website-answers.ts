@@ -4,7 +4,7 @@
  */
 
 import { orderBy } from '@lvs/checks/core'
-import type { Visit, WebsiteAnswer } from './websites.ts'
+import type { WebsiteAnswer, WebsiteRequest } from './websites.ts'
 
 const dayMs: number = 86_400_000
 
@@ -36,7 +36,7 @@ export function isExpiring({ certificate }: Pick<WebsiteAnswer, 'certificate'>, 
  * Returns what the certificate of a website has lost within the last day: its matching name, or trust.
  * Some websites never have a valid certificate. So only a loss counts, and after a day it seems to be meant.
  */
-export function findLoss({ standby, answer }: Visit): 'name' | 'trust' | undefined {
+export function findCertificateLoss({ standby, answer }: WebsiteRequest): 'name' | 'trust' | undefined {
   if (standby !== undefined || answer?.certificate === undefined) return undefined
   const { time, certificate, named = 0, trusted = 0 } = answer
   if (certificate.isForeign) return time - named < dayMs ? 'name' : undefined
@@ -44,7 +44,7 @@ export function findLoss({ standby, answer }: Visit): 'name' | 'trust' | undefin
 }
 
 /** Rates the response to a request. `unproven`: it has never worked, and the proxy may refuse the monitoring host on purpose. */
-export function ratePage({ kind, answer }: Visit): 'good' | 'bad' | 'unproven' | undefined {
+export function ratePage({ kind, answer }: WebsiteRequest): 'good' | 'bad' | 'unproven' | undefined {
   if (answer === undefined) return undefined
   const { status = 0, failure, isProven } = answer
   if (failure === undefined && status < (kind === 'listed' ? 400 : 500)) return 'good'
@@ -54,15 +54,22 @@ export function ratePage({ kind, answer }: Visit): 'good' | 'bad' | 'unproven' |
 }
 
 /** Returns a function that finds the certificate that the VIP shows for the website of a request. */
-export function indexCertificates(visits: readonly Visit[]): (visit: Visit) => WebsiteAnswer['certificate'] {
-  const atVip: Visit[] = visits.filter(({ standby, answer }) => standby === undefined && answer?.certificate)
-  const oldestFirst: Visit[] = atVip.toSorted(orderBy(({ answer }) => answer?.time ?? 0))
+export function indexCertificates(
+  visits: readonly WebsiteRequest[],
+): (visit: WebsiteRequest) => WebsiteAnswer['certificate'] {
+  const atVip: WebsiteRequest[] = visits.filter(
+    ({ standby, answer }) => standby === undefined && answer?.certificate,
+  )
+  const oldestFirst: WebsiteRequest[] = atVip.toSorted(orderBy(({ answer }) => answer?.time ?? 0))
   const found = new Map(oldestFirst.map(each => [`${each.service} ${each.name}`, each.answer?.certificate]))
   return ({ service, name }) => found.get(`${service} ${name}`)
 }
 
 /** True if the VIP has a certificate for this name, but the standby shows another one. */
-export function lacksCertificate({ standby, answer }: Visit, ofVip: WebsiteAnswer['certificate']): boolean {
+export function lacksCertificate(
+  { standby, answer }: WebsiteRequest,
+  ofVip: WebsiteAnswer['certificate'],
+): boolean {
   return (
     standby !== undefined &&
     answer?.certificate?.isForeign === true &&
@@ -71,17 +78,20 @@ export function lacksCertificate({ standby, answer }: Visit, ofVip: WebsiteAnswe
   )
 }
 
-export function identifyVisit({ service, name, path = '', standby = '' }: Visit): string {
+export function identifyVisit({ service, name, path = '', standby = '' }: WebsiteRequest): string {
   return `${service} ${name}${path} ${standby}`
 }
 
 /** Returns a predicate for the responses that cause an alarm. Each snapshot repeats their requests. */
-export function makeBadTest(visits: readonly Visit[], now: number): (visit: Visit) => boolean {
+export function makeBadTest(
+  visits: readonly WebsiteRequest[],
+  now: number,
+): (visit: WebsiteRequest) => boolean {
   const findAtVip = indexCertificates(visits)
   return visit =>
     visit.answer !== undefined &&
     (ratePage(visit) === 'bad' ||
-      findLoss(visit) !== undefined ||
+      findCertificateLoss(visit) !== undefined ||
       isExpiring(visit.answer, now) ||
       lacksCertificate(visit, findAtVip(visit)))
 }

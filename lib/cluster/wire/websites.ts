@@ -55,7 +55,7 @@ const visit = z.object({
   answer: answerSchema.optional(),
 })
 /** A request to one website, with its last response. */
-export type Visit = TypeOf<typeof visit>
+export type WebsiteRequest = TypeOf<typeof visit>
 
 export const skipReasons = [
   ...obstacles,

@@ -16,10 +16,10 @@ import { cutLists, renderFacts } from '@lvs/plugin/runner'
 import { formatSize } from '@lvs/plugin/text'
 import type { ServerTraffic } from '#balancers/traffic/select.ts'
 import { clusterLimits } from '#core/limits.ts'
-import type { View } from './answer.ts'
+import type { HostView } from './answer.ts'
 import { keepOlderSubject } from './older-gaps.ts'
 import { moveRedirections } from './redirections.ts'
-import type { Section } from './settings/schema.ts'
+import type { SettingsSection } from './settings/schema.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /** The notes in a History that show whether keepalived runs. Agents send these words, so they must not change. */
@@ -61,7 +61,7 @@ export function writeAnswer(
   const counters = view?.counters?.map(({ key, traffic }) => ({ key, traffic }))
   const hasTraffic: boolean = (view?.programs ?? view?.served) !== undefined
   const sources = limitSources([...(hasTraffic ? [droppedTraffic] : []), ...(view?.sources ?? [])])
-  const change = (parts: Partial<View>) => ({
+  const change = (parts: Partial<HostView>) => ({
     ...whole,
     view: { ...view, forwarded: undefined, sources, ...parts },
   })
@@ -80,7 +80,7 @@ export function writeAnswer(
   // Not imported: few answers need it, and it would slow down each start.
   const { deflateSync } = process.getBuiltinModule('node:zlib')
   const restless = change({
-    forwarded: view?.forwarded && selectRestless(view.forwarded),
+    forwarded: view?.forwarded && selectSuspiciousTraffic(view.forwarded),
     sources: view?.sources,
   })
   const shorter = [
@@ -117,12 +117,12 @@ type TrafficEdit = (all: readonly Traffic[], owner: object) => readonly Traffic[
 
 const dropTraffic: TrafficEdit = () => undefined
 const trafficEdits: readonly TrafficEdit[] = [
-  all => all.map(shortenCourse),
-  (all, owner) => ('address' in owner ? undefined : all.map(shortenCourse)),
+  all => all.map(mergeTimeBuckets),
+  (all, owner) => ('address' in owner ? undefined : all.map(mergeTimeBuckets)),
 ]
 
 /** Selects the virtual servers whose traffic may show a fault. */
-function selectRestless(all: readonly ServerTraffic[]): ServerTraffic[] {
+function selectSuspiciousTraffic(all: readonly ServerTraffic[]): ServerTraffic[] {
   const isRestless = ({ traffic }: ServerTraffic): boolean =>
     traffic.some(
       ({ source, stretches, past }) => source === 'lifetimes' || mayAlarm(past) || stretches.length > 1,
@@ -132,7 +132,7 @@ function selectRestless(all: readonly ServerTraffic[]): ServerTraffic[] {
 }
 
 /** Merges the time buckets into four, which still show a repair, the last minute, and how long a fault has lasted. */
-function shortenCourse(traffic: Traffic): Traffic {
+function mergeTimeBuckets(traffic: Traffic): Traffic {
   const groups = Map.groupBy(traffic.stretches, ({ age }) => [3, 55, 150].findIndex(end => age < end))
   const past = traffic.past?.some(hasHarm) ? shortenPast(traffic.past, 6) : undefined
   return { ...traffic, stretches: [...groups.values()].map(sumBuckets), past }
@@ -166,11 +166,13 @@ function findMaxAnswerBytes(isNrpe: boolean): number {
 }
 
 /** Adds the settings in the space that is left. The largest sections are replaced by a note about the limit until the rest fits. */
-export function addSettings(answer: string, sections: readonly Section[], isNrpe: boolean): string {
+export function addSettings(answer: string, sections: readonly SettingsSection[], isNrpe: boolean): string {
   if (sections.length === 0) return answer
   const longer: string = addAnswers(answer, { settings: renderFacts(sections) }, isNrpe)
-  const measure = ({ used = '', pending = '' }: Section): number => used.length + pending.length
-  const largest: Section = sections.reduce((one, other) => (measure(other) > measure(one) ? other : one))
+  const measure = ({ used = '', pending = '' }: SettingsSection): number => used.length + pending.length
+  const largest: SettingsSection = sections.reduce((one, other) =>
+    measure(other) > measure(one) ? other : one,
+  )
   if (longer !== answer || measure(largest) === 0) return longer
   const gap: string = `the answer would exceed the limit of ${formatSize(findMaxAnswerBytes(isNrpe))}${isNrpe ? ', so use ssh' : ''}`
   const shorter = sections.map(each => (each === largest ? { name: each.name, kind: each.kind, gap } : each))

@@ -3,7 +3,10 @@ import { askReload } from '../../../lib/cluster/ask-reload.ts'
 import { renderStatusJson } from '../../../lib/cluster/commands/status/output/data.ts'
 import { makeStatus, type Status } from '../../../lib/cluster/commands/status/output/status.ts'
 import { renderStatus } from '../../../lib/cluster/commands/status/output/text.ts'
-import { type Board, makeBoard } from '../../../lib/cluster/commands/status/page/board.ts'
+import {
+  type ClusterDashboard,
+  makeClusterDashboard,
+} from '../../../lib/cluster/commands/status/page/board.ts'
 import { renderPage } from '../../../lib/cluster/commands/status/page/page.ts'
 import { type Cluster, hasConfiguration } from '../../../lib/cluster/model/cluster.ts'
 import { addDirectors } from '../../../lib/cluster/predict/assess.ts'
@@ -58,8 +61,8 @@ export class Views {
     return this.#once('json', () => renderStatusJson({ ...this.status, look: {} as Snapshot }))
   }
 
-  get board(): Board {
-    return this.#once('board', () => makeBoard(this.status))
+  get board(): ClusterDashboard {
+    return this.#once('board', () => makeClusterDashboard(this.status))
   }
 
   get page(): string {

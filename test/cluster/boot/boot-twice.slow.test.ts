@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { makePermanent } from '../../../lib/cluster/predict/reboot/actions.ts'
-import type { HeardBoot } from '../../../lib/cluster/wire/boot.ts'
+import type { ParsedBootAnswer } from '../../../lib/cluster/wire/boot.ts'
 import { cleanCommand } from '../../../lib/plugin/output/show-command.ts'
 import { Network } from '../../support/hosts/network.ts'
 import { type BootedHost, bootNeeds, systemd } from '../../support/hosts/systemd.ts'
@@ -68,7 +68,7 @@ need(...bootNeeds)('a host with systemd, and an agent without root', () => {
   const stack = new AsyncDisposableStack()
   let host: BootedHost
   let afterBoot: string[]
-  let answer: HeardBoot
+  let answer: ParsedBootAnswer
 
   beforeAll(async () => {
     host = await stack.use(new Network(systemd, { host: '192.0.2.2' })).boot('host')

@@ -1,11 +1,11 @@
-import { type HeardBoot, readBootAnswer } from '../../../lib/cluster/wire/boot.ts'
+import { type ParsedBootAnswer, readBootAnswer } from '../../../lib/cluster/wire/boot.ts'
 import type { BootedHost } from '../../support/hosts/systemd.ts'
 
 export async function askAgent(
   host: BootedHost,
   calls: readonly string[],
   isRoot = false,
-): Promise<HeardBoot> {
+): Promise<ParsedBootAnswer> {
   const words: string[] = ['--agent', '--boot', '-t', '80', ...calls.flatMap(call => ['--call', call])]
   const { stdout: output, stderr } = await host.run(
     ['/usr/lib/nagios/plugins/check_lvs_cluster', ...words],

@@ -2,10 +2,15 @@ import { expect, test } from 'vitest'
 import { readConfigOf } from '../../../lib/checks/parsers/keepalived/read.ts'
 import type { ConfigFiles, SourceFile } from '../../../lib/checks/parsers/keepalived/sources.ts'
 import { reuseDescription } from '../../../lib/cluster/agent/describe/describe-self.ts'
-import type { Self } from '../../../lib/cluster/agent/describe/write-self.ts'
+import type { DescriptionInput } from '../../../lib/cluster/agent/describe/write-self.ts'
 import { makeStore } from '../../support/probes.ts'
 
-function makeSelf({ text = 'auth_pass Kx7pass', included = '', version = '2.2.7', hostName = 'lvs1' }): Self {
+function makeSelf({
+  text = 'auth_pass Kx7pass',
+  included = '',
+  version = '2.2.7',
+  hostName = 'lvs1',
+}): DescriptionInput {
   const file = (path: string, own: string): SourceFile => ({
     path,
     status: 'read',

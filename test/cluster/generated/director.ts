@@ -10,7 +10,7 @@ import { failedWith } from '../../../lib/checks/probe/host/health/verdict.ts'
 import { success } from '../../../lib/checks/probe/outcome.ts'
 import type { TableRow } from '../../../lib/checks/simulation/situation.ts'
 import type { ConflictFacts } from '../../../lib/checks/vip-conflict/facts.ts'
-import type { View } from '../../../lib/cluster/wire/answer.ts'
+import type { HostView } from '../../../lib/cluster/wire/answer.ts'
 import { known, logged, master } from '../../checks/lvs-director/edits.ts'
 import { answeredBy, instanceOf, onEth0 } from '../../checks/vip-conflict/lan.ts'
 import { type Cluster, type Instance, listEndpoints, type Machine } from './cluster.ts'
@@ -194,16 +194,14 @@ export function gatherProxy(cluster: Cluster, director: Machine): LocalFacts {
   const own = cluster.applications.filter(({ delivery }) => delivery === 'local')
   const vips = own.flatMap(each => each.vips)
   const held = listHeld(cluster, vips, director)
-  const targets = own
-    .flatMap(listEndpoints)
-    .map(
-      ({ vip, port }): ForwardedService => ({
-        method: 'DR',
-        vip,
-        rip: undefined,
-        service: { protocol: 'TCP', port },
-      }),
-    )
+  const targets = own.flatMap(listEndpoints).map(
+    ({ vip, port }): ForwardedService => ({
+      method: 'DR',
+      vip,
+      rip: undefined,
+      service: { protocol: 'TCP', port },
+    }),
+  )
   const sockets = own
     .flatMap(each => (askProxy(cluster, each, director) === 'refused' ? [] : each.ports))
     .map(port => ({ protocol: 'TCP', port, family, address: family === 4 ? '0.0.0.0' : '::' }) as const)
@@ -220,7 +218,7 @@ export function gatherProxy(cluster: Cluster, director: Machine): LocalFacts {
   }
 }
 
-export function makeView(cluster: Cluster, director: Machine, model: Model): View {
+export function makeView(cluster: Cluster, director: Machine, model: Model): HostView {
   const instances = cluster.instances.map((instance, at) => {
     const held = listHeld(cluster, instance.vips, director)
     const role = isStopped(cluster) ? ('stopped' as const) : roleOf(cluster, instance, director)

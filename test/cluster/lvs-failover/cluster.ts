@@ -7,7 +7,7 @@ import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import type { TableRow } from '../../../lib/checks/simulation/situation.ts'
 import { emptyLayout } from '../../../lib/cluster/site/plan/layout.ts'
-import type { Instance, Report, View } from '../../../lib/cluster/wire/answer.ts'
+import type { HostView, Instance, Report } from '../../../lib/cluster/wire/answer.ts'
 import type { OwnDescription } from '../../../lib/cluster/wire/description/description.ts'
 import { writeAnswer } from '../../../lib/cluster/wire/write-answer.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
@@ -29,7 +29,7 @@ export interface Director {
   /** The weights of real servers that differ from the file, by address. null: it is not in the table. */
   readonly weights?: Readonly<Record<string, number | null>>
   readonly instance?: Partial<Instance>
-  readonly view?: Partial<View>
+  readonly view?: Partial<HostView>
   readonly reports?: readonly Report[]
   readonly description?: Partial<OwnDescription>
   readonly isSilent?: true
@@ -104,12 +104,12 @@ export function probesOf(directors: readonly Director[], site = '', asked: strin
   }
 }
 
-function write(reports: readonly Report[], view?: View): string {
+function write(reports: readonly Report[], view?: HostView): string {
   const now = Date.now()
   return writeAnswer({ layout: emptyLayout(''), began: now, ended: now, reports, views: view ? [view] : [] })
 }
 
-function viewOf(director: Director, at: number): View {
+function viewOf(director: Director, at: number): HostView {
   const { config, masterOf, failing = [], weights = {} } = director
   const model = modelOf(config)
   const instances = model.instances.map(({ name, vips, candidate }): Instance => {

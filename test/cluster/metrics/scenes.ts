@@ -8,7 +8,7 @@ import { emptySite } from '../../../lib/cluster/site/file/site.ts'
 import { emptyLayout } from '../../../lib/cluster/site/plan/layout.ts'
 import { makePlan } from '../../../lib/cluster/site/plan/make-plan.ts'
 import { describeCluster } from '../../../lib/cluster/site/plan/plan-layout.ts'
-import type { Instance, TrackerState, View } from '../../../lib/cluster/wire/answer.ts'
+import type { HostView, Instance, TrackerState } from '../../../lib/cluster/wire/answer.ts'
 import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { withCertificates } from '../certificates.ts'
@@ -32,7 +32,7 @@ export function addMeasurements(facts: Snapshot, state: TrackerState['state'] = 
   })
   const traffic = { connections: 90, packetsIn: 700, packetsOut: 0, bytesIn: 56_000, bytesOut: 0 }
   const views = facts.views.map(
-    (view): View => ({
+    (view): HostView => ({
       ...view,
       clock: undefined,
       instances: view.instances?.map(each => measureInstance(each, view.host === 'd1' ? 150 : 100)),

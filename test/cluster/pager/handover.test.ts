@@ -8,7 +8,7 @@ import { clusterLimits } from '../../../lib/cluster/core/limits.ts'
 import { judgeOverload } from '../../../lib/cluster/report/pager/hold.ts'
 import { handoverLine, packHandover } from '../../../lib/cluster/wire/handover.ts'
 import { unpackHandover } from '../../../lib/cluster/wire/handover-content.ts'
-import type { Question } from '../../../lib/cluster/wire/occurrences.ts'
+import type { AlarmTopic } from '../../../lib/cluster/wire/occurrences.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { state } from '../../../lib/plugin/result/finding.ts'
 import { deafProbes, makeStore } from '../../support/probes.ts'
@@ -29,11 +29,11 @@ const makeNode = (login: string): Node => ({ probes: { ...deafProbes, store: mak
 class Zone {
   readonly first: Node = makeNode('User=one')
   readonly second: Node = makeNode('User=other')
-  readonly #about: Question
+  readonly #about: AlarmTopic
   readonly #monitor: Monitor
   #now: number = pair.ended
 
-  constructor(about: Question) {
+  constructor(about: AlarmTopic) {
     this.#about = about
     this.#monitor = new Monitor(about)
   }

@@ -2,25 +2,30 @@
 
 import type { Setting } from '../../../lib/checks/core/setting.ts'
 import { packSettings } from '../../../lib/cluster/wire/settings/pack.ts'
-import type { Section } from '../../../lib/cluster/wire/settings/schema.ts'
+import type { SettingsSection } from '../../../lib/cluster/wire/settings/schema.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { balancing, type Director, pair, stopped, vip } from '../lvs-failover/cluster.ts'
 import { lookAt } from '../saved-snapshots.ts'
 
 export const start: number = new Date(2026, 2, 14, 12).getTime()
 
-export function makeSection(name: string, kind: Section['kind'], ...settings: readonly Setting[]): Section {
+export function makeSection(
+  name: string,
+  kind: SettingsSection['kind'],
+  ...settings: readonly Setting[]
+): SettingsSection {
   return { name, kind, used: packSettings(settings) }
 }
 
-export const config: Section = {
+export const config: SettingsSection = {
   ...makeSection('keepalived.conf', 'keepalived', { name: 'priority', value: '100', isOwn: true }),
   scripts: 1,
 }
-export const links = (mtu: string): Section => makeSection('links', 'link', { name: 'MTU', value: mtu })
-export const kernel = (boot: string): Section =>
+export const links = (mtu: string): SettingsSection =>
+  makeSection('links', 'link', { name: 'MTU', value: mtu })
+export const kernel = (boot: string): SettingsSection =>
   makeSection('kernel', 'program', { name: 'start', value: boot, isOwn: true })
-export const table = (method: string, ...servers: readonly string[]): Section =>
+export const table = (method: string, ...servers: readonly string[]): SettingsSection =>
   makeSection(
     'IPVS table',
     'ipvs',

@@ -3,7 +3,7 @@ import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
 import { continueFailovers } from '../../../lib/cluster/model/occurrences/failovers.ts'
 import { writeSavedSnapshot } from '../../../lib/cluster/wire/saved-snapshot.ts'
 import { packSettings } from '../../../lib/cluster/wire/settings/pack.ts'
-import type { Section } from '../../../lib/cluster/wire/settings/schema.ts'
+import type { SettingsSection } from '../../../lib/cluster/wire/settings/schema.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { askWhatIf } from '../../lab/runner/answers.ts'
 import { stopped, vip } from '../lvs-failover/cluster.ts'
@@ -25,7 +25,7 @@ const day: number = 86_400
 /** Seconds after the start, and what a run sees then. */
 type Run = readonly [seconds: number, snapshot: Snapshot]
 
-function change(snapshot: Snapshot, host: string, section: Section): Snapshot {
+function change(snapshot: Snapshot, host: string, section: SettingsSection): Snapshot {
   const views = snapshot.views.map(view =>
     view.host === host
       ? { ...view, settings: [...(view.settings ?? []).filter(({ name }) => name !== section.name), section] }
@@ -103,7 +103,7 @@ test.each<[string, readonly Run[]]>([
   expect(await ask(runs)).toMatch(proven)
 })
 
-test.each<[string, string, Section]>([
+test.each<[string, string, SettingsSection]>([
   ['lvs2', 'have changed (links)', links('1400')],
   ['lvs1', 'have changed (links)', links('9000')],
   ['web2', 'have changed', links('1400')],
@@ -119,7 +119,7 @@ test.each<[string, string, Section]>([
 })
 
 const repair = (snapshot: Snapshot): Snapshot => change(snapshot, 'lvs2', links('1400'))
-const elsewhere: Section = makeSection('config of HAProxy', 'proxy', {
+const elsewhere: SettingsSection = makeSection('config of HAProxy', 'proxy', {
   name: 'bind',
   value: ':80',
   file: '/opt/lb.cfg',

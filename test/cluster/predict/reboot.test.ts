@@ -9,12 +9,12 @@ import type { AgentContext } from '../../../lib/cluster/collect/agents.ts'
 import { askAboutBoot } from '../../../lib/cluster/collect/boot.ts'
 import { chooseSource } from '../../../lib/cluster/collect/survey.ts'
 import type { Cluster } from '../../../lib/cluster/model/cluster.ts'
-import { judgeReturn, type Return } from '../../../lib/cluster/predict/reboot/judge.ts'
+import { judgeRebootOutcome, type RebootOutcome } from '../../../lib/cluster/predict/reboot/judge.ts'
 import { nameDirectors, undescribed } from '../../../lib/cluster/site/file/directors.ts'
 import { emptySite } from '../../../lib/cluster/site/file/site.ts'
 import { makePlan } from '../../../lib/cluster/site/plan/make-plan.ts'
 import { describeCluster } from '../../../lib/cluster/site/plan/plan-layout.ts'
-import type { Report, View } from '../../../lib/cluster/wire/answer.ts'
+import type { HostView, Report } from '../../../lib/cluster/wire/answer.ts'
 import type { BootAnswer, BootFact } from '../../../lib/cluster/wire/boot.ts'
 import type { OwnDescription } from '../../../lib/cluster/wire/description/description.ts'
 import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
@@ -59,7 +59,7 @@ function listSources({ more, global, isOld, description }: Scene = {}) {
 
 function makePair(scene: Scene = {}): Cluster {
   const [sources, reports = []] = [listSources(scene), scene.reports]
-  const views: View[] = [
+  const views: HostView[] = [
     { host: 'd1', instances: [{ name: 'WEB', role: 'MASTER', held: [vip], notHeld: [] }] },
     { host: 'd2', instances: [{ name: 'WEB', role: 'BACKUP', held: [], notHeld: [vip] }] },
   ]
@@ -72,16 +72,17 @@ function judge(
   facts: readonly BootFact[],
   scene?: Scene,
   more: Partial<BootAnswer> = {},
-): Return {
-  return judgeReturn(
+): RebootOutcome {
+  return judgeRebootOutcome(
     makePair(scene),
     host,
     success({ facts, gaps: [], hasSystemd: true, entries: [], unknown: 0, ...more }),
   )
 }
 
-const listStates = ({ concerns }: Return): string[] => concerns.map(({ state, rule }) => `${state} ${rule}`)
-const format = ({ concerns }: Return): string[] =>
+const listStates = ({ concerns }: RebootOutcome): string[] =>
+  concerns.map(({ state, rule }) => `${state} ${rule}`)
+const format = ({ concerns }: RebootOutcome): string[] =>
   concerns.flatMap(({ text, because = '', actions }) => [text, because, formatHint(actions) ?? ''])
 
 const keepalived: BootFact = {
@@ -312,7 +313,11 @@ describe('a real server', () => {
       site: { ...emptySite, transport: 'ssh' },
       options: {},
     } as unknown as AgentContext
-    const result = judgeReturn(cluster, host.address, await askAboutBoot(host, { directors, plan, asking }))
+    const result = judgeRebootOutcome(
+      cluster,
+      host.address,
+      await askAboutBoot(host, { directors, plan, asking }),
+    )
     expect(asked).toEqual([
       expect.stringMatching(`--call 'check_lvs_realserver .*--vip ${vip} -p 80.*' --boot$`),
     ])

@@ -6,13 +6,13 @@ import {
   listLinkSettings,
   parseRouteSettings,
 } from '../../../lib/cluster/parsers/settings/network.ts'
-import type { Section } from '../../../lib/cluster/wire/settings/schema.ts'
+import type { SettingsSection } from '../../../lib/cluster/wire/settings/schema.ts'
 import { healthy } from '../support.ts'
 import { readFilter, readKeepalived, section } from './support.ts'
 
 const { settings } = makeCluster(healthy)
 
-function compare(before: Section[], after: Section[], host: string = 'd2'): string[] {
+function compare(before: SettingsSection[], after: SettingsSection[], host: string = 'd2'): string[] {
   const { differences } = settings.compare({ host: 'd1', sections: before }, { host, sections: after })
   return differences.map(({ name, within }) => [...within, name].join(' '))
 }
@@ -23,7 +23,7 @@ function describeHost(
   networks: Record<string, number>,
   used: string,
   mtu: number = 1500,
-): Section[] {
+): SettingsSection[] {
   const all = Object.entries(networks)
   const links = all.map(([ifname, byte]) => ({
     ifname,
@@ -48,7 +48,7 @@ function describeHost(
   ]
 }
 
-const first: Section[] = describeHost(2, { eth0: 1, eth1: 0, 'eth1.5': 2 }, 'eth0')
+const first: SettingsSection[] = describeHost(2, { eth0: 1, eth1: 0, 'eth1.5': 2 }, 'eth0')
 
 test.each<[Record<string, number>, string]>([
   [{ ens3: 1, ens4: 0, 'ens4.5': 2 }, 'ens3'],
@@ -77,14 +77,14 @@ test.each([
   [262_144, 65_536, '4096 131072 6291456', 1],
   [524_288, 2_097_152, '4096 131072 16777216', 2],
 ])('%i buckets, %i entries and the buffers %s give %i differences', (buckets, max, buffers, count) => {
-  const describeKernel = (...values: unknown[]): Section[] => [
+  const describeKernel = (...values: unknown[]): SettingsSection[] => [
     section('sysctl', {
       'net.netfilter.nf_conntrack_buckets': `${values[0]}`,
       'net.netfilter.nf_conntrack_max': `${values[1]}`,
       'net.ipv4.tcp_rmem': `${values[2]}`,
     }),
   ]
-  const usual: Section[] = describeKernel(262_144, 262_144, '4096 131072 6291456')
+  const usual: SettingsSection[] = describeKernel(262_144, 262_144, '4096 131072 6291456')
   expect(compare(usual, describeKernel(buckets, max, buffers))).toHaveLength(count)
 })
 
@@ -93,7 +93,7 @@ test.each([
   ['HAProxy', '1024', 1],
   ['nginx', '4068', 1],
 ])('the open files of %s from 4063 to %s are %i changes', (name, limit, count) => {
-  const describeLimit = (value: string): Section[] => [
+  const describeLimit = (value: string): SettingsSection[] => [
     makeSection('process', 'program', [{ name, value: '', block: [{ name: 'max open files', value }] }]),
   ]
   expect(compare(describeLimit('4063'), describeLimit(limit), 'd1')).toHaveLength(count)

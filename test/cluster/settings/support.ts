@@ -6,7 +6,7 @@ import { makeSection } from '../../../lib/cluster/agent/settings/section.ts'
 import { listFilterSettings } from '../../../lib/cluster/parsers/settings/filter.ts'
 import { listKeepalivedSettings } from '../../../lib/cluster/parsers/settings/keepalived.ts'
 import { readSavedSnapshot, writeSavedSnapshot } from '../../../lib/cluster/wire/saved-snapshot.ts'
-import type { Section } from '../../../lib/cluster/wire/settings/schema.ts'
+import type { SettingsSection } from '../../../lib/cluster/wire/settings/schema.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { sourcesOf } from '../../support/config-sources.ts'
 import { deafProbes, makeTimedStore } from '../../support/probes.ts'
@@ -22,7 +22,7 @@ export function readFilter(text: string) {
   return listFilterSettings(parseIptablesSave(`${text}\nCOMMIT\n`, 4) ?? [], ['192.0.2.0/24'])
 }
 
-export function section(kind: SettingKind, values: Record<string, string>): Section {
+export function section(kind: SettingKind, values: Record<string, string>): SettingsSection {
   return makeSection(
     kind,
     kind,
@@ -41,7 +41,7 @@ export class Monitor {
   now = new Date(2026, 11, 31, 3, 9).getTime()
 
   /** @param own for some hosts, the sections that replace or extend the usual ones */
-  async look(scene: string, own: Record<string, Section[] | 'silent'> = {}): Promise<Snapshot> {
+  async look(scene: string, own: Record<string, SettingsSection[] | 'silent'> = {}): Promise<Snapshot> {
     this.now += 60_000
     const probes: Probes = {
       ...deafProbes,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
 import { listChanges } from '../../../lib/cluster/model/group/suspects/past.ts'
-import type { Section } from '../../../lib/cluster/wire/settings/schema.ts'
+import type { SettingsSection } from '../../../lib/cluster/wire/settings/schema.ts'
 import { Monitor, section } from './support.ts'
 
 test('the renamed section of a proxy replaces that of 0.12.0, without a change', async () => {
@@ -30,7 +30,7 @@ test('a pair with one older agent does not differ, but shows the gap', async () 
 
 test('a change of such a pair is one change, outlasts the upgrade, and can be undone', async () => {
   const monitor = new Monitor()
-  const list = async (d1: Section[], d2: Section[]) =>
+  const list = async (d1: SettingsSection[], d2: SettingsSection[]) =>
     listChanges(['d1', 'd2'], 0, makeCluster(await monitor.look('reload', { d1, d2 })))
   const expected = [{ hosts: ['d1', 'd2'], before: 'tcp', after: 'http' }]
   await list(older('tcp'), newer('tcp'))

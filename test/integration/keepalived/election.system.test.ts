@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { describeReason } from '../../../lib/cluster/commands/status/output/data.ts'
-import type { View } from '../../../lib/cluster/wire/answer.ts'
+import type { HostView } from '../../../lib/cluster/wire/answer.ts'
 import { readAnswer } from '../../../lib/cluster/wire/read-answer.ts'
 import { explainAll } from '../../cluster/diagnose.ts'
 import { reportOf } from '../../cluster/support.ts'
@@ -66,13 +66,13 @@ ${instances
   )
   .join('')}`
 
-async function askAgent(host: Host): Promise<View> {
+async function askAgent(host: Host): Promise<HostView> {
   const { stdout } = await host.check('check_lvs_cluster', ['--agent', '--call', 'check_lvs_director'])
   return { ...readAnswer(stdout)?.view, host: host.name }
 }
 
 /** The reason that the diagnosis gives if nothing listens behind this VIP. */
-function findReason(vip: string, views: readonly View[]): string | undefined {
+function findReason(vip: string, views: readonly HostView[]): string | undefined {
   const key = `TCP ${vip}:80`
   const directors = views.map(({ host }) => ({ name: host, addresses: [] }))
   const layout = {

@@ -5,7 +5,7 @@ import { probeArpQuickly, probeNdiscQuickly } from '../../../lib/checks/probe/ho
 import { success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
-import { batchQuestions } from '../../../lib/cluster/probe/share-routes.ts'
+import { batchIpQueries } from '../../../lib/cluster/probe/share-routes.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
 import { hosts, type Lan, makeLan, secondVips, take } from '../../support/lan.ts'
 import { need } from '../../support/need.ts'
@@ -121,7 +121,7 @@ need(
       Promise.all(
         asked.map(each => command('ip', ['-j', 'route', 'get', 'fibmatch', each], makeManualDeadline())),
       )
-    const together = await askAll(batchQuestions(onMonitoringHost(started), makeManualDeadline()))
+    const together = await askAll(batchIpQueries(onMonitoringHost(started), makeManualDeadline()))
     expect(together).toEqual(await askAll(onMonitoringHost().command))
     expect(started).toEqual(['sh'])
   })

@@ -4,7 +4,7 @@ import type { RealServer } from '../../../lib/cluster/model/parts.ts'
 import type { Prediction } from '../../../lib/cluster/predict/prediction.ts'
 import type { DirectorSource } from '../../../lib/cluster/site/file/directors.ts'
 import { describeCluster } from '../../../lib/cluster/site/plan/plan-layout.ts'
-import type { Report, View } from '../../../lib/cluster/wire/answer.ts'
+import type { HostView, Report } from '../../../lib/cluster/wire/answer.ts'
 import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
 import { readAnswer } from '../../../lib/cluster/wire/read-answer.ts'
 import { clusterOf } from '../../cluster/model.ts'
@@ -54,7 +54,7 @@ async function ask(
   { hosts }: Cluster,
   host: HostName,
   calls: readonly string[],
-): Promise<{ reports: Report[]; view: View }> {
+): Promise<{ reports: Report[]; view: HostView }> {
   const words = ['--agent', '-t', '60', ...calls.flatMap(call => ['--call', call])]
   const { stdout } = await hosts[host].agent.check('check_lvs_cluster', words)
   const answer = readAnswer(stdout)

@@ -4,9 +4,9 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import { readAllowed } from '../../../lib/checks/runtime/door/settings.ts'
 import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
-import { locateRecords, readStart, sharedRecords } from '../../../lib/cluster/commands/setup/record.ts'
+import { locateRecords, readSetupRecord, sharedRecords } from '../../../lib/cluster/commands/setup/record.ts'
 import { planServeUndo } from '../../../lib/cluster/commands/setup/serve.ts'
-import type { Session } from '../../../lib/cluster/commands/setup/session.ts'
+import type { SetupSession } from '../../../lib/cluster/commands/setup/session.ts'
 import { planSiteUndo } from '../../../lib/cluster/commands/setup/site.ts'
 import { planReplacement } from '../../../lib/cluster/commands/ssh/plan-replacement.ts'
 import { planUndo } from '../../../lib/cluster/commands/ssh/plan-undo.ts'
@@ -31,7 +31,7 @@ vi.mock('node:fs', async original => {
 
 const cluster: string = 'shop0'
 const site: string = `/etc/lvs-checks/${cluster}.yaml`
-const session = { readText: async (path: string) => readFileSync(path, 'utf8') } as Session
+const session = { readText: async (path: string) => readFileSync(path, 'utf8') } as SetupSession
 
 describe.each(releasesWithHosts)('after the setup of %s', release => {
   beforeEach(() => {
@@ -39,7 +39,7 @@ describe.each(releasesWithHosts)('after the setup of %s', release => {
   })
 
   test('a second setup knows the choices of the first one', () => {
-    expect(readStart(cluster)).toMatchObject({
+    expect(readSetupRecord(cluster)).toMatchObject({
       format: 'icinga2',
       folder: '/etc/icinga2/conf.d',
       opensDoor: true,

@@ -28,11 +28,11 @@ import { parseRequest } from '../../../lib/cluster/commands/door/reader.ts'
 import { readSite } from '../../../lib/cluster/site/file/read-site.ts'
 import { emptySite } from '../../../lib/cluster/site/file/site.ts'
 import { clusterOptions } from '../../../lib/cluster/site/options/options.ts'
-import { Refusal } from '../../../lib/cluster/site/options/refusal.ts'
+import { UserError } from '../../../lib/cluster/site/options/refusal.ts'
 import { makePlan } from '../../../lib/cluster/site/plan/make-plan.ts'
 import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
 import { memoryLabel } from '../../../lib/cluster/wire/memory.ts'
-import { admitOlder } from '../../../lib/cluster/wire/older-text.ts'
+import { filterOlderQuotations } from '../../../lib/cluster/wire/older-text.ts'
 import { listPastedLines } from '../../../lib/plugin/text/lookalike.ts'
 import { decodeSavedText } from '../../../lib/plugin/text/saved-text.ts'
 import { describeConfig, repack, unpack } from '../../cluster/description/support.ts'
@@ -149,7 +149,7 @@ const site: Target = {
     try {
       readSite(input, 'site.yaml')
     } catch (error) {
-      if (!(error instanceof Refusal) || /call stack/.test(error.message)) throw error
+      if (!(error instanceof UserError) || /call stack/.test(error.message)) throw error
     }
   },
 }
@@ -203,7 +203,7 @@ const foreignText: Target = {
       redactHttpStatus,
       redactKeepalivedMessage,
     ].map(door => door(text)),
-    admitOlder({ text }),
+    filterOlderQuotations({ text }),
   ],
 }
 
@@ -278,7 +278,7 @@ function useDescription(answer: string): void {
       emptySite,
     )
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error
+    if (!(error instanceof UserError)) throw error
   }
 }
 

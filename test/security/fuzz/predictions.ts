@@ -6,11 +6,11 @@ import { parseConnections } from '../../../lib/checks/parsers/ipvs/connections.t
 import { parseTable } from '../../../lib/checks/parsers/ipvs/parse-table.ts'
 import { simulateEvent } from '../../../lib/checks/simulation/vrrp/play.ts'
 import { countConnections } from '../../../lib/cluster/balancers/ipvs/counts.ts'
-import { sortEntries } from '../../../lib/cluster/balancers/ipvs/entries.ts'
+import { groupConnectionsByServer } from '../../../lib/cluster/balancers/ipvs/entries.ts'
 import { compareLifetimes, isSuspicious } from '../../../lib/cluster/balancers/ipvs/lifetimes.ts'
 import { readAnswer } from '../../../lib/cluster/collect/health-check.ts'
 import { assumeHealthyHosts } from '../../../lib/cluster/model/cluster.ts'
-import { listChanges } from '../../../lib/cluster/parsers/boot/commands.ts'
+import { parseBootCommand } from '../../../lib/cluster/parsers/boot/commands.ts'
 import { expandWord } from '../../../lib/cluster/parsers/boot/expand-word.ts'
 import { listEntries, listLines } from '../../../lib/cluster/parsers/boot/lines.ts'
 import { listStanzas } from '../../../lib/cluster/parsers/boot/network-files.ts'
@@ -19,7 +19,7 @@ import { makeUnitFile } from '../../../lib/cluster/parsers/boot/unit-file.ts'
 import { summarizeConnections } from '../../../lib/cluster/parsers/ipvs/connection-sample.ts'
 import { predictFailures } from '../../../lib/cluster/predict/failures.ts'
 import { emptySite } from '../../../lib/cluster/site/file/site.ts'
-import { Refusal } from '../../../lib/cluster/site/options/refusal.ts'
+import { UserError } from '../../../lib/cluster/site/options/refusal.ts'
 import { makePlan } from '../../../lib/cluster/site/plan/make-plan.ts'
 import { describeCluster } from '../../../lib/cluster/site/plan/plan-layout.ts'
 import { readBootAnswer } from '../../../lib/cluster/wire/boot.ts'
@@ -52,7 +52,7 @@ function predict(answer: string): void {
     predictFailures(cluster)
     simulateEvent(cluster.situation, { kind: 'reloads', director: 'd1', model: sources[0].model })
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error
+    if (!(error instanceof UserError)) throw error
   }
 }
 
@@ -93,7 +93,7 @@ export const predictionTargets: readonly Target[] = [
     group,
     seeds: readFixtures('connections/*.txt'),
     run: input => {
-      const pools = sortEntries(webTable, parseConnections(input))
+      const pools = groupConnectionsByServer(webTable, parseConnections(input))
       const twice = pools.map(pool => [0, 1].map(seconds => ({ seconds, pool })))
       return [
         [...countConnections(pools, true)],
@@ -124,7 +124,7 @@ export const predictionTargets: readonly Target[] = [
       const lines = listLines(input, '/etc/rc.local')
       return [
         listStanzas(lines),
-        lines.map(({ text }) => [listChanges(text), expandWord(text, name => name)]),
+        lines.map(({ text }) => [parseBootCommand(text), expandWord(text, name => name)]),
         parseShell(input, true),
         makeUnitFile(listEntries(lines), 'vip.service'),
         parseSavedNft(input),

@@ -4,8 +4,8 @@ import { success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { renderStatusJson, renderStatusMetrics } from '../../../lib/cluster/commands/status/output/data.ts'
 import { makeStatus } from '../../../lib/cluster/commands/status/output/status.ts'
-import { renderAnswer } from '../../../lib/cluster/commands/status/output/text.ts'
-import { makeBoard } from '../../../lib/cluster/commands/status/page/board.ts'
+import { renderStatusText } from '../../../lib/cluster/commands/status/output/text.ts'
+import { makeClusterDashboard } from '../../../lib/cluster/commands/status/page/board.ts'
 import { renderPage } from '../../../lib/cluster/commands/status/page/page.ts'
 import { runWhatIf } from '../../../lib/cluster/commands/what-if/command.ts'
 import { readSavedSnapshot } from '../../../lib/cluster/wire/saved-snapshot.ts'
@@ -22,10 +22,10 @@ export async function showSavedSnapshot(text: string): Promise<void> {
     const { look, since } = read.value
     const worst = makeStatus(look, since)
     outputs.push(
-      renderAnswer({ worst }, { colour: false, isVerbose: true }),
+      renderStatusText({ worst }, { colour: false, isVerbose: true }),
       renderStatusJson(worst),
       renderStatusMetrics(worst),
-      renderPage([makeBoard(worst, since)]),
+      renderPage([makeClusterDashboard(worst, since)]),
     )
     const [director = 'none', server = 'none'] = [look.layout.directors, look.layout.realServers].map(
       ([first]) => first?.name,

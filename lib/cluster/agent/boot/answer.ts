@@ -7,17 +7,17 @@ import type { Deadline, Gap } from '@lvs/plugin'
 import { gapLimit } from '@lvs/plugin/runner'
 import { addAddress, listWords } from '#parsers/boot/commands.ts'
 import { unknown } from '#parsers/boot/expand-word.ts'
-import { type Boot, type Known, ofKeepalived, readBoot } from '#probe/boot/boot.ts'
-import type { Effect } from '#probe/boot/effect.ts'
+import { type Boot, type KnownBootInputs, ofKeepalived, readBoot } from '#probe/boot/boot.ts'
+import type { BootEffect } from '#probe/boot/effect.ts'
 import type { Topic, Unread } from '#probe/boot/files.ts'
 import { type BootAnswer, type BootFact, bootFormat, maxFacts } from '#wire/boot.ts'
-import { type Filters, findMarks, readFilters } from './find/filter.ts'
+import { type BootFirewall, findMarks, readFilters } from './find/filter.ts'
 import { findAddresses, findGateways, findGueGap, findInterfaces, findVips } from './find/network.ts'
 import { findOpenings } from './find/openings.ts'
 import { findKeepalived, findServices } from './find/services.ts'
 import { findModules, findSettings } from './find/settings.ts'
 import { type OwnKeepalived, type Roles, readRoles } from './roles.ts'
-import type { FoundNeed } from './search.ts'
+import type { BootNeedResult } from './search.ts'
 
 /** The maximum size of the response in bytes. NRPE silently cuts it at 64 KiB. */
 const limit = 60_000
@@ -60,11 +60,11 @@ export function writeBoot(answer: Outcome<BootAnswer>): string {
 /** Lists what the cluster needs from this host, and looks for the place that restores each after a boot. */
 async function compareWithBoot(roles: Roles, probes: Probes, deadline: Deadline): Promise<BootAnswer> {
   const { director, scripts, interfaces } = roles
-  const known: Known = { commands: listCommands(director), scripts, interfaces }
+  const known: KnownBootInputs = { commands: listCommands(director), scripts, interfaces }
   const read: Boot = await readBoot(known, probes, deadline)
   const boot: Boot = { ...read, effects: [...read.effects, ...listStatic(director)] }
-  const filters: Filters = await readFilters(roles, boot)
-  const found: FoundNeed[] = [
+  const filters: BootFirewall = await readFilters(roles, boot)
+  const found: BootNeedResult[] = [
     ...(director === undefined ? [] : [await findKeepalived(director, boot)]),
     ...(await findServices(roles, boot)),
     ...findInterfaces(roles, boot),
@@ -78,7 +78,7 @@ async function compareWithBoot(roles: Roles, probes: Probes, deadline: Deadline)
   ]
   const unread: Unread[] = selectUnread(found, boot)
   const facts: BootFact[] = found
-    .map(each => weigh(blamePasted(each, boot), unread))
+    .map(each => qualifyByUnreadFiles(addLookalikeCharacterObstacle(each, boot), unread))
     .toSorted(orderBy(({ effect }) => effect === 'restored'))
     .slice(0, maxFacts)
   return {
@@ -92,7 +92,7 @@ async function compareWithBoot(roles: Roles, probes: Probes, deadline: Deadline)
 }
 
 /** Returns the scripts that keepalived runs after its start. A tracked script often starts the program that it finds missing. */
-function listCommands(director: OwnKeepalived | undefined): Known['commands'] {
+function listCommands(director: OwnKeepalived | undefined): KnownBootInputs['commands'] {
   return (director?.model.scripts ?? [])
     .filter(({ keyword }) =>
       /^(?:notify(?:_master|_backup)?|script|startup_script|quorum_up|.*fifo_script)$/.test(keyword),
@@ -112,7 +112,7 @@ function findStrictness({ lines, model }: OwnKeepalived): BootAnswer['strict'] {
 }
 
 /** Returns the addresses of static_ipaddress as effects of the boot, because keepalived adds them at its start. */
-function listStatic(director: OwnKeepalived | undefined): Effect[] {
+function listStatic(director: OwnKeepalived | undefined): BootEffect[] {
   let isInside = false
   const lines = (director?.lines ?? []).filter(({ text }) => {
     const isPart: boolean = isInside || text.startsWith('static_ipaddress')
@@ -129,7 +129,7 @@ function listStatic(director: OwnKeepalived | undefined): Effect[] {
  * Selects the unreadable files that could change the result.
  * A file of sysctl.d always can, because it may override what another one restores.
  */
-function selectUnread(found: readonly FoundNeed[], { files }: Boot): Unread[] {
+function selectUnread(found: readonly BootNeedResult[], { files }: Boot): Unread[] {
   const open = found.filter(({ effect }) => effect !== 'restored')
   const topics = new Set<Topic>(['openings', ...open.flatMap(each => each.topics ?? [])])
   if (open.some(({ effect }) => effect === 'not found')) topics.add('cron')
@@ -139,7 +139,7 @@ function selectUnread(found: readonly FoundNeed[], { files }: Boot): Unread[] {
 }
 
 /** Adds as the obstacle a line that would restore the item, but has a character that only looks like ASCII. */
-function blamePasted(found: FoundNeed, { files }: Boot): FoundNeed {
+function addLookalikeCharacterObstacle(found: BootNeedResult, { files }: Boot): BootNeedResult {
   const { kind, name, effect, obstacle, place } = found
   if (effect === 'restored' || (obstacle !== undefined && obstacle.reason !== 'unknown form')) return found
   // A script names a setting by its path.
@@ -154,7 +154,7 @@ function blamePasted(found: FoundNeed, { files }: Boot): FoundNeed {
 }
 
 /** Downgrades a loss to "not found" if an unreadable file could prevent it. */
-function weigh({ topics = [], ...fact }: FoundNeed, unread: readonly Unread[]): BootFact {
+function qualifyByUnreadFiles({ topics = [], ...fact }: BootNeedResult, unread: readonly Unread[]): BootFact {
   if (fact.effect === 'restored') return fact
   const at: number = unread.findIndex(({ topic }) => topic !== 'cron' && topics.includes(topic))
   if (at >= 0) return { ...fact, effect: 'not found', hiddenBy: at }

@@ -4,27 +4,27 @@
  */
 
 import type { Boot } from '#probe/boot/boot.ts'
-import type { Effect, Obstacle } from '#probe/boot/effect.ts'
+import type { BootEffect, Obstacle } from '#probe/boot/effect.ts'
 import type { Topic } from '#probe/boot/files.ts'
-import type { Fate, Need } from '#wire/boot.ts'
+import type { BootOutcome, BootRequirement } from '#wire/boot.ts'
 
 /** Whether a boot restores an item, and the kinds of files that could change this result if they were readable. */
-export type Found = Fate & { readonly topics?: readonly Topic[] }
+export type BootSearchResult = BootOutcome & { readonly topics?: readonly Topic[] }
 /** An item that the cluster needs from this host, and whether a boot restores it. */
-export type FoundNeed = Need & Found
+export type BootNeedResult = BootRequirement & BootSearchResult
 
-const indexes = new WeakMap<readonly Effect[], Map<string, Effect[]>>()
+const indexes = new WeakMap<readonly BootEffect[], Map<string, BootEffect[]>>()
 
 /** Returns the effects of this kind with one of these names, in boot order, and the texts that only mention the first name. */
-export function select(
+export function selectBootEffects(
   { effects }: Pick<Boot, 'effects'>,
-  kind: Effect['kind'],
+  kind: BootEffect['kind'],
   ...names: readonly string[]
-): Effect[] {
+): BootEffect[] {
   const index = indexes.getOrInsertComputed(effects, () =>
     Map.groupBy(effects, each => (each.kind === 'mention' ? ` ${each.name}` : each.kind)),
   )
-  const own: Effect[] = (index.get(kind) ?? []).filter(
+  const own: BootEffect[] = (index.get(kind) ?? []).filter(
     ({ name }) => names.length === 0 || names.includes(name),
   )
   return [...own, ...(index.get(` ${names[0]}`) ?? [])]
@@ -35,7 +35,7 @@ export function select(
  * It is restored if a task of the boot certainly leaves it behind, and no other task may remove it.
  * It is lost if only an obstacle prevents that, and nothing else even mentions it.
  */
-export function weighEffects(effects: readonly Effect[], topics: readonly Topic[]): Found {
+export function weighEffects(effects: readonly BootEffect[], topics: readonly Topic[]): BootSearchResult {
   const { running = [], blocked = [] } = Object.groupBy(effects, each =>
     each.obstacle ? 'blocked' : 'running',
   )
@@ -44,13 +44,14 @@ export function weighEffects(effects: readonly Effect[], topics: readonly Topic[
     each.isUndone ? 'taking' : 'giving',
   )
   if (giving !== undefined && taking === undefined) return { effect: 'restored', place: giving.place }
-  const prevented: Effect[] = blocked.filter(({ isUndone }) => !isUndone)
+  const prevented: BootEffect[] = blocked.filter(({ isUndone }) => !isUndone)
   // A unit that has failed may have done a part of its work.
   const doubt =
     running.find(({ isUndone }) => !isUndone) ?? prevented.find(each => each.obstacle?.reason === 'failed')
   const best =
     prevented.find(each => each.isSure && isCertain(each.obstacle)) ?? prevented.find(each => each.isSure)
-  if (best !== undefined && doubt === undefined) return conclude(best.place, best.obstacle, topics)
+  if (best !== undefined && doubt === undefined)
+    return concludeFromObstacle(best.place, best.obstacle, topics)
   const { place, obstacle } = best ?? doubt ?? prevented[0] ?? {}
   if (place === undefined) return notFound(topics)
   const own: Obstacle = taking
@@ -63,11 +64,11 @@ export function weighEffects(effects: readonly Effect[], topics: readonly Topic[
  * Returns the result for the place that should restore an item: restored without an obstacle, lost with a certain one, or
  * else not found.
  */
-export function conclude(
+export function concludeFromObstacle(
   place: string | undefined,
   obstacle: Obstacle | undefined,
   topics: readonly Topic[],
-): Found {
+): BootSearchResult {
   if (obstacle === undefined) return { effect: 'restored', place }
   // The crontab of root is a usual way to start a script, and only root can read it.
   const hiding: readonly Topic[] = obstacle.reason === 'init script disabled' ? [...topics, 'cron'] : topics
@@ -75,8 +76,8 @@ export function conclude(
 }
 
 /** Returns the result for a place that may restore an item, but that the agent does not understand. */
-export function doubtPlace(place: string, topics: readonly Topic[]): Found {
-  return conclude(place, { reason: 'unknown form', name: place }, topics)
+export function concludeUnparsedPlace(place: string, topics: readonly Topic[]): BootSearchResult {
+  return concludeFromObstacle(place, { reason: 'unknown form', name: place }, topics)
 }
 
 const uncertain: readonly Obstacle['reason'][] = [
@@ -98,6 +99,6 @@ function isCertain(obstacle: Obstacle | undefined): boolean {
 }
 
 /** Returns the result for an item that was not found. An unreadable file of these topics may still restore it. */
-export function notFound(topics: readonly Topic[]): Found {
+export function notFound(topics: readonly Topic[]): BootSearchResult {
   return { effect: 'not found', topics }
 }

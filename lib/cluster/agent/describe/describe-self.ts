@@ -56,7 +56,7 @@ import { clusterFiles } from '#probe/stored-files.ts'
 import { maxListed } from '#wire/description/max-listed.ts'
 import { parseCall } from '../parse-call.ts'
 import { findLoad } from './load.ts'
-import type { Self } from './write-self.ts'
+import type { DescriptionInput } from './write-self.ts'
 
 /**
  * Describes this director in one line of JSON.
@@ -67,7 +67,7 @@ export async function describeSelf(
   probes: Probes,
   deadline: Deadline,
 ): Promise<string> {
-  const self: Outcome<Self> = await readSelf(call, probes, deadline)
+  const self: Outcome<DescriptionInput> = await readSelf(call, probes, deadline)
   const write = async (): Promise<string> => (await import('./write-self.ts')).writeSelf(self)
   return self.ok ? reuseDescription(self.value, write, probes, deadline.today()) : write()
 }
@@ -76,7 +76,7 @@ async function readSelf(
   call: string | undefined,
   probes: Probes,
   deadline: Deadline,
-): Promise<Outcome<Self>> {
+): Promise<Outcome<DescriptionInput>> {
   const words = splitWords(call ?? '').slice(1)
   const options = await parseCall('check_lvs_director', directorOptions, words, probes)
   if (!options.ok) return options
@@ -85,10 +85,15 @@ async function readSelf(
   if (!location.ok) return location
   if (await lacksKeepalived(options.value['no-keepalived'], probes))
     return success(await readTable(await hasNoTrace(location.value, probes), probes, deadline))
-  const self: Outcome<Self> = await readKeepalived(location.value, options.value, probes, deadline)
+  const self: Outcome<DescriptionInput> = await readKeepalived(
+    location.value,
+    options.value,
+    probes,
+    deadline,
+  )
   if (self.ok || !(await hasNoTrace(location.value, probes))) return self
   // check_lvs_director reports the missing keepalived. The services of the table need their checks anyway.
-  const ofTable: Self = await readTable(true, probes, deadline)
+  const ofTable: DescriptionInput = await readTable(true, probes, deadline)
   if (ofTable.otherServers?.some(({ gone }) => gone === undefined)) return success(ofTable)
   const hint = [
     fix('Check that this host is a director, and name its keepalived.conf in the site file'),
@@ -97,7 +102,7 @@ async function readSelf(
   return { ...self, hint }
 }
 
-async function readTable(isAbsent: boolean, probes: Probes, deadline: Deadline): Promise<Self> {
+async function readTable(isAbsent: boolean, probes: Probes, deadline: Deadline): Promise<DescriptionInput> {
   const otherServers: OtherServer[] = (await describeOthers(noKeepalived, true, probes, deadline)) ?? []
   const host = await describeHost({ instances: [], virtualServers: otherServers }, probes, deadline)
   const vips = new Set(listVipsWithoutVrrp({ instances: [], virtualServers: otherServers }))
@@ -126,7 +131,7 @@ async function readKeepalived(
   options: DirectorOptions,
   probes: Probes,
   deadline: Deadline,
-): Promise<Outcome<Self>> {
+): Promise<Outcome<DescriptionInput>> {
   const { running, other } = location
   const file = resolve(location.path)
   const mismatch =
@@ -161,7 +166,10 @@ async function readKeepalived(
 }
 
 type Addressed = Pick<DescribedModel, 'instances' | 'virtualServers'>
-type DescribedHost = Pick<Self, 'hostName' | 'addresses' | 'listening' | 'proxied' | 'withoutDefault'>
+type DescribedHost = Pick<
+  DescriptionInput,
+  'hostName' | 'addresses' | 'listening' | 'proxied' | 'withoutDefault'
+>
 
 async function describeHost(model: Addressed, probes: Probes, deadline: Deadline): Promise<DescribedHost> {
   const [sockets, addresses, hostName] = await Promise.all([
@@ -237,7 +245,7 @@ export function selectAddresses(
  * It is cached, because writing it needs the schemas and the compression.
  */
 export async function reuseDescription(
-  { files, ...host }: Self,
+  { files, ...host }: DescriptionInput,
   write: () => Promise<string>,
   probes: StateFileProbes,
   now: number,

@@ -66,7 +66,7 @@ export async function findLoad(
   return { loaded, manager, loadedAgo: (facts.now - Math.max(...listLoads(facts))) / 1000 }
 }
 
-interface Refusal {
+interface RefusedReload {
   readonly reason: NonNullable<Description['refusedFor']>
   /** When keepalived last accepted a configuration, in milliseconds since the epoch. 0 if the log does not show it. */
   readonly lastLoad: number
@@ -80,9 +80,9 @@ const tolerance = 2_000
  * It logs `Reloading ...` before it finds a setting that it cannot change.
  * @param modified the time of the newest file: an earlier refusal was about other files
  */
-export function findRefusal(lines: readonly LogLine[], modified: number): Refusal | undefined {
+export function findRefusal(lines: readonly LogLine[], modified: number): RefusedReload | undefined {
   const loads: number[] = []
-  let last: { readonly reason: Refusal['reason']; readonly time: number } | undefined
+  let last: { readonly reason: RefusedReload['reason']; readonly time: number } | undefined
   let isReloading = false
   for (const line of lines) {
     const { source, text, time = 0 } = line

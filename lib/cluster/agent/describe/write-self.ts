@@ -7,14 +7,14 @@ import { writeDescription } from '#wire/description/write.ts'
 import { listMistakes } from './mistakes.ts'
 
 /** The input for the description of this director. The files contain secrets. */
-export interface Self extends Omit<OwnDescription, 'model' | 'mistakes' | 'lines'> {
+export interface DescriptionInput extends Omit<OwnDescription, 'model' | 'mistakes' | 'lines'> {
   /** Absent without keepalived. */
   readonly files?: KnownFiles
   readonly otherServers?: readonly OtherServer[] | undefined
 }
 
 /** Serializes the description. The result must depend only on the argument, because `reuseDescription` caches it. */
-export function writeSelf(self: Outcome<Self>): string {
+export function writeSelf(self: Outcome<DescriptionInput>): string {
   if (!self.ok) return writeDescription(self)
   const { files, otherServers, ...host } = self.value
   if (files === undefined)

@@ -2,7 +2,7 @@ import type { ResourceError } from '@lvs/checks/balancers'
 import type { ProblemSubjects } from '@lvs/checks/core'
 import type { CounterRise } from '@lvs/checks/probe'
 import type { ListenQueue } from '#parsers/host/resources.ts'
-import type { PortUse, TightDisk, Use } from '#probe/resources.ts'
+import type { PortUse, ResourceUse, TightDisk } from '#probe/resources.ts'
 
 /** From this share of a limit, a resource counts as nearly exhausted. */
 export const nearShare: number = 0.9
@@ -27,13 +27,13 @@ export interface ProgramShortages {
   readonly logged: readonly ResourceError['lacks'][]
   readonly disks: readonly UsedDisk[]
   /** The connections of the program. `used` is 0 if it is far from the limit. */
-  readonly connections?: Use | undefined
+  readonly connections?: ResourceUse | undefined
   /**
    * The limit of open files.
    * Only present if the program has logged that it lacks them, and the check of this host has not reported that.
    */
   readonly files?: { readonly limit: number; readonly pids: readonly number[] } | undefined
-  readonly tasks?: Use | undefined
+  readonly tasks?: ResourceUse | undefined
   readonly kills?: (CounterRise & { readonly limit: number | undefined }) | undefined
 }
 

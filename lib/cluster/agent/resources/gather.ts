@@ -36,13 +36,13 @@ import {
 import type { Deadline } from '@lvs/plugin'
 import { parseListenQueues } from '#parsers/host/resources.ts'
 import {
+  type ControlGroupUse,
   countSockets,
   findCrowdedPorts,
   findLack,
   findTightDisks,
-  type GroupUse,
+  type ResourceUse,
   readGroupUse,
-  type Use,
 } from '#probe/resources.ts'
 import type { Context } from '../run-check.ts'
 import { nearShare, type ProgramShortages, type Shortages, type UsedDisk } from './facts.ts'
@@ -70,7 +70,7 @@ export async function gatherShortages(
   const { probes, deadline } = context
   const ownVips = checks.flatMap(each => each.ownVips ?? [])
   const [serving, sockets] = await Promise.all([findServing(checks, proxies, context), countSockets(probes)])
-  const groups: GroupUse[] = await Promise.all(serving.map(({ pid }) => readGroupUse(pid, probes)))
+  const groups: ControlGroupUse[] = await Promise.all(serving.map(({ pid }) => readGroupUse(pid, probes)))
   // A new limit begins a new count, so the alarm ends with its fix.
   const keyOfKills = (at: number): string => `kills ${serving[at]?.name} ${groups[at]?.memoryLimit}`
   const read = async (): Promise<Map<string, number>> =>
@@ -103,7 +103,7 @@ export async function gatherShortages(
  * @param sockets the number of open sockets on this host
  */
 async function gatherProgram(
-  serving: Serving,
+  serving: ServingProgram,
   checks: readonly LocalFacts[],
   sockets: number,
   context: Context,
@@ -190,7 +190,7 @@ async function countConnections(
   ofWorker: number,
   sockets: number,
   { probes }: Context,
-): Promise<Use> {
+): Promise<ResourceUse> {
   const workers: number[] = listWorkers(proxy)
   const limit: number = ofWorker * workers.length
   if (sockets < limit * nearShare) return { used: 0, limit }
@@ -251,7 +251,7 @@ async function findDataFolder(pid: number, probes: Probes): Promise<string | und
  * A client repeats a dropped packet after a second, so a few drops have little impact.
  * A full listen queue drops new connections. The kernel counts that, so a run also sees a burst that has just ended.
  */
-const least = { drops: 20, share: 0.02 }
+const minListenDrops = { drops: 20, share: 0.02 }
 /** After a longer pause between two runs, the burst may be old and is ignored. */
 const maxRiseSeconds: number = 660
 
@@ -292,7 +292,7 @@ async function findOverflow(
   if (rise === undefined || (rise.ago ?? 0) > presentSeconds || rise.seconds > maxRiseSeconds)
     return undefined
   const usual: number = accepted === undefined ? 0 : (accepted.by / accepted.seconds) * rise.seconds
-  if (rise.by < Math.max(least.drops, usual * least.share)) return undefined
+  if (rise.by < Math.max(minListenDrops.drops, usual * minListenDrops.share)) return undefined
   const output = await readProgramOutput(['ss', '-Hlntm'], formats.listenQueues, probes, deadline)
   const { own = [], others = [] } = Object.groupBy(parseListenQueues(valueIfOk(output) ?? ''), each =>
     ports.includes(each.port) ? 'own' : 'others',
@@ -305,7 +305,7 @@ async function findOverflow(
 }
 
 /** A program behind the ports that a check has examined. */
-interface Serving {
+interface ServingProgram {
   readonly name: string
   readonly unit: string | undefined
   readonly pid: number
@@ -332,7 +332,7 @@ async function findServing(
   checks: readonly LocalFacts[],
   known: Promise<FoundProxy[]> | undefined,
   { probes, deadline }: Context,
-): Promise<Serving[]> {
+): Promise<ServingProgram[]> {
   const listeners = checks.flatMap(({ path }) => path?.listeners ?? [])
   const programs = checks.flatMap(each => each.programs ?? [])
   const hasProxy: boolean =
@@ -341,7 +341,7 @@ async function findServing(
   const proxies: FoundProxy[] = await (known ?? (hasProxy ? findProxies(probes, deadline) : []))
   const select = (ports: readonly number[]): ForwardedService[] =>
     listTargets(checks).filter(each => ports.includes(findPort(each) ?? 0))
-  const ofProxies = proxies.flatMap((proxy): Serving | [] => {
+  const ofProxies = proxies.flatMap((proxy): ServingProgram | [] => {
     const { name, unit, worker, family } = proxy
     const keys: string[] = programs.flatMap(each =>
       each.name === name && each.unit === unit ? each.services : [],
@@ -354,7 +354,7 @@ async function findServing(
   })
   const others = listeners.filter(({ pid }) => proxies.every(({ family }) => !family.members.includes(pid)))
   const ofOthers = [...Map.groupBy(others, ({ unit, name }) => unit ?? name)].flatMap(
-    ([name, [first, ...rest]]): Serving | [] =>
+    ([name, [first, ...rest]]): ServingProgram | [] =>
       first
         ? {
             name,

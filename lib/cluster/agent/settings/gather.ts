@@ -34,19 +34,19 @@ import { listTableSettings } from '#balancers/ipvs/settings.ts'
 import { markTime } from '#core/setting-values.ts'
 import { listKeepalivedSettings } from '#parsers/settings/keepalived.ts'
 import { parseLimitSettings } from '#parsers/settings/limits.ts'
-import type { Section } from '#wire/settings/schema.ts'
+import type { SettingsSection } from '#wire/settings/schema.ts'
 import { readComplete } from '../describe/describe-self.ts'
-import { type Checked, factsOf, listRealServerFacts } from '../run-check.ts'
+import { type CheckRun, factsOf, listRealServerFacts } from '../run-check.ts'
 import { gatherNetwork } from './network.ts'
-import type { Readings } from './readings.ts'
+import type { ProbeRecorder } from './readings.ts'
 import { sumScripts } from './scripts.ts'
-import { addLoaded, type Load, makeSection, type OwnContext, openOwnSettings } from './section.ts'
+import { addLoaded, type Load, makeSection, openOwnSettings, type SettingsContext } from './section.ts'
 
 export async function gatherSettings(
-  checked: readonly Checked[],
-  readings: Readings,
-  context: OwnContext,
-): Promise<Section[]> {
+  checked: readonly CheckRun[],
+  readings: ProbeRecorder,
+  context: SettingsContext,
+): Promise<SettingsSection[]> {
   const proxies: FoundProxy[] = await findProxies(context.probes, context.deadline)
   const ofProxies = proxies.map(async proxy => {
     const isAlone: boolean = proxies.every(each => each === proxy || each.name !== proxy.name)
@@ -59,7 +59,7 @@ export async function gatherSettings(
     }
     return [...(await gatherProxy(name, proxy, context)), ...(await gatherProgram(program, context))]
   })
-  const all: Section[][] = await Promise.all([
+  const all: SettingsSection[][] = await Promise.all([
     gatherKeepalived(checked, proxies, context),
     gatherTable(checked, readings),
     ...ofProxies,
@@ -82,10 +82,10 @@ const ofBalancers: readonly string[] = [
 ]
 
 async function gatherKeepalived(
-  checked: readonly Checked[],
+  checked: readonly CheckRun[],
   proxies: readonly FoundProxy[],
-  context: OwnContext,
-): Promise<Section[]> {
+  context: SettingsContext,
+): Promise<SettingsSection[]> {
   const { probes, deadline } = context
   const own = factsOf<DirectorFacts>('check_lvs_director', checked).find(({ local }) => local)
   if (own?.local === undefined || own.local.needsNoKeepalived) return []
@@ -102,7 +102,7 @@ async function gatherKeepalived(
   const { scripts } = read.value.model
   const dormant: string[] = ofBalancers.filter(path => proxies.every(each => path !== `/etc/${each.process}`))
   const isInContainer: boolean = located.ok && located.value.root !== undefined && scripts.length > 0
-  const section: Section = {
+  const section: SettingsSection = {
     ...makeSection(name, 'keepalived', listKeepalivedSettings(read.value, sources)),
     scripts: isInContainer
       ? undefined
@@ -124,7 +124,10 @@ async function gatherKeepalived(
   ]
 }
 
-async function gatherTable(checked: readonly Checked[], { outputs }: Readings): Promise<Section[]> {
+async function gatherTable(
+  checked: readonly CheckRun[],
+  { outputs }: ProbeRecorder,
+): Promise<SettingsSection[]> {
   const [{ table } = {}] = factsOf<DriftFacts>('check_ipvs_drift', checked)
   if (table === undefined) return []
   if (!table.ok) return [makeSection('IPVS table', 'ipvs', table)]
@@ -148,9 +151,9 @@ const maxServers: number = 5
 
 /** Returns the programs behind the ports of a real server that are not proxies. */
 async function findServers(
-  checked: readonly Checked[],
+  checked: readonly CheckRun[],
   proxies: readonly FoundProxy[],
-  { probes }: OwnContext,
+  { probes }: SettingsContext,
 ): Promise<Program[]> {
   const listeners = listRealServerFacts(checked)
     .flatMap(({ local }) => local?.path?.listeners ?? [])
@@ -173,8 +176,8 @@ async function findServers(
  */
 async function gatherProgram(
   { name, pid, worker, version }: Program,
-  context: OwnContext,
-): Promise<Section[]> {
+  context: SettingsContext,
+): Promise<SettingsSection[]> {
   const boot: number | undefined = await readBoot(context)
   const first = await readProcess(pid, context.probes)
   const limits = await parseTextFile(`/proc/${worker}/limits`, 65_536, parseLimitSettings, context.probes)
@@ -183,7 +186,7 @@ async function gatherProgram(
   return [makeSection(`process of ${name}`, 'program', [{ name, value: '', block }])]
 }
 
-async function gatherKernel(context: OwnContext): Promise<Section[]> {
+async function gatherKernel(context: SettingsContext): Promise<SettingsSection[]> {
   const boot: number | undefined = await readBoot(context)
   const release = await parseTextFile(
     '/proc/sys/kernel/osrelease',
@@ -203,7 +206,7 @@ function describeRun(version: string | undefined, start: number): Setting[] {
 }
 
 /** Returns the boot time in milliseconds since the epoch. Unlike the uptime, it is the same in each run. */
-async function readBoot({ probes }: OwnContext): Promise<number | undefined> {
+async function readBoot({ probes }: SettingsContext): Promise<number | undefined> {
   const parse = (text: string): string | undefined => /^btime (\d{1,11})$/m.exec(text)?.[1]
   const seconds = await readShared(
     'boot',
@@ -217,14 +220,18 @@ async function readBoot({ probes }: OwnContext): Promise<number | undefined> {
  * Describes the files of HAProxy or nginx, and the addresses of the servers that they name.
  * @param name distinguishes it from the other proxies of this host
  */
-async function gatherProxy(name: string, proxy: FoundProxy, context: OwnContext): Promise<Section[]> {
+async function gatherProxy(
+  name: string,
+  proxy: FoundProxy,
+  context: SettingsContext,
+): Promise<SettingsSection[]> {
   const { config, loaded: time } = proxy
 
   if (!config.ok) return [describeConfig(name, config)]
   const edit = await findEdit(proxy, config.value, context.probes)
   const load: Load = { time, isEdited: 'unknown', reload: formatReload(proxy) }
-  const files: Section = describeConfig(name, config)
-  const sections: Section[] = [
+  const files: SettingsSection = describeConfig(name, config)
+  const sections: SettingsSection[] = [
     await addLoaded(files, edit?.isOfConfig ? { ...load, isEdited: true } : load, context),
   ]
   const certificates: Setting[] = proxy.distrust ? [] : await describeNeeds(config.value, context)
@@ -238,7 +245,7 @@ async function gatherProxy(name: string, proxy: FoundProxy, context: OwnContext)
     )
   const addresses: Setting[] = await resolveNames(config.value, context)
   if (addresses.length === 0) return sections
-  const names: Section = makeSection(`named servers of ${name}`, 'name', addresses)
+  const names: SettingsSection = makeSection(`named servers of ${name}`, 'name', addresses)
   return [...sections, config.value.followsDns ? names : await addLoaded(names, load, context)]
 }
 
@@ -252,8 +259,11 @@ const usualPath: RegExp = /^\/etc\/(haproxy|nginx)\/(?:\1\.(?:cfg|conf)|conf\.d\
  * Reads the configuration of proxies that have stopped recently, from the paths saved while they ran.
  * A wrong line may be what keeps a proxy from starting.
  */
-async function gatherStopped(running: readonly FoundProxy[], context: OwnContext): Promise<Section[]> {
-  const all = balancers.map(async ({ name, proxy }): Promise<Section[]> => {
+async function gatherStopped(
+  running: readonly FoundProxy[],
+  context: SettingsContext,
+): Promise<SettingsSection[]> {
+  const all = balancers.map(async ({ name, proxy }): Promise<SettingsSection[]> => {
     if (proxy === undefined) return []
     const file = openOwnSettings(`files of ${name}`, context)
     const own: FoundProxy[] = running.filter(each => each.name === name)
@@ -276,7 +286,7 @@ async function gatherStopped(running: readonly FoundProxy[], context: OwnContext
  * Describes the certificate files of a proxy by their modification times.
  * The agent opens none, because a file may contain the key.
  */
-async function describeNeeds({ needs }: LocatedConfig, { probes }: OwnContext): Promise<Setting[]> {
+async function describeNeeds({ needs }: LocatedConfig, { probes }: SettingsContext): Promise<Setting[]> {
   const all = needs.slice(0, maxNeeds).map(async (path): Promise<Setting[]> => {
     const about = await probes.describeFile(path)
     if (!about.ok && about.kind !== 'missing') return []
@@ -288,7 +298,10 @@ async function describeNeeds({ needs }: LocatedConfig, { probes }: OwnContext): 
 
 const resolveSeconds: number = 1
 
-async function resolveNames({ pools }: LocatedConfig, { probes, deadline }: OwnContext): Promise<Setting[]> {
+async function resolveNames(
+  { pools }: LocatedConfig,
+  { probes, deadline }: SettingsContext,
+): Promise<Setting[]> {
   const hosts = new Set(
     pools.flatMap(({ servers }) => servers.flatMap(each => splitAddress(each.address).host ?? [])),
   )
@@ -309,7 +322,7 @@ async function resolveNames({ pools }: LocatedConfig, { probes, deadline }: OwnC
 /** Returns the version of the installed binary. The binary only runs again after its file has changed. */
 async function findVersion(
   { process: program }: FoundProxy,
-  context: OwnContext,
+  context: SettingsContext,
 ): Promise<string | undefined> {
   const { probes, deadline } = context
   const path = await probes.findProgram(program)
@@ -325,6 +338,6 @@ async function findVersion(
   return version
 }
 
-function describeConfig(name: string, config: Outcome<Pick<LocatedConfig, 'listSettings'>>): Section {
+function describeConfig(name: string, config: Outcome<Pick<LocatedConfig, 'listSettings'>>): SettingsSection {
   return makeSection(`config of ${name}`, 'proxy', config.ok ? (config.value.listSettings?.() ?? []) : config)
 }

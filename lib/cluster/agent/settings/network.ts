@@ -16,28 +16,35 @@ import { formatCount } from '@lvs/plugin/text'
 import { clusterLimits } from '#core/limits.ts'
 import { listFilterSettings } from '#parsers/settings/filter.ts'
 import {
-  fleetingLink,
   listAddressSettings,
   listLinkSettings,
   listListenerSettings,
   parseNeighbourSettings,
   parseRouteSettings,
   parseRuleSettings,
+  transientInterface,
 } from '#parsers/settings/network.ts'
-import type { Section } from '#wire/settings/schema.ts'
+import type { SettingsSection } from '#wire/settings/schema.ts'
 import type { Context } from '../run-check.ts'
-import type { Readings } from './readings.ts'
+import type { ProbeRecorder } from './readings.ts'
 import { makeSection } from './section.ts'
 
-export async function gatherNetwork({ firewall }: Readings, context: Context): Promise<Section[]> {
+export async function gatherNetwork(
+  { firewall }: ProbeRecorder,
+  context: Context,
+): Promise<SettingsSection[]> {
   const { probes, deadline } = context
-  const ask = async (name: string, command: string, parse: (text: string) => Setting[]): Promise<Section> => {
+  const ask = async (
+    name: string,
+    command: string,
+    parse: (text: string) => Setting[],
+  ): Promise<SettingsSection> => {
     const read = await queryIp(command.split(' '), parse, probes, deadline)
     return makeSection(name, 'route', read.ok ? read.value : read)
   }
   const all = await queryIp(['-j', '-d', 'address', 'show'], parseObjects, probes, deadline)
   if (!all.ok) return [makeSection('network', 'link', all)]
-  const links: Fields[] = all.value.filter(({ ifname }) => !fleetingLink.test(textIn(ifname) ?? ''))
+  const links: Fields[] = all.value.filter(({ ifname }) => !transientInterface.test(textIn(ifname) ?? ''))
   const networks: string[] = listNetworks(links)
   const usesIpv6: boolean = networks.some(each => each.includes(':'))
   const [sockets, queues, ...routes] = await Promise.all([
@@ -99,7 +106,7 @@ export async function gatherSysctls(
   links: readonly Fields[],
   usesIpv6: boolean,
   { probes }: Context,
-): Promise<Section[]> {
+): Promise<SettingsSection[]> {
   const names: string[] = links.flatMap(({ ifname, flags }) =>
     textsIn(flags).includes('UP') ? `${ifname}` : [],
   )

@@ -6,7 +6,7 @@ import { storeGap } from '@lvs/plugin/runner'
 /** The commands whose output is reused. */
 const reused: RegExp = /(?:^|\/)(ip -j -d address show|ss -Hlntu|tc qdisc show|ipvsadm -L --timeout)$/
 
-export class Readings {
+export class ProbeRecorder {
   /** The firewall rules. undefined if no check may read them. */
   firewall: Outcome<FirewallSnapshot> | undefined
   readonly outputs = new Map<string, Promise<CommandOutcome>>()

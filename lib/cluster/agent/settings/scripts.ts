@@ -12,7 +12,7 @@ const maxBytes: number = 262_144
 const ofKernel: RegExp = /^\/(?:proc|sys|dev)(?:\/|$)/
 const ofSystem: RegExp = /^(?:\/usr)?\/(?:s?bin|lib\w*)(?:\/|$)/
 /** Files whose changes are ignored: scripts write them, editors leave them behind, or they are certificates that get renewed. */
-const fleeting: RegExp =
+const volatileFilePattern: RegExp =
   /^\/(?:run|var|tmp)\/|(?:[/._-](?:log|pid|lock|state|status)|\.(?:bak|swp|pem|crt|key)|~)$/
 
 /**
@@ -50,7 +50,7 @@ export async function sumScripts(
     const isNamedScript: boolean = programs.includes(path) || /\.(?:sh|bash|py|pl)$/.test(path)
     const about = await probes.describeFile(path)
     const isScript: boolean = isNamedScript || (about.ok && about.value.firstLine?.startsWith('#!') === true)
-    if (!isScript && fleeting.test(path)) continue
+    if (!isScript && volatileFilePattern.test(path)) continue
     if (!about.ok && about.kind !== 'missing') return undefined
     if (!about.ok) continue
     const { type, mode, owner, size, modified, firstLine, changeable } = about.value

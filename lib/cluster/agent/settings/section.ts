@@ -7,10 +7,10 @@ import { formatCount, formatSize, shorten } from '@lvs/plugin/text'
 import { clusterLimits } from '#core/limits.ts'
 import { clusterFiles } from '#probe/stored-files.ts'
 import { packSettings } from '#wire/settings/pack.ts'
-import type { Section } from '#wire/settings/schema.ts'
+import type { SettingsSection } from '#wire/settings/schema.ts'
 import type { Context } from '../run-check.ts'
 
-export interface OwnContext extends Context {
+export interface SettingsContext extends Context {
   /** The name of this host. */
   readonly host: string
 }
@@ -19,14 +19,14 @@ export function makeSection(
   name: string,
   kind: SettingKind,
   settings: readonly Setting[] | Failure,
-): Section {
+): SettingsSection {
   if ('ok' in settings) return { name, kind, gap: shorten(settings.text, 300) }
   const used: string | undefined = packSettings(settings)
   const limit: string = `${formatCount(clusterLimits.settings)} settings or ${formatSize(clusterLimits.unpackedSettings)}`
   return used === undefined ? { name, kind, gap: `they exceed the limit of ${limit}` } : { name, kind, used }
 }
 
-export interface Load extends Pick<Section, 'reload'> {
+export interface Load extends Pick<SettingsSection, 'reload'> {
   /** When the program has last read the source of a section, in milliseconds since the epoch. */
   readonly time: number
   /** Whether that source has changed since. `unknown`: only its content shows that. */
@@ -37,7 +37,11 @@ export interface Load extends Pick<Section, 'reload'> {
  * Splits a section into the settings that the program has loaded and those pending on disk.
  * A program does not show what it has loaded, so the agent saves the section in the first run after each reload.
  */
-export async function addLoaded(present: Section, load: Load, context: OwnContext): Promise<Section> {
+export async function addLoaded(
+  present: SettingsSection,
+  load: Load,
+  context: SettingsContext,
+): Promise<SettingsSection> {
   const { used, ...rest } = present
   if (used === undefined) return present
   const file: StoredFile<string> = openOwnSettings(present.name, context)
@@ -59,6 +63,6 @@ export async function addLoaded(present: Section, load: Load, context: OwnContex
  * Opens the saved settings of one subject. The key includes the host and the version: containers may share a state
  * directory, and another version may describe the same files differently.
  */
-export function openOwnSettings(subject: string, { host, probes }: OwnContext): StoredFile<string> {
+export function openOwnSettings(subject: string, { host, probes }: SettingsContext): StoredFile<string> {
   return openStored(clusterFiles.ownSettings, checksum(`${host} ${version} ${subject}`).toString(16), probes)
 }

@@ -6,8 +6,8 @@ import { keyOfServer, type TimeBucket } from '@lvs/checks/balancers'
 import type { Entry, PoolEntries } from './entries.ts'
 
 /** After so many seconds in SYN_RECV, a connection counts as unanswered. A client answers a SYN-ACK at once. */
-const patience: number = 3
-const borders: readonly number[] = [0, patience, 6, 10, 15, 20, 25, 30, 35, 40, 45, 50, 55, 60]
+const synAckWaitSeconds: number = 3
+const borders: readonly number[] = [0, synAckWaitSeconds, 6, 10, 15, 20, 25, 30, 35, 40, 45, 50, 55, 60]
 /** How many connections two runs of the monitoring host send to each real server. */
 export const ownConnections: number = 4
 
@@ -59,7 +59,7 @@ export function listBuckets(
     const failed: number = count(unanswered)
     // These connections may still get a response, so the bucket is dropped.
     // The answered ones alone would look like the end of a fault.
-    if (failed > 0 && age < patience) return []
+    if (failed > 0 && age < synAckWaitSeconds) return []
     const failure: TimeBucket['failure'] = failed > 0 ? { kind: 'no connection' } : undefined
     return { age, seconds: begin - age, requests: count(answered) + failed, failed, failure }
   })

@@ -44,7 +44,7 @@ export function hasEnded({ state }: Entry): boolean {
 }
 
 /** Groups the connections by virtual server and real server. Virtual servers without a connection are omitted. */
-export function sortEntries(
+export function groupConnectionsByServer(
   services: readonly TableService[],
   connections: readonly Connection[],
   times: ReadonlyMap<string, number> = estimateStateTimeouts(connections),

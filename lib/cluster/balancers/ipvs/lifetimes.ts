@@ -14,14 +14,14 @@ import {
 import { type Entry, hasEnded, type PoolEntries, type ServerEntries } from './entries.ts'
 
 /** One reading of the connection list. Readings are about a second apart. */
-export interface Glimpse {
+export interface ConnectionListSample {
   /** Seconds since the first reading. */
   readonly seconds: number
   readonly pool: PoolEntries
 }
 
 /** How a connection has ended. `open`: it is too young to tell. */
-interface Fate {
+interface ConnectionOutcome {
   readonly client: string
   readonly kind: 'quick' | 'long' | 'reset' | 'open'
   readonly seconds: number
@@ -29,9 +29,9 @@ interface Fate {
   readonly isNew: boolean
 }
 
-interface ServerFates {
+interface ServerOutcomes {
   readonly endpoint: string
-  readonly fates: readonly Fate[]
+  readonly fates: readonly ConnectionOutcome[]
 }
 
 /** From this duration, a connection counts as long. The list is only exact to a second. */
@@ -81,21 +81,24 @@ export function isSuspicious({ servers, isPinned }: PoolEntries): boolean {
  * @param isKnown the last run has found a difference
  */
 export function compareLifetimes(
-  glimpses: readonly Glimpse[],
+  glimpses: readonly ConnectionListSample[],
   isKnown: boolean,
 ): ReadonlyMap<string, TimeBucket[]> | 'alike' | undefined {
-  const last: Glimpse | undefined = glimpses.at(-1)
+  const last: ConnectionListSample | undefined = glimpses.at(-1)
   if (last === undefined) return undefined
   const { key, servers, isPinned } = last.pool
-  const all: ServerFates[] = selectUsed(servers).map(server => {
-    const fates: Fate[] = listFates(server, glimpses)
+  const all: ServerOutcomes[] = selectUsed(servers).map(server => {
+    const fates: ConnectionOutcome[] = listConnectionOutcomes(server, glimpses)
     return { endpoint: server.endpoint, fates: isPinned ? keepUsualOfEachClient(fates) : fates }
   })
   const needed: number = isKnown ? evidence.ofKnown : evidence.ofNew
-  const [slow, resetting] = [findOdd(all, 'long', needed), findOdd(all, 'reset', needed)]
-  if (slow.size + resetting.size === 0) return all.every(isPlain) ? 'alike' : undefined
-  const describe = (server: ServerFates): TimeBucket => {
-    const decided: Fate[] = selectDecided(server.fates)
+  const [slow, resetting] = [
+    findLifetimeOutliers(all, 'long', needed),
+    findLifetimeOutliers(all, 'reset', needed),
+  ]
+  if (slow.size + resetting.size === 0) return all.every(isClearlyNormal) ? 'alike' : undefined
+  const describe = (server: ServerOutcomes): TimeBucket => {
+    const decided: ConnectionOutcome[] = selectDecided(server.fates)
     const failed: number = resetting.has(server) ? count(decided, 'reset') : 0
     return {
       age: 0,
@@ -117,57 +120,68 @@ function selectUsed(servers: readonly ServerEntries[]): ServerEntries[] {
  * Returns the outcomes of the connections that began or ended between the readings.
  * Older ones do not count, because a server that was just added has none.
  */
-function listFates({ endpoint, isNat }: ServerEntries, glimpses: readonly Glimpse[]): Fate[] {
+function listConnectionOutcomes(
+  { endpoint, isNat }: ServerEntries,
+  glimpses: readonly ConnectionListSample[],
+): ConnectionOutcome[] {
   const occurrences = glimpses.flatMap(({ seconds, pool }, at) => {
     const entries = pool.servers.find(each => each.endpoint === endpoint)?.entries ?? []
     return entries.map(entry => ({ entry, seconds, at }))
   })
-  return [...Map.groupBy(occurrences, ({ entry }) => entry.id).values()].flatMap((own): Fate | [] => {
-    const open = own.filter(({ entry }) => entry.state === 'ESTABLISHED')
-    const end = own.find(({ entry }) => hasEnded(entry))
-    const [first] = own
-    const last = end ?? open.at(-1)
-    if (first === undefined || last === undefined) return []
-    // A long list is cut at another place each time, so an old entry may appear.
-    const isNew: boolean = first.at > 0 && first.entry.age <= first.seconds + 1
-    if (!isNew && (end === undefined || end === first)) return []
-    const who = { client: first.entry.client, isNew }
-    const began: number = first.seconds - first.entry.age
-    const seconds: number = open.length === 0 ? 0 : last.seconds - (end?.entry.age ?? 0) - began
-    if (Math.round(seconds) >= longSeconds) return { ...who, kind: 'long', seconds }
-    const kind = end === undefined ? 'open' : isNat && end.entry.state === 'CLOSE' ? 'reset' : 'quick'
-    // The chance that a reading sees a short connection equals its duration in seconds.
-    return { ...who, kind, seconds: open.length }
-  })
+  return [...Map.groupBy(occurrences, ({ entry }) => entry.id).values()].flatMap(
+    (own): ConnectionOutcome | [] => {
+      const open = own.filter(({ entry }) => entry.state === 'ESTABLISHED')
+      const end = own.find(({ entry }) => hasEnded(entry))
+      const [first] = own
+      const last = end ?? open.at(-1)
+      if (first === undefined || last === undefined) return []
+      // A long list is cut at another place each time, so an old entry may appear.
+      const isNew: boolean = first.at > 0 && first.entry.age <= first.seconds + 1
+      if (!isNew && (end === undefined || end === first)) return []
+      const who = { client: first.entry.client, isNew }
+      const began: number = first.seconds - first.entry.age
+      const seconds: number = open.length === 0 ? 0 : last.seconds - (end?.entry.age ?? 0) - began
+      if (Math.round(seconds) >= longSeconds) return { ...who, kind: 'long', seconds }
+      const kind = end === undefined ? 'open' : isNat && end.entry.state === 'CLOSE' ? 'reset' : 'quick'
+      // The chance that a reading sees a short connection equals its duration in seconds.
+      return { ...who, kind, seconds: open.length }
+    },
+  )
 }
 
-function keepUsualOfEachClient(fates: readonly Fate[]): Fate[] {
+function keepUsualOfEachClient(fates: readonly ConnectionOutcome[]): ConnectionOutcome[] {
   return [...Map.groupBy(fates, ({ client }) => client).values()].flatMap(own => {
-    const decided: Fate[] = selectDecided(own)
+    const decided: ConnectionOutcome[] = selectDecided(own)
     const kinds = Map.groupBy(decided.length > 0 ? decided : own, ({ kind }) => kind)
     return [...kinds.values()].toSorted((one, other) => other.length - one.length)[0]?.at(-1) ?? []
   })
 }
 
-function selectDecided(fates: readonly Fate[]): Fate[] {
+function selectDecided(fates: readonly ConnectionOutcome[]): ConnectionOutcome[] {
   return fates.filter(({ kind }) => kind !== 'open')
 }
 
-function count(fates: readonly Fate[], kind: Fate['kind']): number {
+function count(fates: readonly ConnectionOutcome[], kind: ConnectionOutcome['kind']): number {
   return fates.filter(each => each.kind === kind).length
 }
 
-function findOdd(all: readonly ServerFates[], kind: 'long' | 'reset', needed: number): Set<ServerFates> {
-  const measure = (fates: readonly Fate[]): { readonly size: number; readonly share: number } => {
+function findLifetimeOutliers(
+  all: readonly ServerOutcomes[],
+  kind: 'long' | 'reset',
+  needed: number,
+): Set<ServerOutcomes> {
+  const measure = (
+    fates: readonly ConnectionOutcome[],
+  ): { readonly size: number; readonly share: number } => {
     const size: number = selectDecided(fates).length
     return { size, share: count(fates, kind) / size }
   }
   const { suspects = [], siblings = [] } = Object.groupBy(all, ({ fates }) =>
     measure(fates).share >= leastShares[kind] ? 'suspects' : 'siblings',
   )
-  const ofSiblings: Fate[] = siblings.flatMap(({ fates }) => fates)
+  const ofSiblings: ConnectionOutcome[] = siblings.flatMap(({ fates }) => fates)
   const rest = measure(ofSiblings)
-  const isOdd = ({ fates }: ServerFates): boolean => {
+  const isOdd = ({ fates }: ServerOutcomes): boolean => {
     const own = measure(fates)
     if (Math.min(own.size, rest.size) < minFailures || own.share < factor * rest.share) return false
     // A restart of its application ends many old connections at once.
@@ -182,7 +196,7 @@ function findOdd(all: readonly ServerFates[], kind: 'long' | 'reset', needed: nu
  * True if the server would be no outlier even if all its young connections turned out long.
  * Clients that wait in step may all be silent for seconds.
  */
-function isPlain({ fates }: ServerFates): boolean {
+function isClearlyNormal({ fates }: ServerOutcomes): boolean {
   return count(fates, 'quick') >= Math.max(min.quick, fates.length * (1 - leastShares.long / 2))
 }
 
@@ -190,15 +204,15 @@ function isPlain({ fates }: ServerFates): boolean {
  * Returns the median duration of the long connections in milliseconds.
  * For a connection that is still open, only a lower bound is known.
  */
-function measureLong(fates: readonly Fate[]): number {
-  const long: Fate[] = fates.filter(({ kind }) => kind === 'long')
-  const old: Fate[] = long.filter(({ isNew }) => !isNew)
+function measureLong(fates: readonly ConnectionOutcome[]): number {
+  const long: ConnectionOutcome[] = fates.filter(({ kind }) => kind === 'long')
+  const old: ConnectionOutcome[] = long.filter(({ isNew }) => !isNew)
   const times = Float64Array.from(old.length > 0 ? old : long, ({ seconds }) => seconds).sort()
   return 1000 * Math.round(times[Math.floor(times.length / 2)] ?? 0)
 }
 
-function measureQuick(fates: readonly Fate[]): number | undefined {
-  const quick: Fate[] = fates.filter(({ kind }) => kind === 'quick')
+function measureQuick(fates: readonly ConnectionOutcome[]): number | undefined {
+  const quick: ConnectionOutcome[] = fates.filter(({ kind }) => kind === 'quick')
   if (quick.length === 0 || quick.length < fates.length * (1 - leastShares.long)) return undefined
   return Math.round((1000 * quick.reduce((sum, { seconds }) => sum + seconds, 0)) / quick.length)
 }

@@ -3,7 +3,7 @@ import { formatEndpoint, formatService, type Setting, shortenKey } from '@lvs/ch
 import type { TableServer, TableService, Timeouts } from '@lvs/checks/parsers'
 
 /** The names of the settings that health checks change too. */
-export const ofHealth = { server: 'real server', weight: 'weight' } as const
+export const healthCheckedSettings = { server: 'real server', weight: 'weight' } as const
 
 /**
  * Returns the virtual servers and timeouts as settings.
@@ -43,11 +43,11 @@ function describeServer({ address, port, forward, tunnel, weight, upper, lower }
   const block: Setting[] = listKnown({
     'forwarding method': forward,
     tunnel: tunnel && Object.values(tunnel).join(' ').trim(),
-    [ofHealth.weight]: weight,
+    [healthCheckedSettings.weight]: weight,
     'upper threshold': upper,
     'lower threshold': lower,
   })
-  return { name: ofHealth.server, value: formatEndpoint(address, port), block, isItem: true }
+  return { name: healthCheckedSettings.server, value: formatEndpoint(address, port), block, isItem: true }
 }
 
 /** Converts the defined values into optional settings, because each source of the table shows other details. */

@@ -16,8 +16,8 @@ import { type Probes, pause } from '@lvs/checks/probe'
 import { type Deadline, remaining } from '@lvs/plugin'
 import { listByServer, type ServerTraffic, scaleTraffic } from '../traffic/select.ts'
 import { countConnections, isUnanswered, listBorders, listBuckets } from './counts.ts'
-import { type Entry, type PoolEntries, sortEntries } from './entries.ts'
-import { compareLifetimes, type Glimpse, isSuspicious } from './lifetimes.ts'
+import { type Entry, groupConnectionsByServer, type PoolEntries } from './entries.ts'
+import { type ConnectionListSample, compareLifetimes, isSuspicious } from './lifetimes.ts'
 
 export interface ConnectionList {
   readonly services: readonly TableService[]
@@ -42,7 +42,7 @@ export async function followConnections(
   deadline: Deadline,
 ): Promise<ServerTraffic[]> {
   const { services, connections, time, oneIn } = list
-  const pools: PoolEntries[] = sortEntries(services, connections)
+  const pools: PoolEntries[] = groupConnectionsByServer(services, connections)
   if (pools.length === 0) return []
   const buckets = countConnections(pools, oneIn === undefined)
   const memory = await loadTraffic('ipvs', probes, deadline)
@@ -74,7 +74,9 @@ async function followHandshakes(
   const mayLackNew: boolean = connections.filter(isUnanswered).length >= 2 * minFailures
   for (const [state, seconds] of mayLackNew ? times : [])
     times.set(state, Math.max(seconds, memory.own?.times?.[state] ?? 0))
-  const aged: readonly PoolEntries[] = mayLackNew ? sortEntries(services, connections, times) : pools
+  const aged: readonly PoolEntries[] = mayLackNew
+    ? groupConnectionsByServer(services, connections, times)
+    : pools
   const { stretches, rates } = findCutOff(aged, memory.own?.rates, time, oneIn)
   const own: KeptHandshakes = { rates, times: rates.length > 0 ? Object.fromEntries(times) : {} }
   return continueTraffic(memory, { source: 'handshakes', time, stretches, own })
@@ -92,7 +94,7 @@ async function followLifetimes(
 ): Promise<Map<string, Traffic>> {
   const memory = await loadTraffic('ipvs-lifetimes', probes, deadline)
   const known = new Set(memory.subjects.keys().map(key => key.split('\n', 1)[0]))
-  const watched = new Map<string, Glimpse[]>(
+  const watched = new Map<string, ConnectionListSample[]>(
     pools.filter(each => known.has(each.key) || isSuspicious(each)).map(({ key }) => [key, []]),
   )
   const buckets = new Map<string, TimeBucket[]>()
@@ -102,8 +104,8 @@ async function followLifetimes(
     const seconds: number = (deadline.elapsed() - began) / 1000
     const connections: readonly Connection[] | undefined = await readAgain()
     if (connections === undefined) break
-    for (const pool of sortEntries(services, connections)) {
-      const glimpses: Glimpse[] | undefined = watched.get(pool.key)
+    for (const pool of groupConnectionsByServer(services, connections)) {
+      const glimpses: ConnectionListSample[] | undefined = watched.get(pool.key)
       glimpses?.push({ seconds, pool })
       const found = glimpses && compareLifetimes(glimpses, known.has(pool.key))
       if (found === undefined) continue
@@ -141,20 +143,20 @@ function findCutOff(
   const buckets = new Map<string, TimeBucket[]>()
   const rates = pools.flatMap(({ key, reach, servers }): [UsualRate] | [] => {
     const all: Entry[] = servers.flatMap(({ entries }) => entries)
-    const course: TimeBucket[] = listCourse(all, reach)
+    const course: TimeBucket[] = listConnectionBuckets(all, reach)
     const [, earlier] = known.get(key) ?? []
     const { size: clients } = new Set(all.filter(isUnanswered).map(({ client }) => client))
     const lost: number | undefined =
       clients < min.clients ? undefined : findLostRate(course, earlier && earlier / oneIn)
     for (const { endpoint, entries } of lost === undefined ? [] : servers)
-      buckets.set(keyOfServer(key, endpoint), listCourse(entries, reach))
+      buckets.set(keyOfServer(key, endpoint), listConnectionBuckets(entries, reach))
     const rate: number | undefined = lost ?? findCalmRate(course)
     return rate === undefined ? [] : [[key, rate * oneIn, now]]
   })
   return { stretches: buckets, rates }
 }
 
-function listCourse(entries: readonly Entry[], reach: number): TimeBucket[] {
+function listConnectionBuckets(entries: readonly Entry[], reach: number): TimeBucket[] {
   const answered: Entry[] = entries.filter(each => !isUnanswered(each))
   return listBuckets(answered, entries.filter(isUnanswered), listBorders(reach))
 }

@@ -10,7 +10,7 @@ import { findAskedRole, type IpvsTrafficCounters } from '@lvs/checks/parsers'
 import type { TableRow } from '@lvs/checks/simulation'
 
 /** A real_server or a sorry_server of keepalived.conf. */
-interface Configured {
+interface ConfiguredRealServer {
   readonly address: string
   readonly port: number
   readonly method: string
@@ -24,7 +24,7 @@ export interface VirtualServerFacts {
   readonly key: string
   /** undefined if the configuration lacks the virtual server, or is unknown. */
   readonly scheduler: string | undefined
-  readonly configured: readonly Configured[]
+  readonly configured: readonly ConfiguredRealServer[]
   /** undefined if the table is unknown. */
   readonly row: TableRow | 'missing' | undefined
   readonly hasEntries?: boolean
@@ -34,7 +34,7 @@ export interface VirtualServerFacts {
   readonly forwarded?: IpvsTrafficCounters | undefined
   /** True if the health check shows that this endpoint works, but has another role. */
   hasOtherRole(endpoint: string): boolean
-  findDirect(server: Pick<Configured, 'address' | 'port'>): DirectResult | undefined
+  findDirect(server: Pick<ConfiguredRealServer, 'address' | 'port'>): DirectResult | undefined
   findTraffic?(endpoint: string): readonly Traffic[] | undefined
   nameOf(address: string): string
 }
@@ -48,7 +48,7 @@ export function readVirtualServer(facts: VirtualServerFacts): Pool {
   const needs = findNeed(configured)
   const own: Server[] = configured.map(server => {
     const endpoint: string = formatEndpoint(server.address, server.port)
-    const same: readonly Configured[] = byEndpoint.get(endpoint) ?? []
+    const same: readonly ConfiguredRealServer[] = byEndpoint.get(endpoint) ?? []
     // A sorry server may share its entry with a real server. Only one of them has it.
     const isOfOther =
       same.length > 1 && same.some(each => each.isSorry) && server.isSorry !== row?.hasSorryTwin
@@ -76,7 +76,7 @@ export function readVirtualServer(facts: VirtualServerFacts): Pool {
 }
 
 /** Returns the database role that the pool needs: the one that the health checks of all real servers test for, or else `any`. */
-function findNeed(configured: readonly Configured[]): Pool['needs'] {
+function findNeed(configured: readonly ConfiguredRealServer[]): Pool['needs'] {
   const [only = 'any', other] = new Set(
     configured.flatMap(({ isSorry, checks = [] }) =>
       isSorry ? [] : (checks.map(({ page }) => page && findAskedRole(page.path)).find(Boolean) ?? 'any'),
@@ -90,7 +90,7 @@ function findNeed(configured: readonly Configured[]): Pool['needs'] {
  * @param at its index in the servers of the table row
  */
 function readServer(
-  server: Configured,
+  server: ConfiguredRealServer,
   at: number | undefined,
   needs: Pool['needs'],
   { row, hasEntries, open, totals, hasOtherRole, findDirect, findTraffic, nameOf }: VirtualServerFacts,
@@ -128,7 +128,10 @@ function readServer(
   }
 }
 
-function explainUnused({ isSorry, weight }: Configured, inTable: number | undefined): Server['whyUnused'] {
+function explainUnused(
+  { isSorry, weight }: ConfiguredRealServer,
+  inTable: number | undefined,
+): Server['whyUnused'] {
   if (isSorry) return 'backup'
   return inTable === undefined ? 'missing' : weight === 0 ? 'spare' : 'weight 0'
 }

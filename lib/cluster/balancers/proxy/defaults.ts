@@ -7,7 +7,7 @@ import type { ProxyListener } from '@lvs/checks/balancers'
 import { groupAlike } from '@lvs/checks/core'
 
 /** A port at which a request for `/` without a name reaches no website. */
-export interface WithoutDefault {
+export interface PortWithoutDefaultSite {
   /** undefined: each address. */
   readonly address?: string | undefined
   readonly port: number
@@ -16,9 +16,9 @@ export interface WithoutDefault {
   readonly path?: string | undefined
 }
 
-export function listWithoutDefault(entrances: readonly ProxyListener[]): WithoutDefault[] {
+export function listWithoutDefault(entrances: readonly ProxyListener[]): PortWithoutDefaultSite[] {
   const byPort = groupAlike(entrances, ({ address, ports }) => `${address} ${ports}`)
-  return byPort.flatMap((same): WithoutDefault | [] => {
+  return byPort.flatMap((same): PortWithoutDefaultSite | [] => {
     const [first] = same
     if (first.ports[0] > 65_535 || same.some(({ gaps }) => gaps.length > 0)) return []
     const place = { address: first.address, port: first.ports[0] }

@@ -51,7 +51,7 @@ export async function readServedTraffic(
   })
   return (await Promise.all(found))
     .flat()
-    .map(({ keys, traffic }) => ({ keys, traffic: traffic.map(seeFromOutside) }))
+    .map(({ keys, traffic }) => ({ keys, traffic: traffic.map(asStatusFailures) }))
 }
 
 /** True if a proxy seems to be installed. Listing these directories costs far less than listing all processes. */
@@ -67,7 +67,7 @@ async function mayHaveProxy(probes: Probes): Promise<boolean> {
  * Counts each failure as an error status.
  * Whatever has failed behind the proxy, clients see the real server respond with this status.
  */
-function seeFromOutside(traffic: Traffic): Traffic {
+function asStatusFailures(traffic: Traffic): Traffic {
   const buckets = traffic.stretches.map(each =>
     each.failure ? { ...each, failure: { ...each.failure, kind: 'status' as const } } : each,
   )

@@ -29,7 +29,7 @@ import {
   trafficSources,
 } from '@lvs/checks/balancers'
 import { scaleTraffic } from './select.ts'
-import { factors, min, type Verdict, type Witness } from './verdict.ts'
+import { factors, type MeasuredServer, min, type TrafficVerdict } from './verdict.ts'
 
 /** The thresholds that the site file can set. */
 export interface TrafficLimits {
@@ -43,7 +43,7 @@ export interface TrafficLimits {
 export const defaultLimits: TrafficLimits = { warning: defaultFailureThreshold, critical: 0.2 }
 
 export interface TrafficQuestion {
-  readonly kind: Verdict['kind']
+  readonly kind: TrafficVerdict['kind']
   readonly limits: TrafficLimits
   /** Seconds since the last repair. Earlier requests do not count. */
   readonly since?: number | undefined
@@ -53,33 +53,34 @@ export function listJudged(pool: Pool): Server[] {
   return listChosen(pool).filter(({ alive }) => alive !== 'no')
 }
 
-export function judgePool(pool: Pool, question: TrafficQuestion): Verdict | undefined {
+export function judgePool(pool: Pool, question: TrafficQuestion): TrafficVerdict | undefined {
   const { kind, limits, since = Number.POSITIVE_INFINITY } = question
   const chosen: Server[] = listJudged(pool)
   // Failures from before a server left or returned have had an alarm of their own.
   const ofPool: TrafficQuestion = { ...question, since: Math.min(...pool.servers.map(sinceChange), since) }
-  const verdicts = trafficSources.flatMap((source): Verdict | [] => {
-    const members: Member[] = listMembers(chosen, source, since)
+  const verdicts = trafficSources.flatMap((source): TrafficVerdict | [] => {
+    const members: ComparedServer[] = listMembers(chosen, source, since)
     const isCalm: boolean =
       pool.traffic === undefined &&
       limits.slowMs === undefined &&
       members.every(({ traffic }) => isHarmless(traffic))
     const whole: Traffic | undefined = isCalm ? undefined : findPoolTraffic(pool, source)
     if (whole === undefined) return []
-    const found: Verdict | undefined =
+    const found: TrafficVerdict | undefined =
       kind === 'failed'
         ? (compareFailures(members, whole, limits.warning) ??
           judgeFailures(whole, ofPool) ??
           compareDenials(members, limits.warning))
         : (compareTimes(members, whole) ?? judgeTime(whole, ofPool))
     if (found === undefined) return []
-    const verdict: Verdict = showPeak(found, whole, ofPool)
+    const verdict: TrafficVerdict = showPeak(found, whole, ofPool)
     const isWhole: boolean =
       !showsStatus(whole) || members.length === chosen.length || pool.traffic?.includes(whole) === true
     const part = { servers: members.map(({ server }) => server), share: members.length / chosen.length }
     return isWhole ? verdict : { ...verdict, part }
   })
-  const first: Verdict | undefined = verdicts.find(({ outliers }) => outliers.length > 0) ?? verdicts[0]
+  const first: TrafficVerdict | undefined =
+    verdicts.find(({ outliers }) => outliers.length > 0) ?? verdicts[0]
   return first && { ...first, harm: roundCounts(first.harm) }
 }
 
@@ -96,15 +97,19 @@ function roundCounts(harm: Harm): Harm {
 }
 
 /** Judges the traffic of a website or a program as a whole, because its servers are unknown. */
-export function judgeWhole(all: readonly Traffic[], question: TrafficQuestion): Verdict | undefined {
+export function judgeWhole(all: readonly Traffic[], question: TrafficQuestion): TrafficVerdict | undefined {
   const judge = question.kind === 'failed' ? judgeFailures : judgeTime
   return all.flatMap(each => {
-    const verdict: Verdict | undefined = judge(each, question)
+    const verdict: TrafficVerdict | undefined = judge(each, question)
     return verdict ? showPeak(verdict, each, question) : []
   })[0]
 }
 
-function showPeak(verdict: Verdict, whole: Traffic, { limits, since }: TrafficQuestion): Verdict {
+function showPeak(
+  verdict: TrafficVerdict,
+  whole: Traffic,
+  { limits, since }: TrafficQuestion,
+): TrafficVerdict {
   if (verdict.kind === 'slow' || hasReached(verdict.harm, limits.critical)) return verdict
   return { ...verdict, harm: { ...verdict.harm, ...findPeak(whole, limits.critical, since) } }
 }
@@ -117,8 +122,8 @@ function listMembers(
   servers: readonly Server[],
   source: TrafficSource,
   repaired: number = Number.POSITIVE_INFINITY,
-): Member[] {
-  return servers.flatMap((server): Member | [] => {
+): ComparedServer[] {
+  return servers.flatMap((server): ComparedServer | [] => {
     const own: Traffic | undefined = server.traffic?.find(each => each.source === source)
     if (own === undefined) return []
     // An estimate only proves as much as its sample.
@@ -149,13 +154,13 @@ export function showsStatus({ source }: Pick<Traffic, 'source'>): boolean {
   return source === 'counters' || source === 'log'
 }
 
-function judgeFailures(traffic: Traffic, { limits, since }: TrafficQuestion): Verdict | undefined {
+function judgeFailures(traffic: Traffic, { limits, since }: TrafficQuestion): TrafficVerdict | undefined {
   const isOfClients: boolean = showsStatus(traffic) || traffic.source === 'handshakes'
   const harm = isOfClients ? findHarm(traffic, { limit: limits.warning, since }) : undefined
   return harm && { kind: 'failed', source: traffic.source, harm, outliers: [], siblings: [] }
 }
 
-function judgeTime(traffic: Traffic, { limits, since }: TrafficQuestion): Verdict | undefined {
+function judgeTime(traffic: Traffic, { limits, since }: TrafficQuestion): TrafficVerdict | undefined {
   const { source, usual, slowShare } = traffic
   // A few long polls raise a mean.
   const ofPast: number | undefined =
@@ -181,14 +186,18 @@ function judgeTime(traffic: Traffic, { limits, since }: TrafficQuestion): Verdic
 }
 
 /** A server with its traffic from one source, for the comparison with its siblings. */
-interface Member {
+interface ComparedServer {
   readonly server: Server
   readonly traffic: Traffic
   readonly since: number
 }
 
-function compareFailures(members: readonly Member[], whole: Traffic, limit: number): Verdict | undefined {
-  const find = ({ traffic, since }: Member, share?: number): Harm | undefined =>
+function compareFailures(
+  members: readonly ComparedServer[],
+  whole: Traffic,
+  limit: number,
+): TrafficVerdict | undefined {
+  const find = ({ traffic, since }: ComparedServer, share?: number): Harm | undefined =>
     findHarm(traffic, { limit, share, since })
   const { suspects, others, harm, siblings } = splitMembers(members, find)
   const rest: TimeBucket = sumBuckets(siblings.map(({ seen }) => seen))
@@ -199,7 +208,7 @@ function compareFailures(members: readonly Member[], whole: Traffic, limit: numb
     return seen === undefined ? [] : { server: each.server, seen }
   })
   // Each real server needs its own proof that a 4xx is a failure, and one of them has that proof before the others.
-  const isShared = ({ traffic: { rejected } }: Member): boolean =>
+  const isShared = ({ traffic: { rejected } }: ComparedServer): boolean =>
     rejected !== undefined && rejected.code === harm.failure?.code && rejected.share > shareOf(harm) / 2
   if (others.some(isShared)) return undefined
   const isClear: boolean = rest.requests >= min.ofSiblings && outliers.length === suspects.length
@@ -210,9 +219,9 @@ function compareFailures(members: readonly Member[], whole: Traffic, limit: numb
  * Finds the servers that give 4xx responses which their siblings do not give.
  * All real servers get the same requests, so these are not mistakes of the clients.
  */
-function compareDenials(members: readonly Member[], limit: number): Verdict | undefined {
+function compareDenials(members: readonly ComparedServer[], limit: number): TrafficVerdict | undefined {
   if (!members.some(({ traffic }) => traffic.stretches.some(({ denied }) => denied))) return undefined
-  const recounted = members.map(({ traffic, ...member }): Member => {
+  const recounted = members.map(({ traffic, ...member }): ComparedServer => {
     const failure = { kind: 'status', code: traffic.rejected?.code } as const
     const stretches = traffic.stretches.map(each => ({
       ...each,
@@ -229,16 +238,20 @@ function compareDenials(members: readonly Member[], limit: number): Verdict | un
     ),
     limit,
   )
-  const isWide = ({ server }: Witness): boolean =>
+  const isWide = ({ server }: MeasuredServer): boolean =>
     server.traffic?.some(each => each.rejected?.isWide) === true
   return verdict?.outliers.every(isWide) ? verdict : undefined
 }
 
-function compareTimes(members: readonly Member[], whole: Traffic): Verdict | undefined {
+function compareTimes(members: readonly ComparedServer[], whole: Traffic): TrafficVerdict | undefined {
   const { source } = whole
   const enough: number = source === 'own requests' ? min.ofOwn : min.ofServer
   const least: number = source === 'counters' || source === 'lifetimes' ? 2 * slowMs : slowMs
-  const find = ({ traffic, since }: Member, minMs: number = least, share?: number): Harm | undefined =>
+  const find = (
+    { traffic, since }: ComparedServer,
+    minMs: number = least,
+    share?: number,
+  ): Harm | undefined =>
     findHarm(traffic, { limit: defaultFailureThreshold, share, since, slow: { minMs, minRequests: enough } })
   const { suspects, siblings } = splitMembers(members, find)
   const { ms, requests, late = 0 } = sumBuckets(siblings.map(({ seen }) => seen))
@@ -251,7 +264,7 @@ function compareTimes(members: readonly Member[], whole: Traffic): Verdict | und
     const isRefuted: boolean = source === 'lifetimes' && hasQuickLog(each.server)
     return seen === undefined || isRefuted ? [] : { server: each.server, seen }
   })
-  const verdict: Verdict | undefined = describeOutliers('slow', whole, outliers, siblings)
+  const verdict: TrafficVerdict | undefined = describeOutliers('slow', whole, outliers, siblings)
   return verdict && { ...verdict, minMs }
 }
 
@@ -266,15 +279,18 @@ function hasQuickLog({ traffic }: Server): boolean {
 }
 
 interface Split {
-  readonly suspects: readonly Member[]
-  readonly others: readonly Member[]
+  readonly suspects: readonly ComparedServer[]
+  readonly others: readonly ComparedServer[]
   /** The sum of the suspects. */
   readonly harm: TimeBucket
   /** The traffic of `others` within the same time. */
-  readonly siblings: readonly Witness[]
+  readonly siblings: readonly MeasuredServer[]
 }
 
-function splitMembers(members: readonly Member[], find: (member: Member) => Harm | undefined): Split {
+function splitMembers(
+  members: readonly ComparedServer[],
+  find: (member: ComparedServer) => Harm | undefined,
+): Split {
   const harms = new Map(members.map(each => [each, find(each)]))
   const { suspects = [], others = [] } = Object.groupBy(members, each =>
     harms.get(each) ? 'suspects' : 'others',
@@ -301,11 +317,11 @@ function sumSibling(traffic: Traffic, seconds: number): TrafficWindow {
 }
 
 function describeOutliers(
-  kind: Verdict['kind'],
+  kind: TrafficVerdict['kind'],
   whole: Traffic,
-  outliers: readonly Witness<Harm>[],
-  siblings: readonly Witness[],
-): Verdict | undefined {
+  outliers: readonly MeasuredServer<Harm>[],
+  siblings: readonly MeasuredServer[],
+): TrafficVerdict | undefined {
   if (outliers.length === 0) return undefined
   const own: TimeBucket = sumBuckets(outliers.map(({ seen }) => seen))
   const sumWhole = (parts: readonly TimeBucket[]): TrafficWindow => {

@@ -3,7 +3,7 @@
 import { type TrafficWindow, testRequestsPerRun } from '@lvs/checks/balancers'
 
 /** True if the test requests of the monitoring host could explain all these failures. */
-export function mayBeOwn({ failed, seconds, visitors }: TrafficWindow): boolean {
+export function mayBeTestRequests({ failed, seconds, visitors }: TrafficWindow): boolean {
   return visitors?.equal === undefined && failed <= 2 * testRequestsPerRun * Math.max(1, seconds / 60)
 }
 

@@ -3,12 +3,12 @@
 import type { Harm, Server, TimeBucket, TrafficSource } from '@lvs/checks/balancers'
 
 /** A server and the traffic that was measured for it. */
-export interface Witness<Seen extends TimeBucket = TimeBucket> {
+export interface MeasuredServer<Seen extends TimeBucket = TimeBucket> {
   readonly server: Server
   readonly seen: Seen
 }
 
-export interface Verdict {
+export interface TrafficVerdict {
   readonly kind: 'failed' | 'slow'
   readonly source: TrafficSource
   /** The impact on the whole pool, website or program. */
@@ -19,8 +19,8 @@ export interface Verdict {
   /** Only this share of the requests is slow. */
   readonly slowShare?: number | undefined
   /** The servers that differ from their siblings. Empty if all are alike, or unknown. */
-  readonly outliers: readonly Witness<Harm>[]
-  readonly siblings: readonly Witness[]
+  readonly outliers: readonly MeasuredServer<Harm>[]
+  readonly siblings: readonly MeasuredServer[]
   /** Present if the source covers only these servers, which are this share of all. Not every real server has an agent and a log. */
   readonly part?: { readonly servers: readonly Server[]; readonly share: number } | undefined
 }

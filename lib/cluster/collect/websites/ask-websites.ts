@@ -18,7 +18,7 @@ import {
 import { withinSeconds } from '@lvs/plugin'
 import { AbortableSignal, limitWaiting } from '@lvs/plugin/runner'
 import { clean, shorten } from '@lvs/plugin/text'
-import { type Context, type Gathered, secondsLeft } from '#agent/run-check.ts'
+import { type Context, secondsLeft, type UntimedSnapshot } from '#agent/run-check.ts'
 import { clusterLimits } from '#core/limits.ts'
 import { runInTurns } from '#probe/concurrency.ts'
 import { clusterFiles } from '#probe/stored-files.ts'
@@ -26,7 +26,7 @@ import { isService } from '#site/options/options.ts'
 import type { Plan } from '#site/plan/plan.ts'
 import { unpackHandover } from '#wire/handover-content.ts'
 import {
-  findLoss,
+  findCertificateLoss,
   identifyVisit,
   indexCertificates,
   intervals,
@@ -37,8 +37,8 @@ import {
 import {
   storedAnswersSchema,
   type Unreached,
-  type Visit,
   type WebsiteAnswer,
+  type WebsiteRequest,
   type Websites,
 } from '#wire/websites.ts'
 import type { AgentContext } from '../agents.ts'
@@ -53,7 +53,7 @@ const budget = { ofPort: 16, ofAll: 48 }
 type Answers = Map<string, WebsiteAnswer>
 
 export async function askWebsites(
-  gathered: Gathered,
+  gathered: UntimedSnapshot,
   plan: Plan,
   asking: AgentContext,
 ): Promise<Websites | undefined> {
@@ -133,7 +133,7 @@ async function sendDue(
   const reachable: PlannedVisit[] = all
     .filter(({ visit }) => !unreached.has(`${visit.service} ${visit.standby}`))
     .map(each => addAnswer(each, answers))
-  await runInTurns(selectWitnesses(reachable, now).slice(0, budget.ofPort), send)
+  await runInTurns(selectStandbysToRecheck(reachable, now).slice(0, budget.ofPort), send)
   return [...unreached.values()]
 }
 
@@ -141,7 +141,7 @@ async function sendDue(
  * Selects the requests to standbys that must be repeated because a certificate expires at the VIP.
  * The next step depends on the certificate that each standby has at present.
  */
-function selectWitnesses(all: readonly PlannedVisit[], now: number): PlannedVisit[] {
+function selectStandbysToRecheck(all: readonly PlannedVisit[], now: number): PlannedVisit[] {
   const findAtVip = indexCertificates(all.map(({ visit }) => visit))
   return all.filter(
     ({ visit }) =>
@@ -153,7 +153,7 @@ function selectWitnesses(all: readonly PlannedVisit[], now: number): PlannedVisi
   )
 }
 
-function isDue(visit: Visit, now: number, isRepeated: boolean): boolean {
+function isDue(visit: WebsiteRequest, now: number, isRepeated: boolean): boolean {
   const { answer, kind, path, generation } = visit
   if (answer === undefined || kind === 'listed' || !isRepeated || answer.generation !== generation)
     return true
@@ -173,7 +173,7 @@ function spareRefused(planned: PlannedVisit, now: number): PlannedVisit | [] {
   if (refused === undefined || now - refused >= hourMs) return planned
   // Without a status, the server may have refused the handshake itself.
   const isNeeded: boolean =
-    answer.status !== undefined || isExpiring(answer, now) || findLoss(visit) !== undefined
+    answer.status !== undefined || isExpiring(answer, now) || findCertificateLoss(visit) !== undefined
   return usesTls && isNeeded ? { ...planned, url: undefined } : []
 }
 

@@ -9,11 +9,11 @@ import { clusterLimits } from '#core/limits.ts'
 import { toSiteKey } from '#site/file/service-key.ts'
 import type { Site, SiteWebsite } from '#site/file/site.ts'
 import { identifyVisit } from '#wire/website-answers.ts'
-import type { SkippedWebsite, Visit, Websites } from '#wire/websites.ts'
+import type { SkippedWebsite, WebsiteRequest, Websites } from '#wire/websites.ts'
 import { findPool, findWebsite, type OfferedWebsite, type WebPort } from './ports.ts'
 
 export interface PlannedVisit {
-  readonly visit: Visit
+  readonly visit: WebsiteRequest
   /** The VIP, or the address of a standby. */
   readonly address: string
   /** The path with its query string. undefined for a mere TLS handshake. */
@@ -29,7 +29,7 @@ export interface PlannedVisits extends Omit<Websites, 'visits'> {
 }
 
 /** One website name on one port. */
-interface Offer {
+interface WebsiteOnPort {
   readonly name: string
   readonly port: WebPort
   readonly website: OfferedWebsite
@@ -44,8 +44,8 @@ export function planVisits(all: readonly WebPort[], site: Site): PlannedVisits {
   const given = new Map(Object.entries(site.websites ?? {}).map(([name, each]) => [name.toLowerCase(), each]))
   const excluded: string[] = [...given].flatMap(([name, { check }]) => (check === 'none' ? name : []))
   const listed = [...given].filter(([name, { check }]) => check === undefined && !name.includes('*'))
-  const ofSite: Offer[] = listed.flatMap(([name, each]) => offerListed(name, each, ports))
-  const findObstacle = ({ name, website }: Offer): SkippedWebsite['reason'] | undefined => {
+  const ofSite: WebsiteOnPort[] = listed.flatMap(([name, each]) => offerListed(name, each, ports))
+  const findObstacle = ({ name, website }: WebsiteOnPort): SkippedWebsite['reason'] | undefined => {
     if (excluded.some(each => matchesName(each, name))) return 'excluded'
     if (name.includes('*')) return 'wildcard'
     if (website.names.length > 0 && !validName.test(name)) return 'unknown'
@@ -54,8 +54,8 @@ export function planVisits(all: readonly WebPort[], site: Site): PlannedVisits {
     )
   }
   const isListed = (name: string): boolean => given.has(name) && given.get(name)?.check === undefined
-  const discovered: Offer[] = ports.flatMap(offerDiscovered).filter(({ name }) => !isListed(name))
-  const usable: Offer[] = dropSharedPages(
+  const discovered: WebsiteOnPort[] = ports.flatMap(offerDiscovered).filter(({ name }) => !isListed(name))
+  const usable: WebsiteOnPort[] = dropSharedPages(
     preferTls([...ofSite, ...discovered.filter(each => findObstacle(each) === undefined)]),
   )
   const planned: PlannedVisit[] = dropRepeated(
@@ -82,7 +82,7 @@ export function planVisits(all: readonly WebPort[], site: Site): PlannedVisits {
       website.protocol === 'http' || website.names.length === 0 ? [] : port,
     ),
   )
-  const missing: Offer[] = ports
+  const missing: WebsiteOnPort[] = ports
     .flatMap(port => offerDiscovered({ ...port, websites: port.missing, isCertain: false }))
     .filter(each => !isListed(each.name) && findObstacle(each) === undefined)
   return {
@@ -102,9 +102,11 @@ export function planVisits(all: readonly WebPort[], site: Site): PlannedVisits {
  * Lists the websites that the proxy has on a port.
  * The test request of the service covers the website without a name, except for the paths that lead to other pools.
  */
-function offerDiscovered(port: WebPort): Offer[] {
+function offerDiscovered(port: WebPort): WebsiteOnPort[] {
   const { usual, vip, websites } = port
-  const offers: Offer[] = websites.flatMap(website => website.names.map(name => ({ name, port, website })))
+  const offers: WebsiteOnPort[] = websites.flatMap(website =>
+    website.names.map(name => ({ name, port, website })),
+  )
   const nameless: OfferedWebsite | undefined = websites.find(({ names }) => names.length === 0)
   const pages: Page[] = nameless?.pages.filter(({ path }) => path !== '/') ?? []
   if (nameless === undefined || usual === undefined || pages.length === 0)
@@ -119,7 +121,11 @@ function offerDiscovered(port: WebPort): Offer[] {
  * Finds the ports for a website of the site file.
  * Unless a proxy knows the name, the site file must leave no doubt about the service.
  */
-function offerListed(name: string, { url, service }: SiteWebsite, ports: readonly WebPort[]): Offer[] {
+function offerListed(
+  name: string,
+  { url, service }: SiteWebsite,
+  ports: readonly WebPort[],
+): WebsiteOnPort[] {
   const [, scheme, number = scheme === 'https' ? '443' : '80', path] =
     /^(?:(https?):\/\/[^/:]+(?::(\d+))?)?(\/.*)?$/.exec(url ?? '') ?? []
   const fitting: WebPort[] = ports.filter(each =>
@@ -150,14 +156,14 @@ function offerListed(name: string, { url, service }: SiteWebsite, ports: readonl
 }
 
 /** Drops the plain HTTP requests of a website that has TLS. Its port without TLS usually redirects, or leads to the same pools. */
-function preferTls(offers: readonly Offer[]): Offer[] {
-  const identify = ({ port, name }: Offer): string => `${port.vip} ${name}`
+function preferTls(offers: readonly WebsiteOnPort[]): WebsiteOnPort[] {
+  const identify = ({ port, name }: WebsiteOnPort): string => `${port.vip} ${name}`
   const secure = Map.groupBy(
     offers.filter(({ website }) => website.protocol !== 'http'),
     identify,
   )
   return offers.flatMap(offer => {
-    const others: Offer[] | undefined = secure.get(identify(offer))
+    const others: WebsiteOnPort[] | undefined = secure.get(identify(offer))
     if (others === undefined || offer.website.protocol !== 'http') return offer
     const asked = new Set(others.flatMap(({ website }) => website.pages.map(({ pool }) => pool)))
     const pages: Page[] = offer.website.pages.filter(({ pool }) => pool !== undefined && !asked.has(pool))
@@ -166,7 +172,7 @@ function preferTls(offers: readonly Offer[]): Offer[] {
 }
 
 /** Drops repeated pages. A rule may send one path of all websites to the same pool, and one request is enough for that. */
-function dropSharedPages(offers: readonly Offer[]): Offer[] {
+function dropSharedPages(offers: readonly WebsiteOnPort[]): WebsiteOnPort[] {
   const seen = new Set<string>()
   return offers.map(offer => {
     const isNew = ({ path, pool }: Page): boolean =>
@@ -177,7 +183,7 @@ function dropSharedPages(offers: readonly Offer[]): Offer[] {
   })
 }
 
-function planPages(offer: Offer): PlannedVisit[] {
+function planPages(offer: WebsiteOnPort): PlannedVisit[] {
   const { name, port, website, isListed } = offer
   const { usual, isDown, lostPools, isCertain } = port
   const pages: Page[] = website.pages.filter(({ path }) => isListed || validPath.test(path))
@@ -194,7 +200,7 @@ function planPages(offer: Offer): PlannedVisit[] {
   return own.map(({ path, pool }) => {
     // An application may have no page at the beginning of its paths. A proxy may answer 503 on purpose.
     const isSure: boolean = isCertain && path === '/' && pool !== undefined
-    const kind: Visit['kind'] = isListed ? 'listed' : isSure ? 'discovered' : 'doubtful'
+    const kind: WebsiteRequest['kind'] = isListed ? 'listed' : isSure ? 'discovered' : 'doubtful'
     const isPaused = isDown || lostPools.has(pool) || undefined
     return { ...makeVisit(offer, { path: path.replace(/[?#;].*/s, ''), pool, kind, isPaused }), url: path }
   })
@@ -204,7 +210,7 @@ function planPages(offer: Offer): PlannedVisit[] {
  * Plans the requests to the standbys, which only read their certificates.
  * The request of the service goes there too, so its name needs no second one.
  */
-function planStandbys(offer: Offer): PlannedVisit[] {
+function planStandbys(offer: WebsiteOnPort): PlannedVisit[] {
   const { name, port, website, isListed } = offer
   const isAsked: boolean = port.usual?.name === name && port.usual.protocol === 'https'
   if (website.protocol === 'http' || isAsked) return []
@@ -218,8 +224,8 @@ function planStandbys(offer: Offer): PlannedVisit[] {
 }
 
 function makeVisit(
-  { name, port: { service, vip, port, generation }, website }: Offer,
-  own: Omit<Visit, 'service' | 'vip' | 'port' | 'name'>,
+  { name, port: { service, vip, port, generation }, website }: WebsiteOnPort,
+  own: Omit<WebsiteRequest, 'service' | 'vip' | 'port' | 'name'>,
 ): PlannedVisit {
   return {
     visit: { service, vip, port, name, generation, ...own },

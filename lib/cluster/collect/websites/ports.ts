@@ -1,6 +1,6 @@
 import { hasServer, matchesName, type Website, type WebsiteAccess } from '@lvs/checks/balancers'
 import { parseEndpoint, unique } from '@lvs/checks/core'
-import type { Gathered } from '#agent/run-check.ts'
+import type { UntimedSnapshot } from '#agent/run-check.ts'
 import { namesOf } from '#core/lists.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import { toSiteKey } from '#site/file/service-key.ts'
@@ -10,7 +10,7 @@ import { AddressIndex, groupRequests } from '#site/plan/address-index.ts'
 import type { Plan } from '#site/plan/plan.ts'
 import { indexCalls } from '#site/plan/plan-layout.ts'
 import { findHostName } from '#site/plan/virtual-services.ts'
-import type { SentProblem, View } from '#wire/answer.ts'
+import type { HostView, SentProblem } from '#wire/answer.ts'
 import { readTree } from '#wire/older-trees.ts'
 import type { SentProgram } from '#wire/program.ts'
 
@@ -57,7 +57,7 @@ export interface Standby {
   readonly names: ReadonlySet<string>
 }
 
-export function listWebPorts(gathered: Gathered, plan: Plan, site: Site): WebPort[] {
+export function listWebPorts(gathered: UntimedSnapshot, plan: Plan, site: Site): WebPort[] {
   const { layout, views, reports } = gathered
   const calls: ReadonlyMap<string, Call> = indexCalls(plan)
   const index = new AddressIndex(layout)
@@ -67,7 +67,7 @@ export function listWebPorts(gathered: Gathered, plan: Plan, site: Site): WebPor
     const { host: vip = '', port } = parseEndpoint(service.replace(/^TCP /, '')) ?? {}
     // An agent must not choose the target of a request.
     if (!service.startsWith('TCP ') || port === undefined || !index.isVip(vip)) return []
-    const isHolder = ({ services = [] }: View): boolean =>
+    const isHolder = ({ services = [] }: HostView): boolean =>
       services.some(each => each.key === service && each.isHeld)
     const { holders = [], others = [] } = Object.groupBy(views, each =>
       isHolder(each) ? 'holders' : 'others',
@@ -106,11 +106,11 @@ export function listWebPorts(gathered: Gathered, plan: Plan, site: Site): WebPor
   })
 }
 
-function findProxy({ programs = [] }: View, service: string): SentProgram | undefined {
+function findProxy({ programs = [] }: HostView, service: string): SentProgram | undefined {
   return programs.find(({ services, websites = [] }) => websites.length > 0 && services.includes(service))
 }
 
-function nameGeneration(view: View, service: string): string {
+function nameGeneration(view: HostView, service: string): string {
   return `${view.host} ${findProxy(view, service)?.load?.id ?? 0}`
 }
 
@@ -123,7 +123,7 @@ function listOffered(proxy: SentProgram | undefined, service: string): OfferedWe
 
 function listMissing(
   own: readonly OfferedWebsite[],
-  others: readonly View[],
+  others: readonly HostView[],
   service: string,
 ): OfferedWebsite[] {
   const known = new Set(own.flatMap(({ names }) => names))
@@ -167,9 +167,9 @@ function listAskedPool(websites: readonly OfferedWebsite[], usual: UsualRequest 
 
 /** Describes a standby as a target for requests. It skips one whose proxy does not run, which other problems and remarks cover. */
 function describeStandby(
-  view: View,
+  view: HostView,
   service: string,
-  { direct = [] }: Gathered,
+  { direct = [] }: UntimedSnapshot,
   { hosts }: Plan,
 ): Standby | [] {
   const { socket } = view.services?.find(({ key }) => key === service) ?? {}

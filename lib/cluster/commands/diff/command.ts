@@ -25,7 +25,7 @@ import {
 } from '#model/settings/words.ts'
 import { joinMoment } from '#site/options/moment.ts'
 import { type ClusterOptions, clusterOptions } from '#site/options/options.ts'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import { expandWords } from '#site/options/typed-words.ts'
 import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
 import { type StatusContext, takeSnapshots } from '../status/answer.ts'
@@ -44,7 +44,7 @@ export async function runDiff(
   if (containsFlag(diffOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: diffHelp() }
   try {
     const parsed = parseCommand(diffOptions, joinMoment(joinMoment(words), '--since'), 'config')
-    if (!parsed.ok) throw new Refusal(parsed.problem)
+    if (!parsed.ok) throw new UserError(parsed.problem)
     const all: Diff[] = await listDiffs(parsed.values, signal, program)
     return parsed.values.output === 'json' ? renderJson(all) : renderText(all)
   } catch (error) {
@@ -55,8 +55,8 @@ export async function runDiff(
 /** @throws Refusal */
 async function listDiffs(values: DiffOptions, signal: AbortSignal, program: StatusContext): Promise<Diff[]> {
   const { since, from, at, all } = values
-  if (from.length > 2) throw new Refusal('--from takes at most two files')
-  if (from.length === 2 && since !== undefined) throw new Refusal('use either --since or a second --from')
+  if (from.length > 2) throw new UserError('--from takes at most two files')
+  if (from.length === 2 && since !== undefined) throw new UserError('use either --since or a second --from')
   const { options, names } = await separateNames(values, program)
   const load = async (file: string | undefined): Promise<Cluster[]> =>
     toClusters(
@@ -68,7 +68,7 @@ async function listDiffs(values: DiffOptions, signal: AbortSignal, program: Stat
     )
   const earlier: Cluster[] | undefined = from.length === 2 ? await load(from[0]) : undefined
   const clusters: Cluster[] = await load(from.at(-1))
-  if (signal.aborted) throw new Refusal('lvs-checks diff was stopped before it finished')
+  if (signal.aborted) throw new UserError('lvs-checks diff was stopped before it finished')
   return clusters.flatMap(cluster => {
     const named: string[] = names.flatMap(each => findHost(each, cluster) ?? [])
     const directors: string[] = namesOf(cluster.directors)
@@ -82,16 +82,16 @@ async function listDiffs(values: DiffOptions, signal: AbortSignal, program: Stat
     if (earlier !== undefined) {
       const old: Cluster | undefined = earlier.find(({ name }) => name === cluster.name)
       if (old === undefined)
-        throw new Refusal(`the first snapshot does not have the cluster ${quote(cluster.name)}`)
+        throw new UserError(`the first snapshot does not have the cluster ${quote(cluster.name)}`)
       return [...hosts.map(host => compareWithSnapshot(host, old, cluster, all)), ...ofDisk]
     }
     if (since !== undefined) {
       const time: number = since(cluster.ended)
       if (time > cluster.ended)
-        throw new Refusal(`--since: this time is after the snapshot of ${formatTime(cluster.ended)}`)
+        throw new UserError(`--since: this time is after the snapshot of ${formatTime(cluster.ended)}`)
       return [...hosts.map(host => compareWithTime(host, time, cluster, all)), ...ofDisk]
     }
-    if (hosts.length < 2 && clusters.length === 1) throw new Refusal('name two hosts, or use --since TIME')
+    if (hosts.length < 2 && clusters.length === 1) throw new UserError('name two hosts, or use --since TIME')
     return [...compareHosts(hosts, cluster, all), ...ofDisk]
   })
 }
@@ -126,19 +126,19 @@ async function separateNames(
  * @throws Refusal
  */
 function toClusters(found: SavedSnapshot | string, names: readonly string[]): Cluster[] {
-  if (typeof found === 'string') throw new Refusal(found)
+  if (typeof found === 'string') throw new UserError(found)
   const all: Cluster[] = [found.look, ...(found.others ?? [])].map(snapshot => makeCluster(snapshot))
   if (all.some(({ isOneHost, settings }) => isOneHost && settings.listHosts().length === 0))
-    throw new Refusal('one host alone has nothing to compare', [
+    throw new UserError('one host alone has nothing to compare', [
       fix('Use --site FILE, or name the directors', 'lvs-checks diff lvs1 lvs2 --ssh'),
     ])
   const chosen: Cluster[] = all.filter(cluster => names.every(name => findHost(name, cluster)))
   const failure = (chosen.length > 0 ? chosen : all).find(each => each.failure)?.failure
-  if (failure !== undefined) throw new Refusal(failure.text, failure.actions)
+  if (failure !== undefined) throw new UserError(failure.text, failure.actions)
   if (chosen.length > 0) return chosen
   const stranger: string | undefined = names.find(name => !all.some(cluster => findHost(name, cluster)))
-  if (stranger === undefined) throw new Refusal(`${joinWords(names)} belong to different clusters`)
-  throw new Refusal(`unknown host ${quote(stranger)}, ${advise(stranger, all.flatMap(listHosts))}`)
+  if (stranger === undefined) throw new UserError(`${joinWords(names)} belong to different clusters`)
+  throw new UserError(`unknown host ${quote(stranger)}, ${advise(stranger, all.flatMap(listHosts))}`)
 }
 
 function listHosts({ directors, realServers }: Cluster): string[] {

@@ -3,10 +3,10 @@
 import { formatTime } from '#core/time.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { sumChanges } from '#model/settings/changes.ts'
-import type { Comparison } from '#model/settings/settings.ts'
+import type { SettingsComparison } from '#model/settings/settings.ts'
 import type { Change, SectionDifference } from '#wire/settings/pack.ts'
 
-export interface Diff extends Comparison {
+export interface Diff extends SettingsComparison {
   readonly cluster: Cluster
   /** What `host` is compared with. */
   readonly with: 'host' | 'past' | 'disk'
@@ -26,14 +26,14 @@ export function compareHosts(
   return hosts.map(host => {
     const silent = [other, host].flatMap(each => findSilence(each, cluster))
     const isKnown: boolean = [other, host].every(each => settings.of(each).sections.length > 0)
-    const found: Comparison = isKnown
+    const found: SettingsComparison = isKnown
       ? settings[showsAll ? 'compareAll' : 'compare'](settings.of(other), settings.of(host))
       : nothing
     return { ...found, cluster, with: 'host', host, other, gaps: [...silent, ...found.gaps] }
   })
 }
 
-const nothing: Comparison = { differences: [], compared: [], gaps: [] }
+const nothing: SettingsComparison = { differences: [], compared: [], gaps: [] }
 
 export function compareWithTime(host: string, time: number, cluster: Cluster, showsAll: boolean): Diff {
   const { settings, ended } = cluster
@@ -48,7 +48,7 @@ export function compareWithTime(host: string, time: number, cluster: Cluster, sh
     section: name,
     reason: gap,
   }))
-  const silent: Comparison['gaps'] = findSilence(host, cluster)
+  const silent: SettingsComparison['gaps'] = findSilence(host, cluster)
   const early = {
     host,
     section: `changes before ${formatTime(since, ended)}`,
@@ -82,7 +82,10 @@ export function compareWithDisk(host: string, cluster: Cluster): Diff {
   return { ...cluster.settings.comparePending(host), cluster, with: 'disk', host }
 }
 
-function findSilence(host: string, { settings, directors, realServers, ended }: Cluster): Comparison['gaps'] {
+function findSilence(
+  host: string,
+  { settings, directors, realServers, ended }: Cluster,
+): SettingsComparison['gaps'] {
   if (settings.hasSent(host)) return []
   const answers = [...directors, ...realServers].find(({ name }) => name === host)?.agent.or(undefined)
   const seen: number | undefined = settings.of(host).sections[0]?.seen

@@ -34,7 +34,7 @@ const withRawSocket: readonly string[] = [
 const [needsRoot, needsRawSocket] = [asRoot, withRawSocket].map(each => new RegExp(`^(?:${each.join('|')})$`))
 
 /** Matches the commands that end after half a second. The supervisor may run three of them at once. */
-export const glance: RegExp = /^(?:timeout -s INT 0\.5 |\S*ndisc6 -m -n -r 1 -w 500 )/
+export const shortCommandPattern: RegExp = /^(?:timeout -s INT 0\.5 |\S*ndisc6 -m -n -r 1 -w 500 )/
 
 /** Returns the privileges that an allowed command gets, or undefined for any other command. Single spaces separate its words. */
 export function findRights(command: string): 'root' | 'raw socket' | undefined {

@@ -7,19 +7,19 @@ import { execFile, spawn, spawnSync } from 'node:child_process'
 import { chownSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs'
 import { createServer, type Socket } from 'node:net'
 import { doorFolder, doorRefusal, helperWorkerStateDirectory, locateDoor, progress } from '@lvs/checks/core'
-import { environment, giveOnly, obeyOrders } from './orders.ts'
+import { environment, listSetprivArguments, serveWorkerRequests } from './orders.ts'
 import { findChangeable } from './ownership.ts'
 
-const maxReaders: number = 16
+const maxWorkerProcesses: number = 16
 const maxWaiting: number = 256
 /** The maximum lifetime of a worker. It is longer than the longest -t. */
-const readerMs: number = 3_700_000
+const workerTimeoutMs: number = 3_700_000
 const upgradeMs: number = 10_000
 /** The interval of the watchdog messages. systemd restarts a supervisor that has sent none for twice as long. */
 const watchdogMs: number = 30_000
 
 /** Runs the supervisor: `lvs-checks door --keep USER`. It exits with 3 if no restart would help. */
-export function keepDoor(user: string): void {
+export function runSupervisor(user: string): void {
   const program: string = process.execPath
   const inode: number | undefined = inspectProgram(program)
   const uid: number = findUid(user) ?? end(`This host has no user ${user}.`, 1)
@@ -29,7 +29,7 @@ export function keepDoor(user: string): void {
   const serve = async (caller: Socket): Promise<void> => {
     if (inspectProgram(program) === undefined) return void caller.destroy()
     // The next user with this uid would own the socket.
-    if (findUid(user) === uid) return startReader(program, user, caller)
+    if (findUid(user) === uid) return startWorker(program, user, caller)
     const close: string = `lvs-checks door --close --user ${user}`
     refuse(caller, `its user ${user} is gone, or has another number`, 'Disable it as root', close)
   }
@@ -41,7 +41,7 @@ export function keepDoor(user: string): void {
   }
   const server = createServer({ pauseOnConnect: true, allowHalfOpen: true }, caller => {
     caller.on('error', () => undefined)
-    if (readers < maxReaders) return void serveAll(caller)
+    if (readers < maxWorkerProcesses) return void serveAll(caller)
     if (waiting.length >= maxWaiting)
       return refuse(caller, `${maxWaiting} calls are waiting already`, 'Run fewer checks at the same time')
     waiting.push(caller)
@@ -117,17 +117,17 @@ function refuse(caller: Socket, ...lines: readonly string[]): void {
 }
 
 /** Starts a worker for one connection. The worker prints its result to the caller. Its exit code follows, after a zero byte. */
-async function startReader(program: string, user: string, caller: Socket): Promise<void> {
-  const rights: string[] = giveOnly('dac_read_search', findProcessGroup())
+async function startWorker(program: string, user: string, caller: Socket): Promise<void> {
+  const rights: string[] = listSetprivArguments('dac_read_search', findProcessGroup())
   const reader = spawn('setpriv', [...rights, program, 'door', '--read', user], {
     cwd: '/',
     env: { ...environment, LVS_CHECKS_CACHE: helperWorkerStateDirectory },
     stdio: [caller, caller, 'inherit', 'pipe'],
-    timeout: readerMs,
+    timeout: workerTimeoutMs,
     killSignal: 'SIGKILL',
   })
   const ended = new Promise(resolve => reader.once('exit', resolve).once('error', () => resolve(null)))
-  obeyOrders(reader.stdio[3] as Socket, () => reader.kill('SIGKILL'))
+  serveWorkerRequests(reader.stdio[3] as Socket, () => reader.kill('SIGKILL'))
   caller.end(`\0${await ended}`, () => caller.destroy())
 }
 

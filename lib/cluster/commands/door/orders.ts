@@ -7,7 +7,7 @@ import { execFile } from 'node:child_process'
 import { closeSync, constants, existsSync, fstatSync, openSync, readlinkSync, statSync } from 'node:fs'
 import { connect, type Socket } from 'node:net'
 import { helperWorkerUser } from '@lvs/checks/core'
-import { findRights, glance } from './fixed-commands.ts'
+import { findRights, shortCommandPattern } from './fixed-commands.ts'
 import { findChangeable } from './ownership.ts'
 
 /** The reply to an order, as one line of JSON. `end` and `limit` get none. */
@@ -55,7 +55,7 @@ export const environment = { PATH: folders.filter(belongsToRoot).join(':'), LC_A
  * Returns the arguments of setpriv that switch to the user of the worker, with one capability.
  * No program that it starts can gain another one.
  */
-export function giveOnly(capability: 'dac_read_search' | 'net_raw', group?: string): string[] {
+export function listSetprivArguments(capability: 'dac_read_search' | 'net_raw', group?: string): string[] {
   return [
     `--reuid=${helperWorkerUser}`,
     `--regid=${helperWorkerUser}`,
@@ -73,7 +73,7 @@ export function giveOnly(capability: 'dac_read_search' | 'net_raw', group?: stri
  * Carries out the orders that a worker sends on the channel. All that is still running ends with the channel.
  * @param kill ends the worker, when the time of its first `limit` is over
  */
-export function obeyOrders(channel: Socket, kill?: () => void): void {
+export function serveWorkerRequests(channel: Socket, kill?: () => void): void {
   const running = new Map<string, AbortController>()
   const start: NodeJS.Timeout = setTimeout(() => kill?.(), startMs)
   let limit: NodeJS.Timeout | undefined
@@ -108,7 +108,7 @@ export function obeyOrders(channel: Socket, kill?: () => void): void {
 
 async function carryOut(verb: string, subject: string, signal: AbortSignal): Promise<Answer> {
   if (verb === 'run') return runFixed(subject, signal)
-  if (verb === 'thrice' && glance.test(subject))
+  if (verb === 'thrice' && shortCommandPattern.test(subject))
     return runFixed(subject, signal, ['sh', '-c', threeTimes, 'sh'])
   if (verb === 'statistics') return askHaproxy(subject, signal)
   if (verb !== 'mode' || !/^\d+$/.test(subject)) return refused
@@ -122,7 +122,8 @@ async function runFixed(command: string, signal: AbortSignal, starter: string[] 
     .map(folder => (name.startsWith('/') ? name : `${folder}/${name}`))
     .find(belongsToRoot)
   if (rights === undefined || path === undefined) return refused
-  const words: string[] = rights === 'root' ? argv : [...giveOnly('net_raw'), ...starter, path, ...argv]
+  const words: string[] =
+    rights === 'root' ? argv : [...listSetprivArguments('net_raw'), ...starter, path, ...argv]
   // Before version 251, systemctl prints times only with the abbreviation of a time zone.
   const options = { env: { ...environment, TZ: 'UTC' }, cwd: '/', maxBuffer: maxOutputLength, signal }
   return new Promise(resolve =>

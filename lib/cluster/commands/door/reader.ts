@@ -40,7 +40,7 @@ import {
 import { type Deadline, exitCodes, type Signal } from '@lvs/plugin'
 import { type Result, run } from '@lvs/plugin/runner'
 import { clean, formatSize, quote, quoteWord, shorten } from '@lvs/plugin/text'
-import { admitCall, type Loaders } from '../ssh/allowed.ts'
+import { admitCall, type CheckLoaders } from '../ssh/allowed.ts'
 import { findRights } from './fixed-commands.ts'
 import type { Reply } from './orders.ts'
 
@@ -48,16 +48,16 @@ import type { Reply } from './orders.ts'
 const maxRequestLength: number = 1_000_000
 
 /** Runs the worker: `lvs-checks door --read USER`. The supervisor starts it, with the connection as stdin and stdout. */
-export async function runReader(
+export async function runHelperWorker(
   user: string,
   signal: Signal,
   surroundings: CheckEnvironment,
-  checks: Loaders,
+  checks: CheckLoaders,
 ): Promise<Result> {
   enableLinkGuard()
   const decline = ({ text, hint }: Failure): never =>
     (surroundings.exit ?? (() => process.exit(3)))(refuse(text, hint?.[0]))
-  const probes: Probes = makeReaderProbes(surroundings.probes, decline)
+  const probes: Probes = makeWorkerProbes(surroundings.probes, decline)
   try {
     const { words, colour, isTerminal, isNrpe, network, keyAllows, readsProgress } = readRequest()
     if (readsProgress) greetCaller()
@@ -130,14 +130,14 @@ function refuse(text: string, action?: Action): Result {
 }
 
 /** Sends an order to the supervisor. The signal ends the order, and the reply has its output until then. */
-type Ask = (order: string, signal?: Signal) => Promise<Reply>
+type SendToSupervisor = (order: string, signal?: Signal) => Promise<Reply>
 
 /**
  * Returns the probes of the worker. It reads files itself, and asks the supervisor for all that needs more privileges.
  * @param decline ends this process, so that the caller runs the check with its own rights
  */
-function makeReaderProbes(own: Probes, decline: (problem: Failure) => never): Probes {
-  const ask: Ask = connectToKeeper(() => process.exit(3))
+function makeWorkerProbes(own: Probes, decline: (problem: Failure) => never): Probes {
+  const ask: SendToSupervisor = connectToSupervisor(() => process.exit(3))
   const command: Probes['command'] = async (program, argv, deadline) => {
     if (program === 'sudo') return failure('denied', 'the privileged helper does not use sudo')
     const words: string[] = [program, ...argv]
@@ -181,7 +181,7 @@ function makeReaderProbes(own: Probes, decline: (problem: Failure) => never): Pr
         : own.statistics(place, deadline),
     async configFiles(path, id, deadline, reader, owner, kept) {
       const files = await own.configFiles(path, id, deadline, reader, owner, kept)
-      if (files.ok) listDeciding(files.value, owner).forEach(demandRoot)
+      if (files.ok) listFilesThatRootMustOwn(files.value, owner).forEach(demandRoot)
       return files
     },
   }
@@ -196,7 +196,7 @@ function isWord(word: string): boolean {
  * Returns the configuration files that must belong to root, because they name other files to read.
  * A copy from another host only does that by its includes.
  */
-function listDeciding(
+function listFilesThatRootMustOwn(
   { sources: { main, includes } }: ConfigFiles,
   owner: ConfigFileOrigin | undefined,
 ): string[] {
@@ -210,7 +210,7 @@ function listDeciding(
   ]
 }
 
-function connectToKeeper(onEnd: () => void): Ask {
+function connectToSupervisor(onEnd: () => void): SendToSupervisor {
   const channel = new Socket({ fd: 3 }).on('error', () => undefined).once('close', onEnd)
   const waiting = new Map<string, (reply: Reply) => void>()
   // To load node:readline would cost more than all orders.
@@ -237,7 +237,7 @@ function connectToKeeper(onEnd: () => void): Ask {
 
 async function runFixed(
   words: readonly string[],
-  ask: Ask,
+  ask: SendToSupervisor,
   demandRoot: (path: string) => void,
   deadline: Deadline,
 ): Promise<CommandOutcome> {
@@ -263,7 +263,11 @@ async function runFixed(
   })
 }
 
-async function askStatistics(socket: string, ask: Ask, deadline: Deadline): Promise<Outcome<string>> {
+async function askStatistics(
+  socket: string,
+  ask: SendToSupervisor,
+  deadline: Deadline,
+): Promise<Outcome<string>> {
   const action: string = `cannot connect to ${quote(socket)}`
   try {
     const real: string | undefined = followLinksOfRoot(socket)?.real

@@ -4,10 +4,10 @@ import { findRuleId, type Result, wrap } from '@lvs/plugin/runner'
 import { advise, quote } from '@lvs/plugin/text'
 import { reportUnknown } from '#core/command.ts'
 import { namesOf } from '#core/lists.ts'
-import { ordersOfWork } from './order-of-work.ts'
+import { troubleshootingGuides } from './order-of-work.ts'
 import { type Pages, readPages } from './pages.ts'
 import { parseRemedy } from './remedy.ts'
-import { indent, renderOrder, renderRemedy, stateOf } from './render.ts'
+import { indent, renderRemedy, renderTroubleshootingGuide, stateOf } from './render.ts'
 
 /**
  * `lvs-checks explain`: lists the checks, lists the rules of a check, explains a rule, or shows where to look at a
@@ -24,8 +24,8 @@ export function explain(
   const check = checks.find(({ name }) => name === first)
   if (second !== undefined)
     return check === undefined ? refuseCheck(first, checks) : explainIn(check, second, pages)
-  const order = Object.hasOwn(ordersOfWork, first) ? ordersOfWork[first] : undefined
-  if (order !== undefined) return succeed(renderOrder(order))
+  const order = Object.hasOwn(troubleshootingGuides, first) ? troubleshootingGuides[first] : undefined
+  if (order !== undefined) return succeed(renderTroubleshootingGuide(order))
   if (check !== undefined) return succeed(listRules(check))
   const having = checks.filter(({ rules }) => findRuleId(rules, first) !== undefined)
   if (having.length === 0) return refuseRule(first, checks)
@@ -63,7 +63,7 @@ function listChecks(checks: readonly Check[]): string {
     ...checks.map(({ name, rules }) => `  ${name.padEnd(26)}${Object.keys(rules).length} rules`),
     '',
     'Objects',
-    ...Object.entries(ordersOfWork).map(([word, { title }]) => `  ${word.padEnd(26)}${title}`),
+    ...Object.entries(troubleshootingGuides).map(([word, { title }]) => `  ${word.padEnd(26)}${title}`),
   ]
   return `${lines.join('\n')}\n`
 }
@@ -84,7 +84,7 @@ function refuseCheck(word: string, checks: readonly Check[]): Result {
 function refuseRule(word: string, checks: readonly Check[]): Result {
   const known = [
     ...checks.flatMap(({ name, rules }) => [name, ...Object.keys(rules)]),
-    ...Object.keys(ordersOfWork),
+    ...Object.keys(troubleshootingGuides),
   ]
   const where = 'lvs-checks explain CHECK lists the rules of a check'
   return reportUnknown(`unknown rule ${quote(word)}, ${advise(word, known, where)}`)

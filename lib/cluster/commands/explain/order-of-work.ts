@@ -1,7 +1,7 @@
 import type { Step } from './remedy.ts'
 
 /** A troubleshooting guide for one part of the cluster. Frequent faults and quick tests come first. */
-export interface OrderOfWork {
+export interface TroubleshootingGuide {
   /** The part of the cluster, such as `A director`. */
   readonly title: string
   /** A sentence that names the check which covers most of the guide. */
@@ -30,7 +30,7 @@ const addresses: Step = {
   run: 'ip -br address',
   text: 'The interfaces must be UP and have the right addresses.',
 }
-const way: Step = {
+const networkPathStep: Step = {
   run: 'ping -c 3 HOST',
   text: 'Try the other director, the router and the monitoring host. If one does not answer: traceroute -n HOST.',
 }
@@ -44,12 +44,12 @@ const table: Step = {
 }
 const filter: Step = { run: 'nft list ruleset', text: 'If you use iptables: iptables -S.' }
 
-const director: OrderOfWork = {
+const director: TroubleshootingGuide = {
   title: 'A director',
   about: 'check_lvs_director checks all of this at once, check_ipvs_drift the IPVS table.',
   stages: [
     { name: 'The system log', steps: [keepalivedLog, kernelLog] },
-    { name: 'The network of the director', steps: [addresses, way] },
+    { name: 'The network of the director', steps: [addresses, networkPathStep] },
     {
       name: 'keepalived and IPVS',
       steps: [
@@ -88,12 +88,12 @@ const director: OrderOfWork = {
   ],
 }
 
-const realServer: OrderOfWork = {
+const realServer: TroubleshootingGuide = {
   title: 'A real server',
   about: 'check_lvs_realserver --vip VIP -p PORT checks most of this at once.',
   stages: [
     { name: 'The system log', steps: [kernelLog] },
-    { name: 'The network of the real server', steps: [addresses, way] },
+    { name: 'The network of the real server', steps: [addresses, networkPathStep] },
     {
       name: 'The service',
       steps: [
@@ -144,7 +144,7 @@ const realServer: OrderOfWork = {
   ],
 }
 
-const vip: OrderOfWork = {
+const vip: TroubleshootingGuide = {
   title: 'A VIP',
   about: 'check_vip_conflict and check_vip_ping check it from outside.',
   stages: [
@@ -177,7 +177,7 @@ const vip: OrderOfWork = {
   ],
 }
 
-const service: OrderOfWork = {
+const service: TroubleshootingGuide = {
   title: 'A service',
   about:
     'check_vip_service with --realserver for each real server shows whether the director or a real server is at fault.',
@@ -218,7 +218,7 @@ const service: OrderOfWork = {
 }
 
 /** The guides by their word for `lvs-checks explain`, which is also the name of the page in docs/rules/. */
-export const ordersOfWork: Readonly<Record<string, OrderOfWork>> = {
+export const troubleshootingGuides: Readonly<Record<string, TroubleshootingGuide>> = {
   director,
   'real-server': realServer,
   vip,

@@ -1,6 +1,6 @@
 import type { Rule } from '@lvs/checks/rules'
 import { wrap } from '@lvs/plugin/runner'
-import type { OrderOfWork } from './order-of-work.ts'
+import type { TroubleshootingGuide } from './order-of-work.ts'
 import type { Remedy, Step } from './remedy.ts'
 
 const width = 79
@@ -23,7 +23,7 @@ export function renderRemedy(check: string, id: string, rule: Rule, remedy: Reme
   return `${lines.join('\n')}\n`
 }
 
-export function renderOrder({ title, about, stages }: OrderOfWork): string {
+export function renderTroubleshootingGuide({ title, about, stages }: TroubleshootingGuide): string {
   const lines = [`${title}: where to look, in this order`, '', ...wrap(about, width)]
   for (const [at, { name, steps }] of stages.entries()) {
     lines.push('', `${at + 1}. ${name}`, ...steps.flatMap(step => renderStep(step, '   ')))

@@ -12,7 +12,7 @@ import { nameTransport } from '#collect/transport.ts'
 import { type Director, nameDirectors, objectName } from '#site/file/directors.ts'
 import type { Site } from '#site/file/site.ts'
 import { findOwnPort, findSshPort } from '#site/file/ssh-login.ts'
-import { quotePath, Refusal } from '#site/options/refusal.ts'
+import { quotePath, UserError } from '#site/options/refusal.ts'
 import { readSshConfig } from './ssh-config.ts'
 
 /**
@@ -23,7 +23,7 @@ import { readSshConfig } from './ssh-config.ts'
 export function refuseSilent({ site, sources, silentPeers }: FoundCluster, probes: Probes): void {
   const copy = sources.find(each => each.copy !== undefined)?.copy
   if (copy !== undefined)
-    throw new Refusal(`${quotePath(copy.path)} is a file, expected the host name of a director`)
+    throw new UserError(`${quotePath(copy.path)} is a file, expected the host name of a director`)
   const silent = nameDirectors(sources).filter(({ silence }) => silence !== undefined)
   const silence = silent[0]?.silence
   if (silence !== undefined) {
@@ -41,19 +41,19 @@ export function refuseSilent({ site, sources, silentPeers }: FoundCluster, probe
       'does not report its configuration',
       'do not report their configurations',
     )
-    throw new Refusal(`${subject} by ${nameTransport(site)}: ${silence.text}`, hint)
+    throw new UserError(`${subject} by ${nameTransport(site)}: ${silence.text}`, hint)
   }
   const doubtful = nameDirectors(sources).find(
     ({ given, description }) => given.keepalived === false && description?.withoutKeepalived !== 'no trace',
   )
   if (doubtful !== undefined)
-    throw new Refusal(`${doubtful.name} has a process, an enabled unit or a configuration of keepalived`, [
+    throw new UserError(`${doubtful.name} has a process, an enabled unit or a configuration of keepalived`, [
       fix('Remove --no-keepalived'),
       orElse(fix('Remove what is left of keepalived there')),
     ])
   const [peer] = nameDirectors(silentPeers)
   if (peer !== undefined)
-    throw new Refusal(
+    throw new UserError(
       `the unicast peer ${peer.address} does not report its configuration: ${peer.silence?.text}`,
       [fix('Name every director on the command line')],
     )

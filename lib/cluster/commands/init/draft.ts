@@ -13,7 +13,7 @@ import type { Probes } from '@lvs/checks/probe'
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 import type { Context } from '#agent/run-check.ts'
 import { showsUse } from '#balancers/pool-use.ts'
-import type { WithoutDefault } from '#balancers/proxy/defaults.ts'
+import type { PortWithoutDefaultSite } from '#balancers/proxy/defaults.ts'
 import { listJumps } from '#collect/jump-host.ts'
 import { callAgent } from '#collect/transport.ts'
 import { runInTurns } from '#probe/concurrency.ts'
@@ -35,7 +35,7 @@ import { findServices } from './services.ts'
 type FoundVip = SiteEntry<Site['vips'][string]>
 
 /** The content of a new site file. */
-export interface Draft {
+export interface SiteDraft {
   readonly settings: Readonly<Record<string, unknown>>
   readonly directors: readonly {
     readonly name: string
@@ -69,7 +69,7 @@ export async function draftSite(
   site: Site,
   reached: Site,
   context: Context,
-): Promise<Draft> {
+): Promise<SiteDraft> {
   const { probes, deadline } = context
   const balanced = listVirtualServices(directors)
   const vips: string[] = listVips(directors, balanced, site)
@@ -88,7 +88,7 @@ export async function draftSite(
   const backEndPorts: Set<number> = listBackEndPorts(pools, directors)
   const local = ports.map(each => ({
     ...each,
-    way: findWay(each, directors),
+    way: findPortWithoutDefault(each, directors),
     isIdle: unusedPools.idleServices.includes(keyOf(each)),
     isPassedOn: passedOn.has(keyOf(each)),
     isBackEnd: !each.isBound && backEndPorts.has(each.port),
@@ -134,16 +134,16 @@ export async function draftSite(
  * Returns the name and path that reach a website on a port without a default website.
  * The kernel prefers a socket on the VIP to one on all addresses.
  */
-function findWay(
+function findPortWithoutDefault(
   { vip, port, isBound }: LocalPort,
   directors: readonly Director[],
-): WithoutDefault | undefined {
+): PortWithoutDefaultSite | undefined {
   return directors
     .flatMap(({ description }) => description?.withoutDefault ?? [])
     .find(each => each.port === port && each.address === (isBound ? vip : undefined))
 }
 
-function listSettings(site: Site, monitoring: readonly string[]): Draft['settings'] {
+function listSettings(site: Site, monitoring: readonly string[]): SiteDraft['settings'] {
   const { cluster, transport } = site
   const sections = (['ssh', 'nrpe'] as const).flatMap(name => {
     const usual: Readonly<Record<string, unknown>> = emptySite[name]

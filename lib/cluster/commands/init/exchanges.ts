@@ -21,7 +21,7 @@ const samples = 6
 const aboutLogin: string =
   'Without a login, the check cannot see whether writes work. Add the option auth-file, a file with USER:PASSWORD.'
 
-export interface Exchanged {
+export interface HandshakeAttempt {
   readonly protocol: Protocol
   readonly outcome: Outcome<HandshakeResult>
 }
@@ -36,11 +36,11 @@ export function guessByGreeting(greeting: string): Protocol | undefined {
   return /^220[ -].*SMTP/.test(greeting) ? 'smtp' : undefined
 }
 
-export async function tryExchange(
+export async function tryProtocolHandshake(
   protocol: Protocol,
   target: Target,
   { probes, deadline }: Context,
-): Promise<Exchanged> {
+): Promise<HandshakeAttempt> {
   const seconds: number = protocol === 'mysql' || protocol === 'smtp' ? 8 : 5
   for (let count = 1; ; count++) {
     const reply = await probes.tcp({ target, exchange: { protocol } }, withinSeconds(seconds, deadline))
@@ -54,7 +54,10 @@ export async function tryExchange(
  * Chooses the check of a service from its handshake.
  * If the server refuses the handshake, the service only gets a TCP check: each run would leave an error in its log.
  */
-export function chooseExchange({ protocol, outcome }: Exchanged): Pick<FoundService, 'note'> & {
+export function chooseCheckByHandshake({ protocol, outcome }: HandshakeAttempt): Pick<
+  FoundService,
+  'note'
+> & {
   readonly value: NonNullable<FoundService['value']>
 } {
   const name: string = productNames[protocol]

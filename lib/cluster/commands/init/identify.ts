@@ -6,20 +6,20 @@ import { findPortConvention, type HttpRequest, type ProxyVersion, type Target } 
 import { version } from '@lvs/checks/runtime'
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 import type { Context } from '#agent/run-check.ts'
-import { type Exchanged, guessByGreeting, guessByPort, tryExchange } from './exchanges.ts'
+import { guessByGreeting, guessByPort, type HandshakeAttempt, tryProtocolHandshake } from './exchanges.ts'
 
 /** A port of a VIP, and the page that its check would request. */
-export interface Door {
+export interface ServiceEndpoint {
   readonly vip: string
   readonly port: number
   readonly hostname?: string | undefined
   readonly url?: string | undefined
 }
 
-export type Responder =
+export type DetectedService =
   | { readonly kind: 'silent'; readonly reason: string }
   | { readonly kind: 'tcp' | 'ssh'; readonly hasClosed?: true }
-  | ({ readonly kind: 'exchange' } & Exchanged)
+  | ({ readonly kind: 'exchange' } & HandshakeAttempt)
   | {
       readonly kind: 'http' | 'https' | 'kubernetes'
       readonly status: number
@@ -38,13 +38,13 @@ const notForHttp: ReadonlySet<number> = new Set([
 ])
 
 /** Finds out what answers at a port. It sends GET, perhaps after a PROXY header, only to a server that does not greet first. */
-export async function identify(door: Door, context: Context): Promise<Responder> {
+export async function detectService(door: ServiceEndpoint, context: Context): Promise<DetectedService> {
   const { probes, deadline } = context
   const target: Target = { host: door.vip, port: door.port }
   const opened = await probes.tcp({ target }, withinSeconds(seconds.connection, deadline))
   if (!opened.ok) return { kind: 'silent', reason: opened.text }
   const usual: Protocol | undefined = guessByPort(door.port)
-  const tried: Exchanged | undefined = usual && (await tryExchange(usual, target, context))
+  const tried: HandshakeAttempt | undefined = usual && (await tryProtocolHandshake(usual, target, context))
   if (tried !== undefined && (tried.outcome.ok || notForHttp.has(door.port)))
     return { kind: 'exchange', ...tried }
   if (notForHttp.has(door.port)) return { kind: 'tcp' }
@@ -54,28 +54,28 @@ export async function identify(door: Door, context: Context): Promise<Responder>
     if (heard.ok && heard.value.bytes > 0) {
       const protocol: Protocol | undefined = guessByGreeting(heard.value.received)
       if (protocol === undefined) return { kind: heard.value.received.startsWith('SSH-') ? 'ssh' : 'tcp' }
-      return { kind: 'exchange', ...(await tryExchange(protocol, target, context)) }
+      return { kind: 'exchange', ...(await tryProtocolHandshake(protocol, target, context)) }
     }
   }
-  const plain: Responder = await requestPage(door, undefined, context)
+  const plain: DetectedService = await requestPage(door, undefined, context)
   if (!isRejection(plain)) return plain
   for (const proxyProtocol of [1, 2] as const) {
-    const found: Responder = await requestPage(door, proxyProtocol, context)
+    const found: DetectedService = await requestPage(door, proxyProtocol, context)
     if ('status' in found && !isRejection(found)) return { ...found, proxyProtocol }
   }
   return plain
 }
 
 /** True if the server may demand the PROXY protocol: such a server closes the connection, or responds with 400. */
-function isRejection(responder: Responder): boolean {
+function isRejection(responder: DetectedService): boolean {
   return 'status' in responder ? responder.status === 400 : 'hasClosed' in responder
 }
 
 async function requestPage(
-  door: Door,
+  door: ServiceEndpoint,
   proxyProtocol: ProxyVersion | undefined,
   context: Context,
-): Promise<Responder> {
+): Promise<DetectedService> {
   const ask = (verify?: boolean, url = door.url) => {
     const { target, ...request } = makeRequest({ ...door, url }, verify)
     const soon: Deadline = withinSeconds(seconds.page, context.deadline)
@@ -98,7 +98,11 @@ async function requestPage(
   }
   if (secure?.connection?.tls !== undefined) return { kind: 'tcp' }
   if (proxyProtocol === undefined && (await isRedis(door, context))) {
-    const tried: Exchanged = await tryExchange('redis', { host: door.vip, port: door.port }, context)
+    const tried: HandshakeAttempt = await tryProtocolHandshake(
+      'redis',
+      { host: door.vip, port: door.port },
+      context,
+    )
     return { kind: 'exchange', ...tried }
   }
   const plain = await ask()
@@ -112,7 +116,10 @@ async function requestPage(
  * True if the port answers like Redis.
  * The request has no Host header, which Redis would log as an attack; without it, Redis only responds with an error.
  */
-async function isRedis({ vip: host, port }: Door, { probes, deadline }: Context): Promise<boolean> {
+async function isRedis(
+  { vip: host, port }: ServiceEndpoint,
+  { probes, deadline }: Context,
+): Promise<boolean> {
   if (port % 1000 === 80 || port % 1000 === 443) return false
   const request = { target: { host, port }, send: 'GET / HTTP/1.0\r\n\r\n', expect: ['\n'] }
   const reply = await probes.tcp(request, withinSeconds(seconds.redis, deadline))
@@ -129,7 +136,10 @@ export async function acceptsConnection(server: string, { probes, deadline }: Co
  * Builds the GET request.
  * @param verify whether to verify the certificate. undefined: without TLS
  */
-function makeRequest({ vip, port, hostname, url = '/' }: Door, verify: boolean | undefined): HttpRequest {
+function makeRequest(
+  { vip, port, hostname, url = '/' }: ServiceEndpoint,
+  verify: boolean | undefined,
+): HttpRequest {
   const { host = vip, port: named = port } = parseEndpoint(hostname ?? '') ?? {}
   const isUsual: boolean = named === (verify === undefined ? 80 : 443)
   const header: string = formatEndpoint(host, named)

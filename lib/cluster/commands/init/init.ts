@@ -22,27 +22,27 @@ import {
   startDeadline,
 } from '@lvs/plugin/runner'
 import { clean, codeOf, formatAction, quote, quoteWord } from '@lvs/plugin/text'
-import type { Context, Loaders } from '#agent/run-check.ts'
+import type { CheckLoaders, Context } from '#agent/run-check.ts'
 import { findCluster } from '#collect/find-cluster.ts'
-import type { Surveying } from '#collect/survey.ts'
+import type { SurveyContext } from '#collect/survey.ts'
 import { parseCommand } from '#core/command.ts'
 import { validateClusterName } from '#site/file/read-cluster.ts'
 import { readSite } from '#site/file/read-site.ts'
 import { clusterName, emptySite, type Site } from '#site/file/site.ts'
 import { siteFolder } from '#site/file/site-folder.ts'
 import { clusterOptions } from '#site/options/options.ts'
-import { quotePath, Refusal, refuseAfter } from '#site/options/refusal.ts'
+import { quotePath, refuseAfter, UserError } from '#site/options/refusal.ts'
 import { expandWords } from '#site/options/typed-words.ts'
 import { makePlan } from '#site/plan/make-plan.ts'
 import { renderUsage } from '../help/usage.ts'
 import { identifyDirectors, keepLogin, keepPorts, refuseSilent } from './directors.ts'
-import { type Draft, draftSite } from './draft.ts'
+import { draftSite, type SiteDraft } from './draft.ts'
 import { type InitOptions, initOptions } from './options.ts'
 import { renderReport, renderSite } from './render.ts'
 
 /** What the command needs from the program around it. */
-interface InitSurroundings {
-  readonly checks: Loaders
+interface InitContext {
+  readonly checks: CheckLoaders
   readonly probes: Probes
   readonly siteFolder: string
 }
@@ -51,25 +51,25 @@ interface InitSurroundings {
 export async function runInit(
   words: readonly string[],
   signal: Signal,
-  program: InitSurroundings,
+  program: InitContext,
 ): Promise<Result> {
   if (words.length === 0 || containsFlag(initOptions, words, 'help'))
     return { exitCode: exitCodes.UNKNOWN, stdout: initHelp() }
   const parsed = parseCommand(initOptions, words, 'director')
-  if (!parsed.ok) return refuse(new Refusal(parsed.problem))
+  if (!parsed.ok) return refuse(new UserError(parsed.problem))
   using deadline = startDeadline(parsed.values.timeout, signal)
   try {
     return { exitCode: exitCodes.OK, stdout: await init(parsed.values, program, deadline) }
   } catch (error) {
-    if (error instanceof Refusal) return refuse(error)
+    if (error instanceof UserError) return refuse(error)
     throw error
   }
 }
 
-async function init(options: InitOptions, program: InitSurroundings, deadline: Deadline): Promise<string> {
+async function init(options: InitOptions, program: InitContext, deadline: Deadline): Promise<string> {
   const { director, nrpe, replace } = options
   const { checks, probes, siteFolder } = program
-  if (director.length === 0) throw new Refusal('no director is given: lvs-checks init lvs1 lvs2 --ssh')
+  if (director.length === 0) throw new UserError('no director is given: lvs-checks init lvs1 lvs2 --ssh')
   const cluster: string = chooseName(options)
   const given = await expandWords(
     { ...defaultsOf({ ...commonOptions, ...clusterOptions }), ...options, cluster, config: director },
@@ -77,13 +77,13 @@ async function init(options: InitOptions, program: InitSurroundings, deadline: D
   )
   const { ssh } = given
   if (given.site !== undefined)
-    throw new Refusal(`${quote(given.site)} is not a director`, [
+    throw new UserError(`${quote(given.site)} is not a director`, [
       fix(`To write this file, use -o ${quoteWord(given.site)}`),
     ])
-  if (options['ssh-option'].length > 0 && !ssh) throw new Refusal('--ssh-option requires --ssh')
+  if (options['ssh-option'].length > 0 && !ssh) throw new UserError('--ssh-option requires --ssh')
   const path: string = options.out ?? join(siteFolder, `${cluster}.yaml`)
   refuseExisting(path, replace)
-  const draft: Draft = await examineCluster(given, nrpe, path, { checks, probes, deadline })
+  const draft: SiteDraft = await examineCluster(given, nrpe, path, { checks, probes, deadline })
   writeSite(path, renderSite(draft), replace)
   return renderReport(draft, { path, siteFolder, isClosed: isClosed(dirname(path)), needsSsh: ssh && nrpe })
 }
@@ -94,11 +94,11 @@ async function init(options: InitOptions, program: InitSurroundings, deadline: D
  * @throws Refusal
  */
 export async function examineCluster(
-  given: Surveying['options'],
+  given: SurveyContext['options'],
   isForNrpe: boolean,
   path: string,
   context: Context,
-): Promise<Draft> {
+): Promise<SiteDraft> {
   const { probes, deadline } = context
   const found = await findCluster(given, context)
   refuseSilent(found, probes)
@@ -108,9 +108,9 @@ export async function examineCluster(
     directors,
   )
   const site: Site = isForNrpe ? { ...reached, transport: 'nrpe' } : reached
-  const draft: Draft = await draftSite(directors, site, reached, context)
+  const draft: SiteDraft = await draftSite(directors, site, reached, context)
   if (deadline.signal.aborted)
-    throw new Refusal('init was stopped before it had examined all services', [fix('Use a larger -t')])
+    throw new UserError('init was stopped before it had examined all services', [fix('Use a larger -t')])
   // Never write a file that the checks would refuse.
   const sources = directors.map(({ name, address, ...source }) => ({ ...source, given: { name, address } }))
   makePlan(sources, readSite(renderSite(draft), path))
@@ -123,7 +123,7 @@ function chooseName({ cluster, out = '' }: InitOptions): string {
   return cluster ?? (clusterName.test(ofFile) ? ofFile : emptySite.cluster)
 }
 
-function refuse({ message, hint = [] }: Refusal): Result {
+function refuse({ message, hint = [] }: UserError): Result {
   const actions: string[] = hint.map(each => `${clean(formatAction(each))}\n`)
   return {
     exitCode: exitCodes.UNKNOWN,
@@ -151,8 +151,8 @@ export function initHelp(): string {
 function refuseExisting(path: string, replace: boolean): void {
   const old = attempt(path, () => lstatSync(path, { throwIfNoEntry: false }))
   if (old === undefined || (replace && old.isFile())) return
-  if (!old.isFile()) throw new Refusal(`cannot write ${quotePath(path)}: it is not a regular file`)
-  throw new Refusal(`${quotePath(path)} exists already`, [
+  if (!old.isFile()) throw new UserError(`cannot write ${quotePath(path)}: it is not a regular file`)
+  throw new UserError(`${quotePath(path)} exists already`, [
     fix('For another cluster, use --cluster NAME or -o FILE'),
     orElse(fix('Use --replace, and lose your changes in this file')),
   ])
@@ -196,6 +196,6 @@ function attempt<Value>(path: string, work: () => Value): Value {
       codeOf(error) === 'EACCES' && path.startsWith(`${siteFolder}/`)
         ? [fix('Use lvs-checks setup, which combines your own ssh with sudo')]
         : (hint ?? []).slice(0, 1)
-    throw new Refusal(message, [...first, orElse(fix('Name another file with -o'))])
+    throw new UserError(message, [...first, orElse(fix('Name another file with -o'))])
   }
 }

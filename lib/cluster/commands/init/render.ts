@@ -5,7 +5,7 @@ import { renderLine } from '@lvs/plugin/runner'
 import { clean, count, joinWords, quoteWord } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import { flow } from '#site/plan/advice.ts'
-import { type Draft, maxEntries } from './draft.ts'
+import { maxEntries, type SiteDraft } from './draft.ts'
 import type { SiteEntry } from './entry.ts'
 
 const aboutUnreachable: string =
@@ -17,7 +17,7 @@ const aboutDoubtful: string = 'If no client needs a pool whose backends are down
 
 const agentMark: string = ' # no agent yet: lvs-checks setup --real-servers removes this line'
 
-export function renderSite(draft: Draft): string {
+export function renderSite(draft: SiteDraft): string {
   const { settings, directors, vips, realServers, services } = draft
   const hasCertificate: boolean = services.some(({ value }) => value?.check === 'https')
   return `${[
@@ -37,14 +37,14 @@ export function renderSite(draft: Draft): string {
   ].join('\n')}\n`
 }
 
-function renderUnusedPools({ unusedPools: { certain, doubtful } }: Draft): string[] {
+function renderUnusedPools({ unusedPools: { certain, doubtful } }: SiteDraft): string[] {
   return [
     ...(certain.length === 0 ? [] : [`# ${aboutUnused}`, `unused-pools: ${flow(certain)}`]),
     ...(doubtful.length === 0 ? [] : [`# ${aboutDoubtful}: ${clean(doubtful.join(', '))}`]),
   ]
 }
 
-function renderUnreachable({ unreachable, withoutAgent = [] }: Draft): string[] {
+function renderUnreachable({ unreachable, withoutAgent = [] }: SiteDraft): string[] {
   const about: string[] = unreachable.length === 0 ? [] : [`# ${aboutUnreachable}`]
   if (withoutAgent.length === 0)
     return about.flatMap(line => [line, `unreachable-hosts: ${flow(unreachable)}`])
@@ -79,7 +79,7 @@ function renderSection(name: string, entries: readonly SiteEntry<unknown>[]): st
 }
 
 /** Where the site file was written, and what the user must do next. */
-interface Written {
+interface WrittenSiteFile {
   readonly path: string
   /** The folder in which `lvs-checks status` finds site files. */
   readonly siteFolder: string
@@ -92,7 +92,7 @@ interface Written {
 const maxListed: number = 10
 
 /** What init has found, what the user should decide, and the next command. */
-export function renderReport(draft: Draft, written: Written): string {
+export function renderReport(draft: SiteDraft, written: WrittenSiteFile): string {
   const { realServers, unreachable } = draft
   const { path, siteFolder, isClosed, needsSsh } = written
   const sums = listFound(draft).flatMap(([noun, { length }]) =>
@@ -114,7 +114,7 @@ export function renderReport(draft: Draft, written: Written): string {
   return head + lines.map(line => `${line.startsWith(' ') ? '  ' : ''}${clean(line.trim())}\n`).join('')
 }
 
-function listFound({ directors, vips, realServers, services }: Draft): [noun: string, names: string[]][] {
+function listFound({ directors, vips, realServers, services }: SiteDraft): [noun: string, names: string[]][] {
   return [
     ['director', namesOf(directors)],
     ['VIP', vips.map(({ key }) => key)],
@@ -127,7 +127,7 @@ function listFound({ directors, vips, realServers, services }: Draft): [noun: st
 }
 
 /** What the file contains, and what the user should decide there. */
-export function describeDraft(draft: Draft): string[] {
+export function describeDraft(draft: SiteDraft): string[] {
   const { vips, unreachable, services, isCut } = draft
   const cutOff = unreachable.length === 0 ? [] : [{ key: 'unreachable-hosts', note: aboutUnreachable }]
   const { certain, doubtful } = draft.unusedPools

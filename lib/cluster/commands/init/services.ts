@@ -2,23 +2,23 @@
 
 import { formatEndpoint, parseEndpoint } from '@lvs/checks/core'
 import { type Context, runCheck } from '#agent/run-check.ts'
-import type { WithoutDefault } from '#balancers/proxy/defaults.ts'
+import type { PortWithoutDefaultSite } from '#balancers/proxy/defaults.ts'
 import { runInTurns } from '#probe/concurrency.ts'
 import type { VirtualService } from '#site/file/directors.ts'
 import type { SiteOptions, SiteService } from '#site/file/site.ts'
 import { type Call, wordsOf } from '#site/options/call.ts'
 import type { LocalPort } from '#site/plan/listeners.ts'
 import { toLocalService } from '#site/plan/local-services.ts'
-import { findWhyUnasked, isQuestion, whyUnasked } from '#site/plan/questions.ts'
+import { findWhyUnasked, isDnsOrUdpCall, whyUnasked } from '#site/plan/questions.ts'
 import { asksForPage, callOverTcp, callService, endpointOf, findPath } from '#site/plan/virtual-services.ts'
 import type { SentProblem } from '#wire/answer.ts'
 import type { FoundService } from './entry.ts'
-import { chooseExchange } from './exchanges.ts'
-import { acceptsConnection, type Door, identify, type Responder } from './identify.ts'
+import { chooseCheckByHandshake } from './exchanges.ts'
+import { acceptsConnection, type DetectedService, detectService, type ServiceEndpoint } from './identify.ts'
 
 interface ProxyPort extends LocalPort {
   /** Set if the proxy has no website for a request without a name. */
-  readonly way?: WithoutDefault | undefined
+  readonly way?: PortWithoutDefaultSite | undefined
   /** True if the port only leads to unused pools. */
   readonly isIdle?: boolean
   /** True if a backend on the directors listens on all addresses, and so on the VIP too. */
@@ -73,8 +73,12 @@ async function examineVirtualServer(virtual: VirtualService, context: Context): 
   const endpoint = endpointOf(virtual)
   if (endpoint === undefined) return { key, value: {}, note: 'Add a port that clients use.' }
   const { hostname, url, realserver = [] } = callOverTcp(virtual, endpoint, { check: 'http' }).options
-  const door: Door = { ...endpoint, hostname: hostname?.toString(), url: url?.toString() }
-  const responder: Responder = await identify(door, context)
+  const serviceEndpoint: ServiceEndpoint = {
+    ...endpoint,
+    hostname: hostname?.toString(),
+    url: url?.toString(),
+  }
+  const responder: DetectedService = await detectService(serviceEndpoint, context)
   if (responder.kind === 'silent' && block.isUnused)
     return {
       key,
@@ -84,13 +88,24 @@ async function examineVirtualServer(virtual: VirtualService, context: Context): 
   if (responder.kind === 'silent') return { key, value: {}, note: `It did not answer: ${responder.reason}.` }
   // The health checks ask for a page, so this is a web server with a fault.
   if (!('status' in responder) && findPath(block) !== undefined && asksForPage(virtual, endpoint.port))
-    return { key, value: {}, note: 'It did not answer a request for its page.', answersAt: door.vip }
-  const { value, note } = chooseCheck(responder, door)
+    return {
+      key,
+      value: {},
+      note: 'It did not answer a request for its page.',
+      answersAt: serviceEndpoint.vip,
+    }
+  const { value, note } = chooseCheck(responder, serviceEndpoint)
   const servers: string[] = [realserver].flat().map(String).slice(0, 4)
   const accepted = await Promise.all(servers.map(each => acceptsConnection(each, context)))
-  if (servers.length === 0 || accepted.includes(true)) return { key, value, note, answersAt: door.vip }
+  if (servers.length === 0 || accepted.includes(true))
+    return { key, value, note, answersAt: serviceEndpoint.vip }
   const notes = [note ?? [], 'This host cannot connect to the real servers directly.'].flat()
-  return { key, value: { ...value, 'ask-real-servers': false }, note: notes.join(' '), answersAt: door.vip }
+  return {
+    key,
+    value: { ...value, 'ask-real-servers': false },
+    note: notes.join(' '),
+    answersAt: serviceEndpoint.vip,
+  }
 }
 
 async function examineLocalPort(local: ProxyPort, context: Context): Promise<FoundService | undefined> {
@@ -110,14 +125,14 @@ async function examineLocalPort(local: ProxyPort, context: Context): Promise<Fou
   const { name: hostname, path: url } = local.way ?? {}
   if (local.way !== undefined && (hostname ?? url) === undefined)
     return { key, value: undefined, note: 'The proxy has no website there, only statistics or the like.' }
-  const door: Door = { ...local, hostname, url }
-  const responder: Responder = await identify(door, context)
+  const serviceEndpoint: ServiceEndpoint = { ...local, hostname, url }
+  const responder: DetectedService = await detectService(serviceEndpoint, context)
   if (responder.kind === 'ssh' && !local.isBound) return undefined
   const ofRouter = local.isPassedOn && hostname === undefined ? chooseForRouter(responder) : undefined
   if (ofRouter !== undefined) return { key, ...ofRouter, answersAt: local.vip }
   if (responder.kind !== 'silent') {
     const request = { ...(hostname && { hostname }), ...(url && { url }) }
-    return { key, ...chooseCheck(responder, door, request), answersAt: local.vip }
+    return { key, ...chooseCheck(responder, serviceEndpoint, request), answersAt: local.vip }
   }
   const note = `A director listens there, but it did not answer: ${responder.reason}. Add it if clients use it.`
   return { key, value: undefined, note }
@@ -127,7 +142,7 @@ async function examineLocalPort(local: ProxyPort, context: Context): Promise<Fou
  * Chooses a TCP check for a router such as an ingress, which answers 503 to a request without a name even when healthy.
  * No director knows its names.
  */
-function chooseForRouter(responder: Responder): { value: SiteService; note: string } | undefined {
+function chooseForRouter(responder: DetectedService): { value: SiteService; note: string } | undefined {
   if (!('status' in responder) || responder.kind === 'kubernetes' || responder.status !== 503)
     return undefined
   const { kind, proxyProtocol } = responder
@@ -156,11 +171,11 @@ async function examineNameServer(
  * @param request the options that the check would not choose itself
  */
 function chooseCheck(
-  responder: Responder,
-  { url = '/' }: Door,
+  responder: DetectedService,
+  { url = '/' }: ServiceEndpoint,
   request: SiteOptions = {},
 ): { value: SiteService; note?: string } {
-  if (responder.kind === 'exchange') return chooseExchange(responder)
+  if (responder.kind === 'exchange') return chooseCheckByHandshake(responder)
   if (!('status' in responder)) return { value: { check: 'tcp' } }
   const { kind: check, status, isUntrusted, proxyProtocol } = responder
   // A server that refuses an unknown client works. But a server error must never become the expected state.
@@ -231,7 +246,7 @@ async function examineQuestion(virtual: VirtualService, context: Context): Promi
   const { key, block } = virtual
   const endpoint = endpointOf(virtual)
   const known: Call | undefined = endpoint && callService(virtual, endpoint)
-  if (known !== undefined && isQuestion(known)) return examineCall(key, known, context)
+  if (known !== undefined && isDnsOrUdpCall(known)) return examineCall(key, known, context)
   if (block.protocol !== 'UDP') return undefined
   const guess = endpoint?.port === 53 ? callService(virtual, endpoint, { check: 'dns' }) : undefined
   const found: FoundService | undefined = guess && (await examineCall(key, guess, context))

@@ -6,7 +6,7 @@ import { type Probes, readRoute, resolve } from '@lvs/checks/probe'
 import { type Deadline, withinSeconds } from '@lvs/plugin'
 import { clean, joinWords, quote, quoteWords } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
-import type { Copy, DirectorSource } from '#site/file/directors.ts'
+import type { ConfigCopy, DirectorSource } from '#site/file/directors.ts'
 import type { Site } from '#site/file/site.ts'
 import { flow } from '#site/plan/advice.ts'
 import { listAgentUsers } from '#site/plan/agent-system.ts'
@@ -22,19 +22,23 @@ export function renderNotes(notes: readonly string[]): string {
 }
 
 /** A plan, and the input from which it was made. */
-interface Planned {
+interface PlanWithInputs {
   readonly format: Format
   readonly plan: Plan
   readonly site: Site
   readonly siteFile: string | undefined
   readonly sources: readonly DirectorSource[]
-  readonly copies: readonly Copy[]
+  readonly copies: readonly ConfigCopy[]
   readonly isClassic: boolean
 }
 
 const assumedVersion = `\nThe copies were read as keepalived ${newestVersion} reads them. To test another version: check_keepalived_config --copy FILE --keepalived-version VERSION\n`
 
-export async function renderAdvice(planned: Planned, probes: Probes, deadline: Deadline): Promise<string> {
+export async function renderAdvice(
+  planned: PlanWithInputs,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<string> {
   const { format, plan, site, siteFile, copies } = planned
   return (
     (await describeUnseenIncludes(copies, probes, deadline)) +
@@ -48,7 +52,11 @@ export async function renderAdvice(planned: Planned, probes: Probes, deadline: D
 }
 
 /** Returns the lines that the site file lacks for this format. For NRPE, only the address of the monitoring host matters. */
-async function findMissingLines(planned: Planned, probes: Probes, deadline: Deadline): Promise<Advice[]> {
+async function findMissingLines(
+  planned: PlanWithInputs,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Advice[]> {
   const { format, plan, site, sources } = planned
   if (format === 'sudoers') return []
   if (planned.isClassic) return [...plan.advice]
@@ -181,7 +189,7 @@ export function describeLongWait(format: Format, { services, whole, failover }: 
  * Usually somebody has copied keepalived.conf but not its directory, and nothing would monitor what is in there.
  */
 export async function describeUnseenIncludes(
-  copies: readonly Copy[],
+  copies: readonly ConfigCopy[],
   probes: Pick<Probes, 'configFiles'>,
   deadline: Deadline,
 ): Promise<string> {
@@ -201,7 +209,7 @@ export async function describeUnseenIncludes(
 }
 
 /** Names the directors whose file has @ID lines, but none for their id. Nothing would monitor what is in these lines. */
-function describeUnreadLines(copies: readonly Copy[]): string {
+function describeUnreadLines(copies: readonly ConfigCopy[]): string {
   const lines = copies.flatMap(({ path, id = '', unreadIds = [] }) =>
     unreadIds.length === 0
       ? []

@@ -24,14 +24,14 @@ import { nameInCache } from '#collect/last-known.ts'
 import { parseCommand } from '#core/command.ts'
 import { clusterFiles } from '#probe/stored-files.ts'
 import type { Finding } from '#rules/findings.ts'
-import type { Copy, DirectorSource } from '#site/file/directors.ts'
+import type { ConfigCopy, DirectorSource } from '#site/file/directors.ts'
 import { readCluster, readSiteFile } from '#site/file/read-cluster.ts'
 import { refuseSkipped } from '#site/file/read-site.ts'
 import type { Site } from '#site/file/site.ts'
 import { siteFolder } from '#site/file/site-folder.ts'
 import { type Call, writeOption } from '#site/options/call.ts'
 import { monitoringSystems } from '#site/options/monitored.ts'
-import { Refusal, refuseAfter, refuseWithoutDirector } from '#site/options/refusal.ts'
+import { refuseAfter, refuseWithoutDirector, UserError } from '#site/options/refusal.ts'
 import { expandWords, siteEnding } from '#site/options/typed-words.ts'
 import type { Plan } from '#site/plan/plan.ts'
 import { renderUsage } from '../help/usage.ts'
@@ -44,7 +44,7 @@ import { describePlan, inspectFiles, publishFiles } from './describe.ts'
 import { type Format, formats, isForMetrics, type MetricsFormat } from './files.ts'
 import { formatSummaries, type ObjectsOptions, objectsOptions } from './options.ts'
 import { planObjects } from './plan-objects.ts'
-import { readEarlier } from './publish/earlier.ts'
+import { readEarlierOutput } from './publish/earlier.ts'
 import type { Publication } from './publish/publication.ts'
 import { previewPublication, publish } from './publish/publish.ts'
 import { findSources } from './sources.ts'
@@ -54,7 +54,7 @@ import { describePrometheusSetup, joinPrometheusFiles, renderPrometheusFiles } f
 import { renderFiles } from './write/render.ts'
 
 /** What the command needs from the program around it. */
-interface ObjectsSurroundings extends Pick<CheckEnvironment, 'probes' | 'colour'> {
+interface ObjectsContext extends Pick<CheckEnvironment, 'probes' | 'colour'> {
   readonly checks: readonly Check[]
   /** Runs a check by name. */
   runCheck(argv: readonly string[], signal: Signal): Promise<Result>
@@ -64,7 +64,7 @@ interface ObjectsSurroundings extends Pick<CheckEnvironment, 'probes' | 'colour'
 export async function runObjects(
   words: readonly string[],
   signal: Signal,
-  program: ObjectsSurroundings,
+  program: ObjectsContext,
 ): Promise<Result> {
   const [word, ...rest] = words
   const format = word === 'naemon' ? 'nagios' : word
@@ -72,11 +72,11 @@ export async function runObjects(
     return { exitCode: exitCodes.UNKNOWN, stdout: objectsHelp((await program.probes.thisHost()).family) }
   try {
     if (format.startsWith('-') || siteEnding.test(format))
-      throw new Refusal(`the first word must be the format: ${Object.keys(formats).join(', ')}`)
+      throw new UserError(`the first word must be the format: ${Object.keys(formats).join(', ')}`)
     if (!isFormat(format))
-      throw new Refusal(`unknown format ${quote(format)}, ${advise(format, Object.keys(formats))}`)
+      throw new UserError(`unknown format ${quote(format)}, ${advise(format, Object.keys(formats))}`)
     const parsed = parseCommand(objectsOptions, rest, 'config')
-    if (!parsed.ok) throw new Refusal(parsed.problem)
+    if (!parsed.ok) throw new UserError(parsed.problem)
     const options: ObjectsOptions = await expandWords(parsed.values, program.probes)
     using deadline = startDeadline(options.timeout, signal)
     validateOptions(format, options)
@@ -85,7 +85,7 @@ export async function runObjects(
       ? makeMetricsFiles(format, options, program, deadline)
       : makeObjects(format, options, program, deadline, word === 'naemon'))
   } catch (error) {
-    if (error instanceof Refusal)
+    if (error instanceof UserError)
       return show(state('UNKNOWN', error.message, { actions: error.hint, details: error.details }), program)
     // No file of this format can contain one of the texts.
     if (error instanceof RangeError) return show(state('UNKNOWN', error.message), program)
@@ -99,26 +99,26 @@ function isFormat(word: string): word is Format {
 
 function validateOptions(format: Format, options: ObjectsOptions): void {
   if (options.classic) validateClassicOptions(format, options)
-  else if (options.host.length > 0) throw new Refusal('--host requires --classic')
-  if (options.check && options.out === undefined) throw new Refusal('--check requires -o DIR')
-  if (options.check && options.remove) throw new Refusal('--check and --remove exclude each other')
+  else if (options.host.length > 0) throw new UserError('--host requires --classic')
+  if (options.check && options.out === undefined) throw new UserError('--check requires -o DIR')
+  if (options.check && options.remove) throw new UserError('--check and --remove exclude each other')
   if (options['textfile-folder'] !== undefined && format !== 'prometheus')
-    throw new Refusal('--textfile-folder requires the format prometheus')
+    throw new UserError('--textfile-folder requires the format prometheus')
   if (format === 'prometheus' && options.out !== undefined && resolve(options.out) === siteFolder)
-    throw new Refusal(`lvs-checks status would read the rules in ${siteFolder} as a site file`, [
+    throw new UserError(`lvs-checks status would read the rules in ${siteFolder} as a site file`, [
       fix(`Use -o ${siteFolder}/prometheus`),
     ])
   if (options.verify && format === 'grafana')
-    throw new Refusal('Grafana cannot verify a file: remove --verify')
+    throw new UserError('Grafana cannot verify a file: remove --verify')
   if (options.main !== undefined && isForMetrics(format))
-    throw new Refusal(`--main is for Nagios and Icinga 2, not for ${format}`)
+    throw new UserError(`--main is for Nagios and Icinga 2, not for ${format}`)
 }
 
 /** Generates the files for Prometheus or Grafana. No director is queried: the timer finds the hosts and services in each run. */
 async function makeMetricsFiles(
   format: MetricsFormat,
   options: ObjectsOptions,
-  program: ObjectsSurroundings,
+  program: ObjectsContext,
   deadline: Deadline,
 ): Promise<Result> {
   const { out, check, verify, replace } = options
@@ -127,7 +127,7 @@ async function makeMetricsFiles(
   const isRules = format === 'prometheus'
   if (isRules && named.length === 0) throw refuseWithoutDirector()
   const files = isRules
-    ? renderPrometheusFiles(site, findFiles(options, named), options['textfile-folder'])
+    ? renderPrometheusFiles(site, listClusterOptions(options, named), options['textfile-folder'])
     : renderGrafanaFiles(site)
   if (out === undefined) {
     const stderr = isRules
@@ -151,13 +151,13 @@ async function makeMetricsFiles(
 async function makeObjects(
   format: Exclude<Format, MetricsFormat>,
   options: ObjectsOptions,
-  program: ObjectsSurroundings,
+  program: ObjectsContext,
   deadline: Deadline,
   isNaemon: boolean,
 ): Promise<Result> {
   const { out, check, main, verify, replace, classic, monitoring } = options
   const { site: asked, sources: found, notes } = await findSources(format, options, program.probes, deadline)
-  const earlier = readEarlier({ folder: out, main, cluster: asked.cluster, format })
+  const earlier = readEarlierOutput({ folder: out, main, cluster: asked.cluster, format })
   const chosen = chooseTransport(format, asked, options.ssh, earlier)
   const given: Site = {
     ...asked,
@@ -173,7 +173,7 @@ async function makeObjects(
   )
   if (!options.anyway) for (const copy of copies) await refuseFaulty(copy, program, deadline)
   const checks = new Map(program.checks.map(each => [each.name, each]))
-  const clusterOptions = findFiles(options, sources)
+  const clusterOptions = listClusterOptions(options, sources)
   const plan: Plan = planObjects(
     format,
     { site, sources },
@@ -227,7 +227,7 @@ function append(result: Result, text: string): Result {
 }
 
 /** Returns the options with which check_lvs_cluster finds the same cluster, from any working directory. */
-function findFiles(options: ObjectsOptions, sources: readonly DirectorSource[]): Call['options'] {
+function listClusterOptions(options: ObjectsOptions, sources: readonly DirectorSource[]): Call['options'] {
   const { site, cluster, config, 'config-id': ids, ssh, 'ssh-option': way, 'check-nrpe': program } = options
   const directors = config.map((word, at) => {
     const { given, copy } = sources[at] ?? {}
@@ -250,14 +250,18 @@ function findFiles(options: ObjectsOptions, sources: readonly DirectorSource[]):
 /** Returns the command line of this run, which a service prints when the objects must be generated again. */
 function writeCommand(format: Format, options: ObjectsOptions, sources: readonly DirectorSource[]): string {
   const { out = '', main } = options
-  const all = { ...findFiles(options, sources), out: resolve(out), ...(main && { main: resolve(main) }) }
+  const all = {
+    ...listClusterOptions(options, sources),
+    out: resolve(out),
+    ...(main && { main: resolve(main) }),
+  }
   const words = Object.entries(all).flatMap(([name, value]) =>
     writeOption(name, objectsOptions[name as keyof ObjectsOptions], value),
   )
   return quoteWords(['lvs-checks', 'objects', format, ...words])
 }
 
-function show(finding: Finding, { colour }: ObjectsSurroundings): Result {
+function show(finding: Finding, { colour }: ObjectsContext): Result {
   return {
     exitCode: exitCodes[finding.state],
     stdout: renderText(finding, {
@@ -275,8 +279,8 @@ function show(finding: Finding, { colour }: ObjectsSurroundings): Result {
  * If keepalived does not understand a file as its author meant it, part of the cluster would not be monitored.
  */
 async function refuseFaulty(
-  { path, given, id }: Copy & Pick<DirectorSource, 'given'>,
-  program: ObjectsSurroundings,
+  { path, given, id }: ConfigCopy & Pick<DirectorSource, 'given'>,
+  program: ObjectsContext,
   deadline: Deadline,
 ): Promise<void> {
   const words = ['check_keepalived_config', path, '--copy', ...(id === undefined ? [] : ['--config-id', id])]
@@ -285,7 +289,7 @@ async function refuseFaulty(
   const { exitCode, stdout } = await program.runCheck([...words, ...excuse], deadline.signal)
   if (exitCode !== exitCodes.CRITICAL && exitCode !== exitCodes.UNKNOWN) return
   const [line = ''] = stdout.split(/ \||\n/, 1)
-  throw new Refusal(line.replace(/^[A-Z ]+ - /, ''), [
+  throw new UserError(line.replace(/^[A-Z ]+ - /, ''), [
     fix('Correct it, or use --anyway'),
     inspect('All problems', `lvs-checks ${quoteWords(words)} -v`),
   ])
@@ -341,10 +345,10 @@ export async function removeFiles(
 ): Promise<Finding> {
   const cluster = named ?? (site === undefined ? undefined : (await readSiteFile(site, probes)).cluster)
   if (folder === undefined || cluster === undefined)
-    throw new Refusal('--remove requires -o DIR, and --site FILE or --cluster NAME')
+    throw new UserError('--remove requires -o DIR, and --site FILE or --cluster NAME')
   const publication: Publication = { folder, cluster, format, files: [], main }
   const [changedByHand] = previewPublication(publication).remarks
-  if (changedByHand !== undefined) throw new Refusal(changedByHand)
+  if (changedByHand !== undefined) throw new UserError(changedByHand)
   const own = await publish(publication, deadline, { verify })
   if (own.refused[0] !== undefined) throw own.refused[0]
   // Services of the user may need the commands. They then stay.

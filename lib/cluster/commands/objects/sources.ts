@@ -9,7 +9,7 @@ import { readCluster } from '#site/file/read-cluster.ts'
 import { findOutdated } from '#site/file/read-copy.ts'
 import { refuseSkipped } from '#site/file/read-site.ts'
 import type { Site } from '#site/file/site.ts'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import type { Format } from './files.ts'
 import type { ObjectsOptions } from './options.ts'
 
@@ -46,7 +46,7 @@ export async function findSources(
   const isBlind = options.check && !hasCopies && sources.every(({ silence }) => silence !== undefined)
   const unknown = directors.find(({ copy, description }) => !copy && (isBlind || !description))
   if (unknown !== undefined)
-    throw new Refusal(
+    throw new UserError(
       `${nameTransport(site)} gets no description from ${unknown.name}: ${unknown.silence?.text}`,
       unknown.silence?.hint,
     )

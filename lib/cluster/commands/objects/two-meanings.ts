@@ -7,9 +7,9 @@ import { namesOf } from '#core/lists.ts'
 import type { Site } from '#site/file/site.ts'
 import type { Plan } from '#site/plan/plan.ts'
 import type { Format } from './files.ts'
-import type { Earlier } from './publish/earlier.ts'
+import type { EarlierOutput } from './publish/earlier.ts'
 
-interface Chosen {
+interface ChosenTransport {
   readonly transport: Site['transport']
   readonly notes: readonly string[]
 }
@@ -21,7 +21,12 @@ const setting = 'options: check_lvs_cluster: ssh'
  * In 0.10.0, it moved all services to ssh.
  * @param hasFlag the command line has --ssh
  */
-export function chooseTransport(format: Format, site: Site, hasFlag: boolean, earlier: Earlier): Chosen {
+export function chooseTransport(
+  format: Format,
+  site: Site,
+  hasFlag: boolean,
+  earlier: EarlierOutput,
+): ChosenTransport {
   // Before NRPE has its files, only ssh can ask the directors.
   if (hasFlag) return { transport: format === 'nrpe' ? 'nrpe' : 'ssh', notes: [] }
   if (site.transportOfOption === undefined) return { transport: site.transport, notes: [] }
@@ -38,7 +43,7 @@ export function chooseTransport(format: Format, site: Site, hasFlag: boolean, ea
   return { transport, notes: [note] }
 }
 
-function findSudoTransport({ nrpe }: Site, { sudoUsers }: Earlier): Earlier['transport'] {
+function findSudoTransport({ nrpe }: Site, { sudoUsers }: EarlierOutput): EarlierOutput['transport'] {
   if (sudoUsers === undefined) return undefined
   return sudoUsers.some(user => [nrpe.user, 'nagios', 'nrpe'].includes(user)) ? 'nrpe' : 'ssh'
 }
@@ -47,7 +52,7 @@ function findSudoTransport({ nrpe }: Site, { sudoUsers }: Earlier): Earlier['tra
  * Returns a note for each host whose name differs from that in the existing files because 0.2.0 read a name such as `01` as
  * a number.
  */
-export function describeRespelledHosts({ hosts }: Plan, earlier: Pick<Earlier, 'hosts'>): string[] {
+export function describeRespelledHosts({ hosts }: Plan, earlier: Pick<EarlierOutput, 'hosts'>): string[] {
   const names = new Set(namesOf(hosts))
   return [...names]
     .filter(name => !names.has(`${Number(name)}`) && earlier.hosts.has(`${Number(name)}`))

@@ -3,7 +3,7 @@ import { advise, quote } from '@lvs/plugin/text'
 import { parseCommand } from '#core/command.ts'
 import type { Site } from '#site/file/site.ts'
 import { type Call, type Checks, checkOf, modeOf, optionWordsOf } from '#site/options/call.ts'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import { listAgentHosts } from '#site/plan/agent-system.ts'
 import type { Plan } from '#site/plan/plan.ts'
 
@@ -26,13 +26,13 @@ export function validatePlan(
   })) {
     const stranger = Object.keys(byHost).find(name => !agents.includes(name))
     if (stranger !== undefined)
-      throw new Refusal(`${setting}: unknown host ${quote(stranger)}, ${advise(stranger, agents)}`)
+      throw new UserError(`${setting}: unknown host ${quote(stranger)}, ${advise(stranger, agents)}`)
   }
   if (notify.redundancy !== undefined && alarms !== 'cluster')
-    throw new Refusal('notify: redundancy has no effect without alarms: cluster')
+    throw new UserError('notify: redundancy has no effect without alarms: cluster')
   const unknown = Object.keys(options).find(name => !checks.has(name))
   if (unknown !== undefined)
-    throw new Refusal(`options: unknown check ${unknown}, ${advise(unknown, [...checks.keys()])}`)
+    throw new UserError(`options: unknown check ${unknown}, ${advise(unknown, [...checks.keys()])}`)
   validateCalls(plan, checks)
 }
 
@@ -63,11 +63,11 @@ function validateCall(subject: string, call: Call, checks: Checks): void {
       needed !== undefined
         ? `the option ${unknown} needs ${needed} for this service`
         : `${call.check} has no option ${unknown}, ${advise(unknown, Object.keys(table))}`
-    throw new Refusal(`${subject}: ${problem}`)
+    throw new UserError(`${subject}: ${problem}`)
   }
   const parsed = parseCommand(table, optionWordsOf(call, check), mode.positional)
   const problem = parsed.ok
     ? (validateCommon(parsed.values) ?? mode.validate?.(parsed.values))
     : parsed.problem
-  if (problem !== undefined) throw new Refusal(`${subject}: ${problem}`)
+  if (problem !== undefined) throw new UserError(`${subject}: ${problem}`)
 }

@@ -3,16 +3,18 @@
 import { accessSync, type Stats, statSync } from 'node:fs'
 import { listParents } from '@lvs/checks/probe'
 import { findRealPath } from '../real-path.ts'
-import type { Use } from './record.ts'
+import type { AccessKind } from './record.ts'
 
 /**
  * The permission that each kind of access needs on the path itself.
  * `see` needs none, if the parent directories can be searched.
  */
-export const needed = { read: 'r', list: 'rx', see: '' } as const satisfies Readonly<Record<Use, string>>
+export const requiredPermission = { read: 'r', list: 'rx', see: '' } as const satisfies Readonly<
+  Record<AccessKind, string>
+>
 
 /** A file or directory whose mode may deny a user access. */
-export interface Barrier {
+export interface AccessBarrier {
   readonly path: string
   /** The permission that is missing, as for chmod. */
   readonly lacks: 'r' | 'x' | 'rx'
@@ -29,28 +31,30 @@ const bits = { '': 0, r: 4, x: 1, rx: 5 } as const
  * Lists what could deny a user access to a path: the path itself and its parent directories.
  * Root calls this before it becomes the user, who may not see them.
  */
-export function listBarriers(path: string, use: Use): readonly Barrier[] {
+export function listBarriers(path: string, use: AccessKind): readonly AccessBarrier[] {
   const real = findRealPath(path)
-  const permission = needed[use]
-  const own = permission === '' ? [] : [describe(real, permission)]
+  const permission = requiredPermission[use]
+  const own = permission === '' ? [] : [describeBarrier(real, permission)]
   const folders = new Set([...listParents(path), ...listParents(real)])
-  return [...[...folders].map(folder => describe(folder, 'x')), ...own].filter(each => each !== undefined)
+  return [...[...folders].map(folder => describeBarrier(folder, 'x')), ...own].filter(
+    each => each !== undefined,
+  )
 }
 
 /** Describes a path as a barrier. Returns undefined if stat() fails, or if all users have the permission. */
-function describe(path: string, lacks: Barrier['lacks']): Barrier | undefined {
+function describeBarrier(path: string, lacks: AccessBarrier['lacks']): AccessBarrier | undefined {
   const about = statOf(path)
   if (about === undefined || isOpen(about.mode, lacks)) return undefined
   const isOpenToGroup = isOpen(about.mode >> 3, lacks)
   return { path, lacks, gid: about.gid, isOpenToGroup, isWritableByGroup: (about.mode & 0o020) !== 0 }
 }
 
-function isOpen(mode: number, lacks: Barrier['lacks']): boolean {
+function isOpen(mode: number, lacks: AccessBarrier['lacks']): boolean {
   return (mode & bits[lacks]) === bits[lacks]
 }
 
 /** True if this process has a permission, whatever grants it: the mode, a group or an ACL. */
-export function hasAccess(path: string, permission: Barrier['lacks'] | ''): boolean {
+export function hasAccess(path: string, permission: AccessBarrier['lacks'] | ''): boolean {
   try {
     accessSync(path, bits[permission])
     return true

@@ -3,11 +3,11 @@
 import { type DistributionFamily, systems, type Tool } from '@lvs/checks/core'
 import { quoteWord } from '@lvs/plugin/text'
 import type { Account } from './account.ts'
-import type { Barrier } from './barrier.ts'
-import type { Lacks } from './lacks.ts'
+import type { AccessBarrier } from './barrier.ts'
+import type { MissingAccess } from './lacks.ts'
 
 /** The facts about this host that decide which commands grant a permission. Plain data. */
-export interface Host {
+export interface GrantHost {
   readonly account: Account
   /** Whether the checks ran as root first, which can see everything. */
   readonly isRoot: boolean
@@ -29,7 +29,10 @@ const showProcesses: readonly string[] = [
 ]
 
 /** Returns the fewest shell commands that give the user of the agent what it lacks. */
-export function planCommands({ programs, door, closed, ping, processes }: Lacks, host: Host): string[] {
+export function planCommands(
+  { programs, door, closed, ping, processes }: MissingAccess,
+  host: GrantHost,
+): string[] {
   const { name, gid, group } = host.account
   const barriers = new Map(closed.flatMap(each => each.barriers).map(each => [each.path, each]))
   // A file keeps its group and gets an ACL if the members use it, or if a new group would let the agent write to it.
@@ -57,7 +60,7 @@ export function planCommands({ programs, door, closed, ping, processes }: Lacks,
   ]
 }
 
-function listPaths(barriers: readonly Barrier[]): string {
+function listPaths(barriers: readonly AccessBarrier[]): string {
   return barriers.map(({ path }) => quoteWord(path)).join(' ')
 }
 

@@ -12,11 +12,11 @@ import { findChangeable } from '../door/ownership.ts'
 import { findRefusal, isUnitCurrent, tryDoor } from '../door/state.ts'
 import type { AgentCall } from '../ssh/allowed.ts'
 import type { Account } from './account.ts'
-import { type Barrier, hasAccess, listBarriers, needed } from './barrier.ts'
-import type { Asked } from './record.ts'
+import { type AccessBarrier, hasAccess, listBarriers, requiredPermission } from './barrier.ts'
+import type { AccessRecord } from './record.ts'
 
 /** What the user of the agent lacks on this host. Plain data. */
-export interface Lacks {
+export interface MissingAccess {
   /** Programs that are not installed. */
   readonly programs: readonly Tool[]
   /** How to set up the privileged helper. Absent if it responds and allows all calls. */
@@ -26,7 +26,7 @@ export interface Lacks {
   /** The files that the user cannot read without the privileged helper. */
   readonly unseen: readonly string[]
   /** The files that the user cannot read, for checks that do not run through the privileged helper. */
-  readonly closed: readonly Closed[]
+  readonly closed: readonly InaccessiblePath[]
   /** The path of ping, if a check outside the privileged helper needs it and only root may run it. */
   readonly ping?: string | undefined
   /** This host has no log of keepalived, for any user. */
@@ -36,9 +36,9 @@ export interface Lacks {
 }
 
 /** A file or directory that the user cannot access, and the modes that deny it. */
-export interface Closed {
+export interface InaccessiblePath {
   readonly path: string
-  readonly barriers: readonly Barrier[]
+  readonly barriers: readonly AccessBarrier[]
 }
 
 /** The programs that must be installed. The checks work without all others. */
@@ -50,11 +50,11 @@ const hour: number = 3_600_000
  * Records the barriers of the paths while the process is root.
  * Call the returned function after the process has become the user: it lists the paths that the user cannot access.
  */
-export function watchFiles({ paths }: Asked): () => Closed[] {
+export function prepareAccessTest({ paths }: AccessRecord): () => InaccessiblePath[] {
   const all = [...paths].map(([path, use]) => ({ path, use, barriers: listBarriers(path, use) }))
   return () =>
     all.flatMap(({ path, use, barriers }) =>
-      hasAccess(path, needed[use])
+      hasAccess(path, requiredPermission[use])
         ? []
         : { path, barriers: barriers.filter(each => !hasAccess(each.path, each.lacks)) },
     )
@@ -66,7 +66,7 @@ export async function testDoor(
   account: Account,
   probes: Probes,
   deadline: Deadline,
-): Promise<Pick<Lacks, 'door' | 'refusals'>> {
+): Promise<Pick<MissingAccess, 'door' | 'refusals'>> {
   if (calls.length === 0 || account.uid === 0) return { refusals: [] }
   const program: string = process.execPath
   const isOpen: boolean = (await tryDoor(account, deadline)).ok
@@ -103,7 +103,7 @@ export async function testDoor(
 
 /** Returns the path of ping if a check needs it and this process may not run it. */
 export async function findRefusedPing(
-  { programs }: Asked,
+  { programs }: AccessRecord,
   probes: Probes,
   deadline: Deadline,
 ): Promise<string | undefined> {
@@ -120,7 +120,11 @@ export async function findRefusedPing(
  * True if a check reads the log of keepalived and this host has none.
  * False for keepalived in a container, which may have a log of its own.
  */
-export async function lacksLog({ programs }: Asked, probes: Probes, deadline: Deadline): Promise<boolean> {
+export async function lacksLog(
+  { programs }: AccessRecord,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<boolean> {
   if (!programs.has('journalctl')) return false
   const located = await locateConfig({}, probes)
   if (located.ok && located.value.manager?.isContainer) return false

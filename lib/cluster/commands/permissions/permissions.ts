@@ -14,20 +14,20 @@ import { findCalls, readNrpe } from '#agent/nrpe-calls.ts'
 import { parseCommand } from '#core/command.ts'
 import { setupUser } from '#site/file/ssh-login.ts'
 import { firewallReaders } from '#site/plan/firewall.ts'
-import { type AgentCall, type Loaders, readAgentCall } from '../ssh/allowed.ts'
+import { type AgentCall, type CheckLoaders, readAgentCall } from '../ssh/allowed.ts'
 import { type Account, becomeUser, chooseAccount } from './account.ts'
-import { type Host, planCommands } from './grants.ts'
+import { type GrantHost, planCommands } from './grants.ts'
 import {
   findRefusedPing,
   hidesProcesses,
-  type Lacks,
   lacksLog,
+  type MissingAccess,
   neededPrograms,
+  prepareAccessTest,
   testDoor,
-  watchFiles,
 } from './lacks.ts'
 import { permissionsHelp, permissionsOptions } from './options.ts'
-import { type Asked, nothingAsked, recordProbes } from './record.ts'
+import { type AccessRecord, emptyAccessRecord, recordProbes } from './record.ts'
 
 type Calls = readonly (readonly string[])[]
 
@@ -37,7 +37,7 @@ const seconds = 60
 export async function runPermissions(
   words: readonly string[],
   signal: Signal,
-  checks: Loaders,
+  checks: CheckLoaders,
   probes: Probes,
 ): Promise<Result> {
   if (containsFlag(permissionsOptions, words, 'help'))
@@ -57,7 +57,7 @@ export async function runPermissions(
 async function testHost(
   { user, ssh }: Values<typeof permissionsOptions>,
   given: Calls,
-  checks: Loaders,
+  checks: CheckLoaders,
   probes: Probes,
   deadline: RunningDeadline,
 ): Promise<Result> {
@@ -74,9 +74,9 @@ async function testHost(
   const takesAny = calls.some(words => words.join(' ') === 'check_lvs_director')
   const located = takesAny ? await locateConfig({}, probes) : undefined
   if (located?.ok === false && located.kind === 'malformed') return refuse(`${located.text}: ${nameFile}`)
-  const behindDoor = await Promise.all(calls.map(words => readOwnCall(words, checks)))
-  const ofDoor: Asked = nothingAsked()
-  const ofUser: Asked = nothingAsked()
+  const behindDoor = await Promise.all(calls.map(words => parseLocalAgentCall(words, checks)))
+  const ofDoor: AccessRecord = emptyAccessRecord()
+  const ofUser: AccessRecord = emptyAccessRecord()
   await Promise.all(
     calls.map(async ([name = '', ...words], at) => {
       const check = await checks[name]?.()
@@ -93,9 +93,9 @@ async function testHost(
     noLog: await lacksLog(ofDoor, probes, deadline),
     processes: doorCalls.length > 0 && (await hidesProcesses(probes)),
   }
-  const listUnseen = watchFiles(found.door || found.refusals.length > 0 ? ofDoor : nothingAsked())
-  const listClosed = watchFiles(ofUser)
-  const host: Host = await describeHost(account, probes)
+  const listUnseen = prepareAccessTest(found.door || found.refusals.length > 0 ? ofDoor : emptyAccessRecord())
+  const listClosed = prepareAccessTest(ofUser)
+  const host: GrantHost = await describeHost(account, probes)
   if (host.isRoot) becomeUser(account)
   const ping = await findRefusedPing(ofUser, probes, deadline)
   const unseen: string[] = listUnseen().map(({ path }) => path)
@@ -103,7 +103,10 @@ async function testHost(
 }
 
 /** Parses a command line as a call of the agent about this host. Returns undefined for any other call. */
-async function readOwnCall(words: readonly string[], checks: Loaders): Promise<AgentCall | undefined> {
+async function parseLocalAgentCall(
+  words: readonly string[],
+  checks: CheckLoaders,
+): Promise<AgentCall | undefined> {
   const call = await readAgentCall(words, 'the privileged helper', checks).catch(error => {
     if (!(error instanceof RangeError)) throw error
   })
@@ -111,7 +114,7 @@ async function readOwnCall(words: readonly string[], checks: Loaders): Promise<A
   return isRemote ? undefined : (call ?? undefined)
 }
 
-async function describeHost(account: Account, probes: Probes): Promise<Host> {
+async function describeHost(account: Account, probes: Probes): Promise<GrantHost> {
   const selinux = await readTextFile('/sys/fs/selinux/enforce', 100, probes)
   return {
     account,
@@ -143,7 +146,7 @@ function refuse(text: string): Result {
 }
 
 /** Prints the problems as shell comments, then the commands, so that a shell can run the whole output. */
-export function renderReport(lacks: Lacks, host: Host, calls: number): Result {
+export function renderReport(lacks: MissingAccess, host: GrantHost, calls: number): Result {
   const problems = listProblems(lacks, host.account.name)
   const [first, ...others] = problems
   const { account, isRoot, enforcesSelinux } = host
@@ -168,13 +171,13 @@ export function renderReport(lacks: Lacks, host: Host, calls: number): Result {
 }
 
 /** Something that the user lacks, and its effect: one sentence each. */
-interface Shortage {
+interface AccessProblem {
   readonly text: string
   readonly effect: string
 }
 
-function listProblems(lacks: Lacks, name: string): Shortage[] {
-  const problems: Shortage[] = []
+function listProblems(lacks: MissingAccess, name: string): AccessProblem[] {
+  const problems: AccessProblem[] = []
   const add = (text: string, effect: string) => problems.push({ text, effect })
   if (lacks.door !== undefined)
     add(

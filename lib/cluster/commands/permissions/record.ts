@@ -5,28 +5,32 @@ import type { ConfigFiles } from '@lvs/checks/parsers'
 import { makeReadOnly, nameOnHost, type Outcome, type Probes } from '@lvs/checks/probe'
 
 /** The files and programs that the checks have used on this host. */
-export interface Asked {
+export interface AccessRecord {
   /** The files and directories that exist, with the kind of access. */
-  readonly paths: Map<string, Use>
+  readonly paths: Map<string, AccessKind>
   /** Whether each program is installed. */
   readonly programs: Map<string, boolean>
 }
 
 /** A kind of access to a path. `see` is stat(), which only needs access to the parent directories. */
-export type Use = 'read' | 'list' | 'see'
+export type AccessKind = 'read' | 'list' | 'see'
 
-export function nothingAsked(): Asked {
+export function emptyAccessRecord(): AccessRecord {
   return { paths: new Map(), programs: new Map() }
 }
 
 /** Wraps the probes so that they record each file and program in `asked`. */
-export function recordProbes(probes: Probes, asked: Asked): Probes {
-  const note = (given: string, use: Use): void => {
+export function recordProbes(probes: Probes, asked: AccessRecord): Probes {
+  const note = (given: string, use: AccessKind): void => {
     const path: string = resolve(nameOnHost(given))
     if (!/^\/(?:proc|sys)\//.test(path) && (asked.paths.get(path) ?? 'see') === 'see')
       asked.paths.set(path, use)
   }
-  const notePath = <Answer extends Outcome<unknown>>(path: string, use: Use, answer: Answer): Answer => {
+  const notePath = <Answer extends Outcome<unknown>>(
+    path: string,
+    use: AccessKind,
+    answer: Answer,
+  ): Answer => {
     if (answer.ok || answer.kind === 'denied') note(path, use)
     return answer
   }
@@ -55,7 +59,7 @@ export function recordProbes(probes: Probes, asked: Asked): Probes {
   }
 }
 
-function noteConfig({ sources }: ConfigFiles, note: (path: string, use: Use) => void): void {
+function noteConfig({ sources }: ConfigFiles, note: (path: string, use: AccessKind) => void): void {
   for (const { path } of sources.main) note(path, 'read')
   for (const [key, files] of sources.includes) {
     for (const { path, status } of files) {

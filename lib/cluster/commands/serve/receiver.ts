@@ -1,7 +1,7 @@
 import type { Finding } from '#rules/findings.ts'
 
 /** The interface through which `lvs-checks serve` receives checks from one monitoring system. */
-export interface Front {
+export interface CheckReceiver {
   /** Returns the status for `serve --status`; undefined if this host does not have this monitoring system. */
   describe(): Finding | undefined
   /** Finishes the running checks, and leaves later ones to the monitoring system. */
@@ -9,4 +9,4 @@ export interface Front {
 }
 
 /** The maximum time for which running checks delay a shutdown. It is longer than the default of -t. */
-export const patienceMs = 12_000
+export const shutdownGraceMs = 12_000

@@ -1,5 +1,5 @@
 /** A bounded cache of parsed command lines. A monitoring system repeats the same ones, and parsing one costs as much as a check. */
-export class Recent<T> {
+export class CommandLineCache<T> {
   readonly #kept = new Map<string, T>()
 
   get(line: string): T | undefined {

@@ -8,7 +8,7 @@ import { quoteWords } from '@lvs/plugin/text'
 import type { StartThread } from './runner/threads.ts'
 
 /** The command line that runs this program: the executable, or Node with the source file. */
-export const ownWords = isSea() ? [process.execPath] : process.argv.slice(0, 2)
+export const selfCommand = isSea() ? [process.execPath] : process.argv.slice(0, 2)
 
 /**
  * The script that starts a thread in the single executable, which has no file for that.
@@ -47,7 +47,7 @@ export const startThread: StartThread = options => {
   optimizeAfter(callsBeforeOptimizing.usual)
   clearTimeout(loading)
   loading = setTimeout(optimizeAfter, loadingMs, callsBeforeOptimizing.late).unref()
-  return new Worker(ownWords[1] ?? runBundle, { ...options, eval: isSea(), argv: ['serve', '--thread'] })
+  return new Worker(selfCommand[1] ?? runBundle, { ...options, eval: isSea(), argv: ['serve', '--thread'] })
 }
 
 /**

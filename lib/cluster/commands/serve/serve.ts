@@ -9,7 +9,7 @@ import { version } from '@lvs/checks/runtime'
 import { exitCodes, state } from '@lvs/plugin'
 import { containsFlag, defaultsOf, mayColour, type Result, renderText } from '@lvs/plugin/runner'
 import { codeOf, formatPhrase, quote } from '@lvs/plugin/text'
-import type { Loaders } from '#agent/run-check.ts'
+import type { CheckLoaders } from '#agent/run-check.ts'
 import { parseCommand } from '#core/command.ts'
 import type { Finding } from '#rules/findings.ts'
 import { collectByGrowth } from './garbage.ts'
@@ -19,12 +19,12 @@ import { inheritJobs, serveNagios } from './nagios/nagios.ts'
 import { endForgottenPause, resumeNagios } from './nagios/pause.ts'
 import { findQuerySocket } from './nagios/query-socket.ts'
 import { type ServeOptions, serveHelp, serveOptions } from './options.ts'
-import type { Front } from './receiver.ts'
+import type { CheckReceiver } from './receiver.ts'
 import { Launcher, launchPrograms } from './runner/launcher.ts'
 import { Runner } from './runner/runner.ts'
 import { serveThread } from './runner/thread.ts'
-import { ownWords, startThread } from './self.ts'
-import { askStatus, describeWork, offerStatus, reportToSystemd } from './status.ts'
+import { selfCommand, startThread } from './self.ts'
+import { describeWork, listenForStatus, queryServeStatus, reportToSystemd } from './status.ts'
 
 const ended: Result = { exitCode: exitCodes.OK, stdout: '' }
 
@@ -35,7 +35,7 @@ const ended: Result = { exitCode: exitCodes.OK, stdout: '' }
 export async function runServe(
   words: readonly string[],
   signal: AbortSignal,
-  registry: Loaders,
+  registry: CheckLoaders,
 ): Promise<Result> {
   if (!isMainThread) {
     // An error ends only this thread, and the main thread reports it.
@@ -53,7 +53,7 @@ export async function runServe(
   const parsed = parseCommand(serveOptions, words)
   if (!parsed.ok) return present(state('UNKNOWN', parsed.problem))
   const options = parsed.values
-  return options.status ? present(await askStatus(options.folder)) : serve(options, signal, registry)
+  return options.status ? present(await queryServeStatus(options.folder)) : serve(options, signal, registry)
 }
 
 /** How long `serve --resume` tries to end a pause of Nagios. After that, only the next `serve` ends it. */
@@ -68,17 +68,17 @@ async function resume(path = findQuerySocket(), settings?: string): Promise<void
   await (settings === undefined ? endForgottenPause(path, openLog()) : resumeNagios(path, settings, guardMs))
 }
 
-async function serve(options: ServeOptions, signal: AbortSignal, registry: Loaders): Promise<Result> {
+async function serve(options: ServeOptions, signal: AbortSignal, registry: CheckLoaders): Promise<Result> {
   if (signal.aborted) return ended
   const stopped = once(signal, 'abort').then(() => 'stopping')
   const [runner, log] = prepareProcess(options, registry)
-  delegateCommands(new Launcher([...ownWords, 'serve', '--launcher'], log).run)
-  const fronts: Front[] = []
+  delegateCommands(new Launcher([...selfCommand, 'serve', '--launcher'], log).run)
+  const fronts: CheckReceiver[] = []
   const describe = () => describeWork(runner, fronts)
   try {
     // With `recursive`, Node would try for ever below /proc.
     if (!existsSync(options.folder)) mkdirSync(options.folder)
-    await using _ = await offerStatus(options.folder, describe)
+    await using _ = await listenForStatus(options.folder, describe)
     log.event(`lvs-checks serve ${version} has started`)
     await runner.connections.open(join(options.folder, 'ssh'))
     fronts.push(serveIcinga(options, runner, log), serveNagios(options.nagios, options.folder, runner, log))
@@ -104,7 +104,7 @@ async function serve(options: ServeOptions, signal: AbortSignal, registry: Loade
   }
 }
 
-function prepareProcess(options: ServeOptions, registry: Loaders): [Runner, Log] {
+function prepareProcess(options: ServeOptions, registry: CheckLoaders): [Runner, Log] {
   // By default, two names that no name server answers would block the names of all other checks.
   process.env.UV_THREADPOOL_SIZE = '128'
   collectByGrowth()

@@ -10,7 +10,7 @@ import { describeAge, fix, inspect } from '@lvs/checks/core'
 import { group, type Metric, state } from '@lvs/plugin'
 import { codeOf, count } from '@lvs/plugin/text'
 import type { Finding } from '#rules/findings.ts'
-import type { Front } from './receiver.ts'
+import type { CheckReceiver } from './receiver.ts'
 import type { Runner } from './runner/runner.ts'
 
 const socketIn = (folder: string) => join(folder, 'status')
@@ -18,7 +18,7 @@ const socketIn = (folder: string) => join(folder, 'status')
 /** Describes what this process does. The result contains no command lines, so every user may see it. */
 export function describeWork(
   { turns, threads, connections, counts }: Runner,
-  fronts: readonly Front[],
+  fronts: readonly CheckReceiver[],
 ): Finding {
   const { user, system } = process.cpuUsage()
   const [cpuSeconds, memory] = [(user + system) / 1e6, process.memoryUsage.rss()]
@@ -62,8 +62,8 @@ export function describeWork(
 const readLog = [inspect('Read the log', "journalctl -u 'lvs-checks@*'")]
 
 /** Serves the status on a Unix socket in the directory. Throws EADDRINUSE if another process uses this directory. */
-export async function offerStatus(folder: string, describe: () => Finding): Promise<Server> {
-  if ((await askStatus(folder)).state === 'CRITICAL') rmSync(socketIn(folder), { force: true })
+export async function listenForStatus(folder: string, describe: () => Finding): Promise<Server> {
+  if ((await queryServeStatus(folder)).state === 'CRITICAL') rmSync(socketIn(folder), { force: true })
   const server = createServer(socket => {
     socket.on('error', () => undefined).end(JSON.stringify(describe()), () => socket.destroy())
   })
@@ -71,7 +71,7 @@ export async function offerStatus(folder: string, describe: () => Finding): Prom
   return server
 }
 
-export async function askStatus(folder: string): Promise<Finding> {
+export async function queryServeStatus(folder: string): Promise<Finding> {
   try {
     return JSON.parse(await text(connect({ path: socketIn(folder), signal: AbortSignal.timeout(5_000) })))
   } catch (error) {

@@ -7,22 +7,22 @@ import { fix } from '@lvs/checks/core'
 import { quoteWord } from '@lvs/plugin/text'
 import { readSiteFile } from '#site/file/read-cluster.ts'
 import { setupUser } from '#site/file/ssh-login.ts'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import { setupSteps } from '../ssh/host-steps.ts'
 import { renderKeySteps } from '../ssh/own-keys.ts'
 import { locateHostList } from '../ssh/plan-undo.ts'
-import { renderSettings, type Target } from '../ssh/script.ts'
-import { askCluster } from '../ssh/setup.ts'
+import { renderSettings, type SshSetupTarget } from '../ssh/script.ts'
+import { queryClusterHosts } from '../ssh/setup.ts'
 import { undoSteps } from '../ssh/undo-steps.ts'
 import type { NamedDirector } from './directors.ts'
-import { Keys } from './keys.ts'
-import { askWithSite } from './real-servers.ts'
+import { SshKeyInstaller } from './keys.ts'
+import { queryWithSiteFile } from './real-servers.ts'
 import type { Machine } from './root-shell.ts'
-import type { Session } from './session.ts'
+import type { SetupSession } from './session.ts'
 import { matchDirectors, type SiteFile } from './site.ts'
 
 /** A host that needs the agent. Only a director has its `machine` at this point. */
-export interface Needed extends Target {
+export interface AgentTarget extends SshSetupTarget {
   readonly machine: Machine | undefined
 }
 
@@ -34,20 +34,21 @@ export interface AgentSettings {
 }
 
 /** Queries the directors for the hosts that need the agent. Throws `Refusal` if no director sends its description. */
-export async function findNeeded(
-  session: Session,
+export async function findAgentTargets(
+  session: SetupSession,
   file: SiteFile,
   directors: readonly NamedDirector[],
-): Promise<Needed[]> {
+): Promise<AgentTarget[]> {
   const site = await readSiteFile(file.path, session.program.probes)
-  const { targets, isIncomplete } = await askWithSite(
+  const { targets, isIncomplete } = await queryWithSiteFile(
     session,
     { ...file, site },
     directors,
-    ({ probes, deadline }) => askCluster(file.path, undefined, { ...session.program, probes }, deadline),
+    ({ probes, deadline }) =>
+      queryClusterHosts(file.path, undefined, { ...session.program, probes }, deadline),
   )
   if (isIncomplete)
-    throw new Refusal('no director reports its configuration', [
+    throw new UserError('no director reports its configuration', [
       fix('Try it on a director', 'sudo lvs-checks check_lvs_cluster --agent --describe'),
     ])
   const matched = matchDirectors(site, directors)
@@ -59,29 +60,29 @@ export async function findNeeded(
 
 /** Creates the ssh keys, and records the host for the undo. Returns the shell line that sets the variable `shared`. */
 export function prepareKey(
-  session: Session,
+  session: SetupSession,
   address: string,
   { site, owner }: AgentSettings,
 ): Promise<string> {
-  return new Keys(session, owner).run(
+  return new SshKeyInstaller(session, owner).run(
     `${renderKeySteps(locateHostList(site.path), [address])}\nprint_shared "$list"`,
   )
 }
 
 /** Sets up the agent and its ssh key on one host. Throws `Refusal` on failure. */
 export async function setUpAgent(
-  session: Session,
+  session: SetupSession,
   machine: Machine,
-  target: Target,
+  target: SshSetupTarget,
   settings: AgentSettings,
 ): Promise<void> {
   const shared: string = await prepareKey(session, target.address, settings)
   const steps = `${shared} ${renderSettings(target, settings.opensDoor)}\n${setupSteps}`
-  await new Keys(session, settings.owner).give(machine, target, steps)
+  await new SshKeyInstaller(session, settings.owner).give(machine, target, steps)
 }
 
 /** Removes the setup of the agent from a host. `keys` are the public keys to remove, one per line. */
-export async function undoAgent(session: Session, machine: Machine, keys: string): Promise<void> {
+export async function undoAgent(session: SetupSession, machine: Machine, keys: string): Promise<void> {
   const script = `user=${setupUser} ours=${quoteWord(keys)}\n${undoSteps}`
   const { stderr } = await session.runScript(machine, script)
   session.report(...(stderr.match(/^(?:.* stays?, because .*|This host has nothing .*)$/gm) ?? []))

@@ -4,16 +4,16 @@ import { exitCodes } from '@lvs/plugin'
 import { containsFlag, type Result } from '@lvs/plugin/runner'
 import { count, formatAction } from '@lvs/plugin/text'
 import { parseCommand } from '#core/command.ts'
-import { Refusal } from '#site/options/refusal.ts'
-import { nameWork } from '../ssh/setup.ts'
+import { UserError } from '#site/options/refusal.ts'
+import { nameSetupOperation } from '../ssh/setup.ts'
 import { readDirectors } from './directors.ts'
 import { thisMachine } from './machines.ts'
 import { renderCallAs } from './monitoring.ts'
 import { type SetupOptions, setupHelp, setupOptions } from './options.ts'
 import { type Plan, planSetup } from './plan.ts'
-import { prove } from './proof/prove.ts'
+import { verifyAgents } from './proof/prove.ts'
 import { planNewKey } from './replace-key.ts'
-import { type Program, Session, type Step } from './session.ts'
+import { type SetupProgram, SetupSession, type Step } from './session.ts'
 import { findSiteFile, refuseOtherDirectors, type SiteFile } from './site.ts'
 import { openTerminal, type Terminal } from './terminal.ts'
 import { planSetupUndo } from './undo.ts'
@@ -27,23 +27,23 @@ type ExitCode = Result['exitCode']
 export async function runSetup(
   words: readonly string[],
   signal: AbortSignal,
-  program: Program,
+  program: SetupProgram,
 ): Promise<Result> {
   if (words.length === 0 || containsFlag(setupOptions, words, 'help'))
     return { exitCode: exitCodes.UNKNOWN, stdout: setupHelp() }
   if (words[0] === '--prove' && words[1]?.startsWith('{'))
     return {
       exitCode: exitCodes.OK,
-      stdout: JSON.stringify(await prove(JSON.parse(words[1]), program.probes, signal)),
+      stdout: JSON.stringify(await verifyAgents(JSON.parse(words[1]), program.probes, signal)),
     }
   const terminal: Terminal = openTerminal()
   try {
     const parsed = parseCommand(setupOptions, words, 'director')
-    if (!parsed.ok) throw new Refusal(parsed.problem)
+    if (!parsed.ok) throw new UserError(parsed.problem)
     const ssh = locateProgram('ssh')
-    if (!ssh.ok) throw new Refusal(ssh.text, [fix('Install the client of OpenSSH')])
-    using session = new Session(terminal, program, signal)
-    return { exitCode: await converse(session, parsed.values), stdout: '' }
+    if (!ssh.ok) throw new UserError(ssh.text, [fix('Install the client of OpenSSH')])
+    using session = new SetupSession(terminal, program, signal)
+    return { exitCode: await planAndRunSetup(session, parsed.values), stdout: '' }
   } catch (error) {
     printFailure(terminal, error)
     return { exitCode: exitCodes.UNKNOWN, stdout: '' }
@@ -51,9 +51,9 @@ export async function runSetup(
 }
 
 /** Prints the plan, asks for confirmation, runs the steps and prints the result. Throws `Refusal` only before the first change. */
-async function converse(session: Session, options: SetupOptions): Promise<ExitCode> {
+async function planAndRunSetup(session: SetupSession, options: SetupOptions): Promise<ExitCode> {
   const { terminal } = session
-  const work: string = nameWork(options)
+  const work: string = nameSetupOperation(options)
   const directors = await readDirectors(session, options.director)
   const site: SiteFile = await findSiteFile(options.cluster, directors, session.program.probes)
   refuseOtherDirectors(site, directors)
@@ -97,7 +97,7 @@ function choosePlanner(options: SetupOptions): typeof planSetup {
 async function confirm(terminal: Terminal): Promise<void> {
   const answer: string | undefined = await terminal.ask('Continue? [y/N]')
   if (/^y(?:es)?$/i.test(answer?.trim() ?? '')) return
-  throw new Refusal(
+  throw new UserError(
     'nothing has changed, because you have not agreed',
     answer === undefined ? [fix('Without a terminal, use --yes')] : undefined,
   )
@@ -105,7 +105,7 @@ async function confirm(terminal: Terminal): Promise<void> {
 
 /** Returns the errors of the steps that have failed, and the steps that have succeeded. */
 async function runSteps(
-  session: Session,
+  session: SetupSession,
   { steps }: Plan,
 ): Promise<{ failures: unknown[]; done: Set<Step> }> {
   const failures: unknown[] = []
@@ -126,7 +126,7 @@ async function runSteps(
 }
 
 /** Prints `lvs-checks status`. It runs as the user of the monitoring system, so it shows what that system will see. */
-async function showStatus(session: Session, { path }: SiteFile, user: string): Promise<ExitCode> {
+async function showStatus(session: SetupSession, { path }: SiteFile, user: string): Promise<ExitCode> {
   session.terminal.print('')
   session.terminal.print('$ sudo lvs-checks status')
   const line = `PATH=$PATH:/usr/sbin:/sbin; exec ${renderCallAs(user, 'status', '--site', path)}`
@@ -140,8 +140,8 @@ async function showStatus(session: Session, { path }: SiteFile, user: string): P
  * Any other error is a bug, and is thrown again.
  */
 function printFailure(terminal: Terminal, error: unknown): void {
-  if (!(error instanceof Refusal || error instanceof RangeError)) throw error
-  const { details = [], hint = [] } = error instanceof Refusal ? error : {}
+  if (!(error instanceof UserError || error instanceof RangeError)) throw error
+  const { details = [], hint = [] } = error instanceof UserError ? error : {}
   terminal.print(`LVS SETUP UNKNOWN - ${error.message}`)
   for (const line of details) terminal.print(`  ${line}`)
   for (const action of hint) terminal.print(formatAction(action))

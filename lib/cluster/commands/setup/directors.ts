@@ -3,11 +3,11 @@ import { resolve } from '@lvs/checks/probe'
 import { withinSeconds } from '@lvs/plugin'
 import { hidePassword, quote } from '@lvs/plugin/text'
 import { parseTypedHost } from '#core/typed-host.ts'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import { readSshConfig } from '../init/ssh-config.ts'
 import type { Login } from './machines.ts'
 import type { Machine } from './root-shell.ts'
-import type { Session } from './session.ts'
+import type { SetupSession } from './session.ts'
 
 /** A director that is named on the command line. The setup never logs in to another one. */
 export interface NamedDirector {
@@ -23,9 +23,9 @@ export interface NamedDirector {
  * Parses the directors on the command line and resolves their names.
  * Throws `Refusal` if none is given, or if a word is not a host.
  */
-export function readDirectors(session: Session, words: readonly string[]): Promise<NamedDirector[]> {
+export function readDirectors(session: SetupSession, words: readonly string[]): Promise<NamedDirector[]> {
   const all: string[] = [...new Set(words.flatMap(word => word.split(',')).filter(word => word !== ''))]
-  if (all.length === 0) throw new Refusal('no director is given: lvs-checks setup lvs1 lvs2')
+  if (all.length === 0) throw new UserError('no director is given: lvs-checks setup lvs1 lvs2')
   return session.ask(
     () => undefined,
     ({ probes, deadline }) =>
@@ -33,7 +33,7 @@ export function readDirectors(session: Session, words: readonly string[]): Promi
         all.map(async word => {
           const login = /\.(?:deb|rpm|ya?ml)$/.test(word) ? undefined : parseTypedHost(word)
           if (login === undefined)
-            throw new Refusal(`${quote(hidePassword(word))} is not a host`, [
+            throw new UserError(`${quote(hidePassword(word))} is not a host`, [
               fix('Write each director as HOST, USER@HOST or HOST:PORT. --package takes one file each time'),
             ])
           const target: string =

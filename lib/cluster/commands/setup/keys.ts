@@ -5,19 +5,19 @@
 
 import { quoteWord, quoteWords } from '@lvs/plugin/text'
 import { locateHostKeys, setupUser } from '#site/file/ssh-login.ts'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import { oldKeySteps } from '../ssh/authorized-keys.ts'
 import { newKeyFunctions, ownKeyFunctions } from '../ssh/own-keys.ts'
-import type { Target } from '../ssh/script.ts'
+import type { SshSetupTarget } from '../ssh/script.ts'
 import type { Machine } from './root-shell.ts'
-import type { Session } from './session.ts'
+import type { SetupSession } from './session.ts'
 
-export class Keys {
-  readonly #session: Session
+export class SshKeyInstaller {
+  readonly #session: SetupSession
   readonly #owner: string
 
   /** @param owner the user of the monitoring system */
-  constructor(session: Session, owner: string) {
+  constructor(session: SetupSession, owner: string) {
     this.#session = session
     this.#owner = owner
   }
@@ -36,17 +36,17 @@ export class Keys {
    */
   async give(
     machine: Machine,
-    { address, trialSite }: Pick<Target, 'address' | 'trialSite'>,
+    { address, trialSite }: Pick<SshSetupTarget, 'address' | 'trialSite'>,
     steps: string,
   ): Promise<void> {
-    const session: Session = this.#session
+    const session: SetupSession = this.#session
     const keys: string = await this.run(`print_keys ${quoteWord(address)}`)
     const { stdout, stderr } = await session.runScript(machine, `user=${setupUser} ${keys}\n${steps}`)
     // These comments of `lvs-checks permissions` name what the agent does not see.
     const remarks: string[] = stderr.match(/(?<=^# ).*/gm) ?? []
     if (!remarks[0]?.includes(' OK - ')) session.report(...remarks)
     session.notes.push(...(stderr.match(/(?<=^Note: ).*/gm) ?? []).map(each => `On ${machine.name}: ${each}`))
-    if (!/^host key: /m.test(stdout)) throw new Refusal(`${machine.name} has sent no host key`)
+    if (!/^host key: /m.test(stdout)) throw new UserError(`${machine.name} has sent no host key`)
     const hasOldKey: boolean = /^old key$/m.test(stdout)
     const key: string = await this.run(`output=${quoteWord(stdout)}
 try_login ${quoteWords([address, trialSite])}

@@ -6,8 +6,8 @@ import { text } from 'node:stream/consumers'
 import { fix, type Hint, orElse } from '@lvs/checks/core'
 import { quoteWords } from '@lvs/plugin/text'
 import type { TypedHost } from '#core/typed-host.ts'
-import { Refusal } from '#site/options/refusal.ts'
-import { collect, listLastLines, type Machine } from './root-shell.ts'
+import { UserError } from '#site/options/refusal.ts'
+import { collectStdout, listLastLines, type Machine } from './root-shell.ts'
 
 export type Login = Pick<TypedHost, 'host' | 'user' | 'port'>
 
@@ -55,14 +55,14 @@ function listDestination({ host, user, port }: Login): string[] {
   return [...(port === undefined ? [] : ['-p', `${port}`]), ...(user === undefined ? [] : ['-l', user]), host]
 }
 
-function explainLogin(login: Login, message: string): Refusal {
+function explainLogin(login: Login, message: string): UserError {
   const byHand: string = quoteWords(['ssh', ...listDestination(login)])
   const tryIt = fix('Make sure that this login works, and that you know its host key', byHand)
   const hint: Hint =
     process.getuid?.() === 0 && process.env.SUDO_USER !== undefined
       ? [fix('Run this without sudo, so that ssh has your keys'), orElse(tryIt)]
       : [tryIt]
-  return new Refusal(`cannot log in to ${login.host}`, hint, listLastLines(message, 3))
+  return new UserError(`cannot log in to ${login.host}`, hint, listLastLines(message, 3))
 }
 
 /**
@@ -71,7 +71,7 @@ function explainLogin(login: Login, message: string): Refusal {
  */
 export async function runAsAdmin(machine: Machine, script: string): Promise<string> {
   const child = machine.start('sh')
-  const ended = Promise.all([collect(child), text(child.stderr)])
+  const ended = Promise.all([collectStdout(child), text(child.stderr)])
   child.stdin.end(`PATH=$PATH:/usr/local/bin:/usr/sbin:/sbin\n${script}`)
   const [{ exitCode, stdout }, message] = await ended
   if (exitCode === 255 && machine.explainSilence !== undefined) throw machine.explainSilence(message)

@@ -5,17 +5,17 @@ import { dirname, resolve } from 'node:path'
 import { type Action, fix, inspect, listSystems, orElse, systems } from '@lvs/checks/core'
 import { findFamily, findProgram } from '@lvs/checks/probe'
 import { quoteWord, quoteWords } from '@lvs/plugin/text'
-import type { Generated } from '#site/options/monitored.ts'
-import { Refusal } from '#site/options/refusal.ts'
+import type { GeneratedFingerprint } from '#site/options/monitored.ts'
+import { UserError } from '#site/options/refusal.ts'
 import { readVariable } from '../objects/publish/nagios-main.ts'
 import { readText } from '../objects/publish/survey.ts'
 import { usualIcingaMain } from '../objects/publish/verify-icinga2.ts'
-import { ownWords } from '../serve/self.ts'
+import { selfCommand } from '../serve/self.ts'
 import { runAsAdmin, thisMachine } from './machines.ts'
 
 /** Nagios or Icinga 2 on this host. */
-export interface Monitoring {
-  readonly format: Generated['format']
+export interface MonitoringInstallation {
+  readonly format: GeneratedFingerprint['format']
   readonly title: string
   readonly unit: string
   readonly user: string
@@ -43,19 +43,19 @@ export const icingaListener: string = `${dirname(usualIcingaMain)}/features-enab
 export async function findMonitoring(
   format: string | undefined,
   folder: string | undefined,
-): Promise<Monitoring> {
+): Promise<MonitoringInstallation> {
   const found = (await Promise.all([findNagios(), findIcinga()])).flatMap(each =>
     each !== undefined && each.format === (format ?? each.format) ? each : [],
   )
-  const running: Monitoring[] = found.filter(({ isRunning }) => isRunning)
+  const running: MonitoringInstallation[] = found.filter(({ isRunning }) => isRunning)
   const [chosen, other] = running.length > 0 ? running : found
   if (other !== undefined)
-    throw new Refusal('this host has both Nagios and Icinga 2', [
+    throw new UserError('this host has both Nagios and Icinga 2', [
       fix('Use --monitoring nagios or --monitoring icinga2'),
     ])
   if (chosen !== undefined) return { ...chosen, folder: resolve(folder ?? chosen.folder) }
   const { installer, nagios } = systems[findFamily() ?? 'debian']
-  throw new Refusal(
+  throw new UserError(
     `this host has ${format === undefined ? 'neither Nagios nor Icinga 2' : `no ${format}`}`,
     [
       fix(
@@ -71,7 +71,7 @@ export async function findMonitoring(
  * Throws `Refusal` if nagios.cfg does not include the directory of the objects.
  * The nagios.cfg of Red Hat includes no directory.
  */
-export function refuseUnreadFolder({ format, main, folder }: Monitoring): void {
+export function refuseUnreadFolder({ format, main, folder }: MonitoringInstallation): void {
   const text: string = format === 'nagios' ? readText(main) : ''
   if (text === '') return
   const included = [...text.matchAll(/^\s*cfg_dir\s*=(.*)$/gm)].map(([, path = '']) =>
@@ -79,13 +79,13 @@ export function refuseUnreadFolder({ format, main, folder }: Monitoring): void {
   )
   if (included.some(each => `${folder}/`.startsWith(`${each}/`))) return
   const include = `sudo mkdir -p ${quoteWord(folder)} && echo ${quoteWord(`cfg_dir=${folder}`)} | sudo tee -a ${main}`
-  throw new Refusal(`${main} does not include ${folder}`, [
+  throw new UserError(`${main} does not include ${folder}`, [
     fix('Let Nagios read this directory', include),
     orElse(fix('Name another directory with -o')),
   ])
 }
 
-async function findNagios(): Promise<Monitoring | undefined> {
+async function findNagios(): Promise<MonitoringInstallation | undefined> {
   const paths = listSystems()
     .map(({ nagios }) => nagios)
     .find(({ program, main }) => findProgram(program) && existsSync(dirname(main)))
@@ -103,11 +103,11 @@ async function findNagios(): Promise<Monitoring | undefined> {
     verify: `${program} -v ${main}`,
     sources: cache === undefined ? [] : [cache],
     canUseServe: true,
-    ...(await askSystemd(unit)),
+    ...(await queryUnitState(unit)),
   }
 }
 
-async function findIcinga(): Promise<Monitoring | undefined> {
+async function findIcinga(): Promise<MonitoringInstallation | undefined> {
   if (findProgram('icinga2') === undefined || !existsSync(dirname(usualIcingaMain))) return undefined
   const answer: string = await runAsAdmin(thisMachine, `stat -c 'user %U' ${icingaData}; icinga2 --version`)
   const [, major = 0, minor = 0] = (/version: [rv]?(\d+)\.(\d+)/.exec(answer) ?? []).map(Number)
@@ -121,11 +121,13 @@ async function findIcinga(): Promise<Monitoring | undefined> {
     verify: 'icinga2 daemon -C',
     sources: [dirname(usualIcingaMain), `${icingaData}/api`],
     canUseServe: major > 2 || minor >= 14,
-    ...(await askSystemd('icinga2')),
+    ...(await queryUnitState('icinga2')),
   }
 }
 
-async function askSystemd(unit: string): Promise<Pick<Monitoring, 'isRunning' | 'startsAtBoot'>> {
+async function queryUnitState(
+  unit: string,
+): Promise<Pick<MonitoringInstallation, 'isRunning' | 'startsAtBoot'>> {
   const answer: string = await runAsAdmin(
     thisMachine,
     `systemctl is-active ${unit}; systemctl is-enabled ${unit}`,
@@ -139,5 +141,5 @@ export function adviseLog(unit: string): Action {
 
 /** Returns the shell command with which root runs this program as the user of the monitoring system. */
 export function renderCallAs(user: string, ...words: readonly string[]): string {
-  return quoteWords(['runuser', '-u', user, '--', ...ownWords, ...words])
+  return quoteWords(['runuser', '-u', user, '--', ...selfCommand, ...words])
 }

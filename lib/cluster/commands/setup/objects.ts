@@ -2,15 +2,19 @@
 
 import { fix, type Hint } from '@lvs/checks/core'
 import { quoteWord, quoteWords } from '@lvs/plugin/text'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import { formats } from '../objects/files.ts'
-import { adviseLog, icingaListener, type Monitoring } from './monitoring.ts'
-import { locateRecords, type Start } from './record.ts'
-import type { Session, Step } from './session.ts'
+import { adviseLog, icingaListener, type MonitoringInstallation } from './monitoring.ts'
+import { locateRecords, type SetupRecord } from './record.ts'
+import type { SetupSession, Step } from './session.ts'
 import type { SiteFile } from './site.ts'
 
 /** Plans the step that writes the objects and reloads the monitoring system. */
-export function planObjects(session: Session, monitoring: Monitoring, { cluster, path }: SiteFile): Step {
+export function planObjects(
+  session: SetupSession,
+  monitoring: MonitoringInstallation,
+  { cluster, path }: SiteFile,
+): Step {
   const { format, title, folder, unit, isRunning } = monitoring
   const stamp: string = locateRecords(cluster).reload
   const files: string[] = [cluster, 'commands'].map(name => locateFile(monitoring, name))
@@ -39,9 +43,9 @@ systemctl -q is-active ${unit} || run systemctl start ${unit}`,
  * `monitoring` is undefined if the monitoring system was uninstalled.
  */
 export function planObjectsUndo(
-  session: Session,
-  start: Start,
-  monitoring: Monitoring | undefined,
+  session: SetupSession,
+  start: SetupRecord,
+  monitoring: MonitoringInstallation | undefined,
   cluster: string,
 ): Step[] {
   const { format, folder } = start
@@ -71,14 +75,18 @@ export function planObjectsUndo(
       const effect: string =
         isRunning && format === 'nagios' ? 'stops at its next reload' : 'cannot start again'
       const problem = `the configuration of ${title} is invalid, so it ${effect}`
-      if (isRunning) throw new Refusal(problem, [fix('Correct the errors that this shows', `sudo ${verify}`)])
+      if (isRunning)
+        throw new UserError(problem, [fix('Correct the errors that this shows', `sudo ${verify}`)])
       session.notes.push(`${problem}. See: sudo ${verify}`)
     },
   }
   return [removal, reload]
 }
 
-function locateFile({ format, folder }: Pick<Monitoring, 'format' | 'folder'>, name: string): string {
+function locateFile(
+  { format, folder }: Pick<MonitoringInstallation, 'format' | 'folder'>,
+  name: string,
+): string {
   return `${folder}/lvs-${name}${formats[format].extension}`
 }
 
@@ -87,8 +95,8 @@ function locateFile({ format, folder }: Pick<Monitoring, 'format' | 'folder'>, n
  * Throws `Refusal` if the directory is missing.
  */
 export async function hasObjects(
-  session: Session,
-  monitoring: Monitoring,
+  session: SetupSession,
+  monitoring: MonitoringInstallation,
   cluster: string,
 ): Promise<boolean> {
   const script = `step=${quoteWord(`find the directory ${monitoring.folder}`)}; [ -d ${quoteWord(monitoring.folder)} ]
@@ -100,18 +108,18 @@ ls ${quoteWord(locateFile(monitoring, cluster))} 2>/dev/null || true`
  * Returns the shell line that verifies the configuration before a reload.
  * Nagios exits if it reloads a broken one, and somebody else may have changed its files.
  */
-export function renderVerification({ verify }: Monitoring): string {
+export function renderVerification({ verify }: MonitoringInstallation): string {
   return `step=${quoteWord(verify)}; ${verify} >&2`
 }
 
-function adviseReload({ title, unit }: Monitoring): Hint {
+function adviseReload({ title, unit }: MonitoringInstallation): Hint {
   return [fix(`Correct the configuration of ${title}`), adviseLog(unit)]
 }
 
 /** Returns those of these hosts that the user's configuration already defines. Generated objects for them would be duplicates. */
 export async function findExistingHosts(
-  session: Session,
-  monitoring: Monitoring,
+  session: SetupSession,
+  monitoring: MonitoringInstallation,
   cluster: string,
   names: readonly string[],
 ): Promise<string[]> {

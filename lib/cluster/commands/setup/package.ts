@@ -6,12 +6,12 @@ import { fix, systems } from '@lvs/checks/core'
 import { version } from '@lvs/checks/runtime'
 import { quoteWord } from '@lvs/plugin/text'
 import { setupUser } from '#site/file/ssh-login.ts'
-import { quotePath, Refusal, refuseAfter } from '#site/options/refusal.ts'
-import { hostStart } from '../ssh/host-start.ts'
+import { quotePath, refuseAfter, UserError } from '#site/options/refusal.ts'
+import { hostScriptPrelude } from '../ssh/host-start.ts'
 import { grantFunctions } from '../ssh/host-steps.ts'
 import { runAsAdmin } from './machines.ts'
 import type { Machine } from './root-shell.ts'
-import type { Session } from './session.ts'
+import type { SetupSession } from './session.ts'
 
 /** The facts about a host that can be read without sudo. */
 export interface HostFacts {
@@ -68,11 +68,11 @@ export function readPackage(path: string): PackageFile {
   try {
     content = readFileSync(path)
   } catch (error) {
-    throw new Refusal(refuseAfter('read', path, error).message)
+    throw new UserError(refuseAfter('read', path, error).message)
   }
   const start: string = content.toString('latin1', 0, 32)
   const format = (['deb', 'rpm'] as const).find(each => start.startsWith(signatures[each]))
-  if (format === undefined) throw new Refusal(`${quotePath(path)} is neither a .deb nor an .rpm`)
+  if (format === undefined) throw new UserError(`${quotePath(path)} is neither a .deb nor an .rpm`)
   return { path, format, content }
 }
 
@@ -95,22 +95,26 @@ export function choosePackage(
     facts.version === undefined
       ? 'lacks nagios-plugins-lvs'
       : `has version ${facts.version}, expected ${version}`
-  throw new Refusal(`${host} ${problem}`, [
+  throw new UserError(`${host} ${problem}`, [
     fix(`Name its .${facts.format} for ${facts.processor} with --package FILE`),
   ])
 }
 
 /** Copies a package to a host and installs it. The host records the new packages, for the undo. */
-export async function installPackage(session: Session, machine: Machine, file: PackageFile): Promise<void> {
+export async function installPackage(
+  session: SetupSession,
+  machine: Machine,
+  file: PackageFile,
+): Promise<void> {
   const copy = `folder=$(mktemp -d) && chmod 755 "$folder" && cat >"$folder/lvs.${file.format}" && echo "folder $folder"`
   const copied = await session.runAsRoot(machine, { line: `umask 022; ${copy}`, input: file.content })
   const [, folder] = /^folder (\/.+)$/m.exec(copied.stdout) ?? []
   if (folder === undefined)
-    throw new Refusal(`cannot copy the package to ${machine.name}`, undefined, copied.stderr.split('\n', 3))
+    throw new UserError(`cannot copy the package to ${machine.name}`, undefined, copied.stderr.split('\n', 3))
   const { installer, file: own } = file.format === 'deb' ? systems.debian : systems.redhat
   const script = `user=${setupUser} folder=${quoteWord(folder)}
 {
-${hostStart}
+${hostScriptPrelude}
 ${grantFunctions}
   start_record
   step=${quoteWord(`install ${basename(file.path)}`)}
@@ -127,15 +131,15 @@ ${grantFunctions}
   await session
     .runScript(machine, script, [fix('Correct that on this host, or install the package there yourself')])
     .catch(error => {
-      throw (error instanceof Refusal && explainUnsigned(machine.name, file.path, error.details)) || error
+      throw (error instanceof UserError && explainUnsigned(machine.name, file.path, error.details)) || error
     })
 }
 
 /** Returns an error if the last lines of the installer say that it rejects the signature of the package. */
-export function explainUnsigned(host: string, path: string, lines: readonly string[]): Refusal | undefined {
+export function explainUnsigned(host: string, path: string, lines: readonly string[]): UserError | undefined {
   const reasons: string[] = lines.filter(line => unsigned.test(line))
   if (reasons.length === 0) return undefined
-  return new Refusal(
+  return new UserError(
     `${host} refuses ${basename(path)}, because it is not signed with a key that this host trusts`,
     [fix('Sign the package with your key, or install it from your own signed repository')],
     reasons,

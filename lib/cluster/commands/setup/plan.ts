@@ -8,16 +8,16 @@ import { joinWords, quoteWord, withVerb } from '@lvs/plugin/text'
 import { readSite } from '#site/file/read-site.ts'
 import { siteFolder } from '#site/file/site-folder.ts'
 import { locateHostKeys } from '#site/file/ssh-login.ts'
-import { Refusal } from '#site/options/refusal.ts'
-import type { Draft } from '../init/draft.ts'
+import { UserError } from '#site/options/refusal.ts'
+import type { SiteDraft } from '../init/draft.ts'
 import { examineCluster } from '../init/init.ts'
 import { describeDraft, renderSite } from '../init/render.ts'
 import { listHostChanges, ownChanges } from '../ssh/changes.ts'
-import { type AgentSettings, findNeeded, type Needed, prepareKey, setUpAgent } from './agents.ts'
+import { type AgentSettings, type AgentTarget, findAgentTargets, prepareKey, setUpAgent } from './agents.ts'
 import { findDirector, type NamedDirector } from './directors.ts'
-import { Keys } from './keys.ts'
+import { SshKeyInstaller } from './keys.ts'
 import type { Login } from './machines.ts'
-import { findMonitoring, type Monitoring, refuseUnreadFolder } from './monitoring.ts'
+import { findMonitoring, type MonitoringInstallation, refuseUnreadFolder } from './monitoring.ts'
 import { findExistingHosts, hasObjects, planObjects } from './objects.ts'
 import type { SetupOptions } from './options.ts'
 import {
@@ -28,14 +28,20 @@ import {
   readFacts,
   readPackage,
 } from './package.ts'
-import type { Agent } from './proof/prove.ts'
-import { planProof } from './proof/step.ts'
-import { askForAddresses, type ListedServer, listServers, readAddresses } from './real-servers.ts'
-import { locateRecords, readStart, recordFolder, type Start, sharedRecords } from './record.ts'
+import type { AgentToVerify } from './proof/prove.ts'
+import { planVerification } from './proof/step.ts'
+import { type ListedServer, listServers, queryRealServerAddresses, readAddresses } from './real-servers.ts'
+import { locateRecords, readSetupRecord, recordFolder, type SetupRecord, sharedRecords } from './record.ts'
 import type { Machine } from './root-shell.ts'
 import { planServe } from './serve.ts'
-import type { Session, Step } from './session.ts'
-import { askWithoutSite, matchDirectors, noteAgent, refuseOtherWays, type SiteFile } from './site.ts'
+import type { SetupSession, Step } from './session.ts'
+import {
+  enableAgentInSite,
+  makeOptionsWithoutSite,
+  matchDirectors,
+  refuseUnsupportedSite,
+  type SiteFile,
+} from './site.ts'
 import { findCommonJump, findSshRoute, writeSshSection } from './ssh-settings.ts'
 
 export interface Plan {
@@ -51,15 +57,15 @@ export interface Plan {
 
 /** Builds the plan of a setup. It logs in to the directors, but changes nothing. Throws `Refusal` if the setup is impossible. */
 export async function planSetup(
-  session: Session,
+  session: SetupSession,
   options: SetupOptions,
   site: SiteFile,
   directors: readonly NamedDirector[],
 ): Promise<Plan> {
-  refuseOtherWays(site)
+  refuseUnsupportedSite(site)
   const files: PackageFile[] = options.package.map(readPackage)
-  const earlier: Start | undefined = readStart(site.cluster)
-  const monitoring: Monitoring = await chooseMonitoring(options, site, earlier)
+  const earlier: SetupRecord | undefined = readSetupRecord(site.cluster)
+  const monitoring: MonitoringInstallation = await chooseMonitoring(options, site, earlier)
   const opensDoor: boolean = !options['no-door'] && earlier?.opensDoor !== false
   const machines: Machine[] = directors.map(({ machine }) => machine)
   const facts: HostFacts[] = []
@@ -71,9 +77,11 @@ export async function planSetup(
     installs.push(...planInstall(session, machine, choosePackage(machine.name, own, files)))
   }
   const findAddresses = async (): Promise<string[]> =>
-    installs.length === 0 ? askForAddresses(session, site, directors) : readAddresses(facts, directors)
+    installs.length === 0
+      ? queryRealServerAddresses(session, site, directors)
+      : readAddresses(facts, directors)
   const servers = options['real-servers'] ? await listServers(session, await findAddresses(), directors) : []
-  const agents = new Agents(session, directors, {
+  const agents = new AgentPlanner(session, directors, {
     site,
     owner: monitoring.user,
     opensDoor,
@@ -90,7 +98,7 @@ export async function planSetup(
       ...servers.map(each => agents.planServer(each, files)),
       planObjects(session, monitoring, site),
       ...serve,
-      planProof(session, monitoring, site, () => agents.listReady()),
+      planVerification(session, monitoring, site, () => agents.listReady()),
     ],
     async begin() {
       const hadObjects: boolean = await hasObjects(session, monitoring, site.cluster)
@@ -99,7 +107,7 @@ export async function planSetup(
         site.site === undefined ? [] : [...matchDirectors(site.site, directors).keys()]
       const hadAgents: boolean = addresses.some(address => existsSync(locateHostKeys(address)))
       const { format, folder } = monitoring
-      const start: Start = { hadObjects, hadAgents, ...earlier, format, folder, opensDoor }
+      const start: SetupRecord = { hadObjects, hadAgents, ...earlier, format, folder, opensDoor }
       const isSettled: boolean = options['no-serve'] || (serve.length === 0 && monitoring.canUseServe)
       await session.runHere(`mkdir -p ${recordFolder}; rm -f ${locateRecords(site.cluster).undone}
 write ${locateRecords(site.cluster).start} ${quoteWord(JSON.stringify(start, Object.keys(start).sort()))} 2>/dev/null
@@ -121,8 +129,8 @@ ${isSettled ? `: >>${sharedRecords.serveSettled}` : ''}`)
 async function chooseMonitoring(
   { monitoring, out }: SetupOptions,
   { cluster }: SiteFile,
-  earlier: Start | undefined,
-): Promise<Monitoring> {
+  earlier: SetupRecord | undefined,
+): Promise<MonitoringInstallation> {
   const isLoaded: boolean = existsSync(locateRecords(cluster).reload)
   const keepsFolder: boolean = (monitoring ?? earlier?.format) === earlier?.format
   const found = await findMonitoring(
@@ -130,14 +138,14 @@ async function chooseMonitoring(
     out ?? (keepsFolder ? earlier?.folder : undefined),
   )
   if (isLoaded && earlier !== undefined && earlier.folder !== found.folder)
-    throw new Refusal(`the objects of ${cluster} are in ${earlier.folder}`, [
+    throw new UserError(`the objects of ${cluster} are in ${earlier.folder}`, [
       fix('To move them, use --undo first'),
     ])
   refuseUnreadFolder(found)
   return found
 }
 
-function planInstall(session: Session, machine: Machine, file: PackageFile | undefined): Step[] {
+function planInstall(session: SetupSession, machine: Machine, file: PackageFile | undefined): Step[] {
   if (file === undefined) return []
   return [
     {
@@ -151,16 +159,16 @@ function planInstall(session: Session, machine: Machine, file: PackageFile | und
 }
 
 /** Plans the steps that set up the agents. The first step queries the directors for what each host needs. */
-class Agents {
+class AgentPlanner {
   /** Names the hosts that this run has left with an old key. */
   aboutOldKey: string[] = []
-  readonly #visited = new Set<Needed>()
-  readonly #session: Session
+  readonly #visited = new Set<AgentTarget>()
+  readonly #session: SetupSession
   readonly #directors: readonly NamedDirector[]
   readonly #settings: AgentSettings
-  #needed: readonly Needed[] | undefined
+  #needed: readonly AgentTarget[] | undefined
 
-  constructor(session: Session, directors: readonly NamedDirector[], settings: AgentSettings) {
+  constructor(session: SetupSession, directors: readonly NamedDirector[], settings: AgentSettings) {
     this.#session = session
     this.#directors = directors
     this.#settings = settings
@@ -180,7 +188,7 @@ class Agents {
       run: async () => {
         const target = (await this.#list()).find(each => each.machine === machine)
         if (target === undefined)
-          throw new Refusal(`${this.#settings.site.path} has another address for ${machine.name}`, [
+          throw new UserError(`${this.#settings.site.path} has another address for ${machine.name}`, [
             fix('Give this director its name from the command line there'),
           ])
         await this.#setUp(machine, target)
@@ -189,7 +197,7 @@ class Agents {
   }
 
   planServer({ address, title, machine }: ListedServer, files: readonly PackageFile[]): Step {
-    const session: Session = this.#session
+    const session: SetupSession = this.#session
     const install: string = files.length === 0 ? '' : ', install the package if needed,'
     return {
       title: `Log in to the real server ${title}${install} and set up its agent`,
@@ -203,7 +211,7 @@ class Agents {
         await prepareKey(session, address, this.#settings)
         if (file !== undefined) await installPackage(session, machine, file)
         await this.#setUp(machine, target)
-        await noteAgent(session, this.#settings.site, target.name)
+        await enableAgentInSite(session, this.#settings.site, target.name)
       },
     }
   }
@@ -220,27 +228,27 @@ class Agents {
   }
 
   /** The hosts that this run or an earlier one has set up. */
-  listReady(): Agent[] {
+  listReady(): AgentToVerify[] {
     return (this.#needed ?? [])
       .filter(({ address }) => existsSync(locateHostKeys(address)))
       .map(each => ({ name: each.name, address: each.address, mayLackService: !this.#visited.has(each) }))
   }
 
-  async #setUp(machine: Machine, target: Needed): Promise<void> {
+  async #setUp(machine: Machine, target: AgentTarget): Promise<void> {
     await setUpAgent(this.#session, machine, target, this.#settings)
     this.#visited.add(target)
-    const rest: string = await new Keys(this.#session, this.#settings.owner).run('end_replacement')
+    const rest: string = await new SshKeyInstaller(this.#session, this.#settings.owner).run('end_replacement')
     this.aboutOldKey = rest === '' ? [] : [rest]
   }
 
-  async #list(): Promise<readonly Needed[]> {
-    this.#needed ??= await findNeeded(this.#session, this.#settings.site, this.#directors)
+  async #list(): Promise<readonly AgentTarget[]> {
+    this.#needed ??= await findAgentTargets(this.#session, this.#settings.site, this.#directors)
     return this.#needed
   }
 }
 
 function adviseMonitoring(
-  { title, unit, startsAtBoot }: Monitoring,
+  { title, unit, startsAtBoot }: MonitoringInstallation,
   file: SiteFile,
   { mail }: SetupOptions,
 ): string[] {
@@ -264,10 +272,10 @@ function adviseMonitoring(
  * It marks all real servers as without an agent, so the monitoring is correct however far the setup gets.
  */
 async function planSite(
-  session: Session,
+  session: SetupSession,
   { path, cluster }: SiteFile,
   directors: readonly NamedDirector[],
-  monitoring: Monitoring,
+  monitoring: MonitoringInstallation,
   mail: readonly string[],
 ): Promise<Step> {
   const jump: string | undefined = await findCommonJump(
@@ -275,7 +283,7 @@ async function planSite(
     session.readSshConfig,
   )
   const given = {
-    ...askWithoutSite(cluster, directors),
+    ...makeOptionsWithoutSite(cluster, directors),
     'ssh-option': jump === undefined ? [] : [`ProxyJump=${jump}`],
   }
   const aboutJump: string[] = [
@@ -286,7 +294,7 @@ async function planSite(
     title: `Ask the directors, and write ${path}`,
     details: jump === undefined ? [] : aboutJump,
     async run() {
-      const found: Draft = await session.ask(
+      const found: SiteDraft = await session.ask(
         address => findDirector(directors, address)?.machine,
         context => examineCluster(given, false, path, context),
       )
@@ -322,8 +330,8 @@ write ${quoteWord(path)} ${quoteWord(text.trimEnd())}`)
 
 /** Returns the administrator's login for each host, by its name in the site file. The directors come first, in their order. */
 async function listLogins(
-  session: Session,
-  found: Draft,
+  session: SetupSession,
+  found: SiteDraft,
   directors: readonly NamedDirector[],
 ): Promise<Map<string, Login>> {
   const logins = new Map(directors.map(({ login }, at) => [found.directors[at]?.name ?? login.host, login]))
@@ -345,10 +353,10 @@ async function listLogins(
  * Its name may be in DNS although HostName leads ssh elsewhere.
  */
 async function addTarget(
-  session: Session,
-  director: Draft['directors'][number],
+  session: SetupSession,
+  director: SiteDraft['directors'][number],
   login: Login | undefined,
-): Promise<Draft['directors'][number]> {
+): Promise<SiteDraft['directors'][number]> {
   const target: string | undefined = login && (await findSshRoute(login, session.readSshConfig)).target
   return target === undefined || target.toLowerCase() === login?.host.toLowerCase()
     ? director

@@ -21,8 +21,8 @@ import { findDirector, type NamedDirector } from './directors.ts'
 import type { Login } from './machines.ts'
 import type { HostFacts } from './package.ts'
 import type { Machine } from './root-shell.ts'
-import type { Session } from './session.ts'
-import { askWithoutSite, matchDirectors, type SiteFile } from './site.ts'
+import type { SetupSession } from './session.ts'
+import { makeOptionsWithoutSite, matchDirectors, type SiteFile } from './site.ts'
 
 /** A real server that the plan lists. The setup logs in to no other one. */
 export interface ListedServer {
@@ -34,8 +34,8 @@ export interface ListedServer {
 }
 
 /** Runs work that queries the directors of the site file. The work sees that file as if each real server had an agent. */
-export async function askWithSite<Answer>(
-  session: Session,
+export async function queryWithSiteFile<Answer>(
+  session: SetupSession,
   { path, site }: SiteFile,
   directors: readonly NamedDirector[],
   work: (context: Context) => Promise<Answer>,
@@ -46,15 +46,15 @@ export async function askWithSite<Answer>(
 }
 
 /** Queries the directors for the addresses of their real servers. That needs our package there. */
-export async function askForAddresses(
-  session: Session,
+export async function queryRealServerAddresses(
+  session: SetupSession,
   file: SiteFile,
   directors: readonly NamedDirector[],
 ): Promise<string[]> {
   await session.becomeRoot(directors.map(({ machine }) => machine))
-  const bare = askWithoutSite(file.cluster, directors)
+  const bare = makeOptionsWithoutSite(file.cluster, directors)
   const given = file.site === undefined ? bare : { ...bare, config: [], site: file.path }
-  return askWithSite(session, file, directors, async context => {
+  return queryWithSiteFile(session, file, directors, async context => {
     const found = await findCluster(given, context)
     refuseSilent(found, context.probes)
     const all = nameDirectors(found.sources, new Set())
@@ -92,7 +92,7 @@ export function findCommonLogin(directors: readonly NamedDirector[]): Omit<Login
  * The real servers get the user and the port of the directors.
  */
 export function listServers(
-  session: Session,
+  session: SetupSession,
   addresses: readonly string[],
   directors: readonly NamedDirector[],
 ): Promise<ListedServer[]> {
@@ -110,8 +110,8 @@ export function listServers(
         const named: string[] = aliases.flatMap(({ alias, target }) =>
           [address, ...names].includes(target) ? alias : [],
         )
-        const candidates: string[] = named.length === 1 ? named : await listKnown(names, context)
-        const host: string = (await findLeading(candidates, address, context)) ?? address
+        const candidates: string[] = named.length === 1 ? named : await filterKnownHosts(names, context)
+        const host: string = (await findNameForAddress(candidates, address, context)) ?? address
         const login: Login = { host, user, port }
         const title: string = host === address ? address : `${host} (${address})`
         return { address, title, login, machine: session.connections.open(login) }
@@ -143,7 +143,7 @@ function readAliases({ probes, deadline }: Context): Promise<{ alias: string; ta
 }
 
 /** Returns those of these names whose host key ssh knows. */
-async function listKnown(names: readonly string[], { probes, deadline }: Context): Promise<string[]> {
+async function filterKnownHosts(names: readonly string[], { probes, deadline }: Context): Promise<string[]> {
   const known: string[] = []
   for (const name of names.filter(each => /^\w[\w.-]*$/.test(each))) {
     const config = await readSshConfig(name, probes, deadline)
@@ -159,7 +159,7 @@ async function listKnown(names: readonly string[], { probes, deadline }: Context
 }
 
 /** Returns the first of these names with which ssh reaches this address. A short name may belong to a host of another domain. */
-async function findLeading(
+async function findNameForAddress(
   names: readonly string[],
   address: string,
   { probes, deadline }: Context,

@@ -5,7 +5,7 @@
 
 import * as z from 'zod'
 import { monitoringSystems } from '#site/options/monitored.ts'
-import { quotePath, Refusal } from '#site/options/refusal.ts'
+import { quotePath, UserError } from '#site/options/refusal.ts'
 import { listFolder, readText } from '../objects/publish/survey.ts'
 
 export const recordFolder: string = '/var/lib/lvs-checks-monitoring'
@@ -23,7 +23,7 @@ export const sharedRecords = {
 const startEnding: string = '.json'
 
 /** The paths of the record files of one cluster. */
-export interface Records {
+export interface SetupRecordPaths {
   /** Exists as soon as the setup has begun. */
   readonly start: string
   /** Its mtime is the time of the last reload. */
@@ -34,7 +34,7 @@ export interface Records {
   readonly undone: string
 }
 
-export function locateRecords(cluster: string): Records {
+export function locateRecords(cluster: string): SetupRecordPaths {
   const path = `${recordFolder}/${cluster}`
   return {
     start: `${path}${startEnding}`,
@@ -61,15 +61,15 @@ const startSchema = z.object({
   hadAgents: z.boolean(),
 })
 
-export type Start = z.output<typeof startSchema>
+export type SetupRecord = z.output<typeof startSchema>
 
 /** Loads the record of the first setup of a cluster; undefined if none has begun. Throws `Refusal` if the file is damaged. */
-export function readStart(cluster: string): Start | undefined {
+export function readSetupRecord(cluster: string): SetupRecord | undefined {
   const path: string = locateRecords(cluster).start
   const text: string = readText(path)
   try {
     return text === '' ? undefined : startSchema.parse(JSON.parse(text))
   } catch {
-    throw new Refusal(`${quotePath(path)} is damaged: remove it, and run the setup again`)
+    throw new UserError(`${quotePath(path)} is damaged: remove it, and run the setup again`)
   }
 }

@@ -3,44 +3,44 @@ import { fix } from '@lvs/checks/core'
 import { quoteWord } from '@lvs/plugin/text'
 import { listJumps } from '#collect/jump-host.ts'
 import { findSshPort, findSshUser } from '#site/file/ssh-login.ts'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import { newKeySteps } from '../ssh/authorized-keys.ts'
 import { describeNewKey, jumpAdvice, keyChanges } from '../ssh/changes.ts'
 import { listDirectors, planReplacement } from '../ssh/plan-replacement.ts'
 import type { KeyHolder } from '../ssh/script.ts'
 import type { NamedDirector } from './directors.ts'
-import { Keys } from './keys.ts'
+import { SshKeyInstaller } from './keys.ts'
 import type { Login } from './machines.ts'
-import { findMonitoring, type Monitoring } from './monitoring.ts'
+import { findMonitoring, type MonitoringInstallation } from './monitoring.ts'
 import type { SetupOptions } from './options.ts'
 import type { Plan } from './plan.ts'
-import type { Agent } from './proof/prove.ts'
-import { planProof } from './proof/step.ts'
+import type { AgentToVerify } from './proof/prove.ts'
+import { planVerification } from './proof/step.ts'
 import { findCommonLogin, listServers } from './real-servers.ts'
-import { readStart, type Start } from './record.ts'
+import { readSetupRecord, type SetupRecord } from './record.ts'
 import type { Machine } from './root-shell.ts'
-import type { Session, Step } from './session.ts'
+import type { SetupSession, Step } from './session.ts'
 import { matchDirectors, type SiteFile } from './site.ts'
 
 /** Builds the plan of `lvs-checks setup --replace-key`. Throws `Refusal` if this host has no record of a setup for the cluster. */
 export async function planNewKey(
-  session: Session,
+  session: SetupSession,
   _: SetupOptions,
   file: SiteFile,
   directors: readonly NamedDirector[],
 ): Promise<Plan> {
   const { path, cluster, site } = file
-  const start: Start | undefined = readStart(cluster)
+  const start: SetupRecord | undefined = readSetupRecord(cluster)
   if (start === undefined || site === undefined)
-    throw new Refusal(`this host has no record of a setup for the cluster ${cluster}`, [
+    throw new UserError(`this host has no record of a setup for the cluster ${cluster}`, [
       fix(
         'Check --cluster. After a setup by hand, use',
         `sudo lvs-checks ssh-setup --site ${quoteWord(path)} --replace-key --run`,
       ),
     ])
-  const monitoring: Monitoring = await findMonitoring(start.format, start.folder)
+  const monitoring: MonitoringInstallation = await findMonitoring(start.format, start.folder)
   const { holders, hasBegun } = await planReplacement(path, session.program.probes)
-  const keys = new Keys(session, monitoring.user)
+  const keys = new SshKeyInstaller(session, monitoring.user)
   const named = matchDirectors(site, directors)
   const steps: Step[] = []
   for (const holder of holders) {
@@ -57,26 +57,26 @@ export async function planNewKey(
     title: 'Remove the old key from this host',
     async run() {
       const rest: string = await keys.run('end_replacement')
-      if (rest !== '') throw new Refusal('the old key is not removed everywhere', undefined, [rest])
+      if (rest !== '') throw new UserError('the old key is not removed everywhere', undefined, [rest])
     },
   }
   const servers: KeyHolder[] = holders.filter(
     each => each.site.cluster === cluster && !named.has(each.address),
   )
-  const agents: Agent[] = [...listDirectors(site), ...servers].map(({ name, address }) => ({
+  const agents: AgentToVerify[] = [...listDirectors(site), ...servers].map(({ name, address }) => ({
     name,
     address,
     mayLackService: !named.has(address),
   }))
   return {
     title: 'replace the key of this monitoring host',
-    steps: [begin, ...steps, end, planProof(session, monitoring, file, () => agents)],
+    steps: [begin, ...steps, end, planVerification(session, monitoring, file, () => agents)],
     begin: async () => void (await session.runHere('true')),
     listAdvice: () => (holders.some(each => listJumps(each.site).length > 0) ? [jumpAdvice] : []),
   }
 }
 
-function planHolder(keys: Keys, holder: KeyHolder, machine: Machine): Step {
+function planHolder(keys: SshKeyInstaller, holder: KeyHolder, machine: Machine): Step {
   const { address, isSetUp, site } = holder
   return {
     title: `Log in to ${machine.name} of ${site.cluster}, and ${isSetUp ? 'replace' : 'remove'} the old key`,
@@ -90,7 +90,7 @@ function planHolder(keys: Keys, holder: KeyHolder, machine: Machine): Step {
 
 /** Opens the connection to a real server, or to a host of another cluster. The port comes from the site file of that host. */
 async function openOther(
-  session: Session,
+  session: SetupSession,
   { address, port, site }: KeyHolder,
   directors: readonly NamedDirector[],
 ): Promise<Machine> {

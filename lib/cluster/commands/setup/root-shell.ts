@@ -5,7 +5,7 @@ import { addAbortListener, once } from 'node:events'
 import { fix, type Hint } from '@lvs/checks/core'
 import { BoundedBytes, type CommandResult } from '@lvs/checks/probe'
 import { quoteWords } from '@lvs/plugin/text'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import type { Passwords } from './passwords.ts'
 
 /** A host on which the setup runs commands: this one, or one to which the administrator logs in. */
@@ -14,7 +14,7 @@ export interface Machine {
   /** Starts a shell command there, as the administrator. */
   start(line: string): ChildProcessWithoutNullStreams
   /** Explains why no shell has started, from the last message of ssh. */
-  explainSilence?(message: string): Refusal
+  explainSilence?(message: string): UserError
 }
 
 export interface RootCall {
@@ -68,7 +68,7 @@ export async function runAsRoot(
     else if (messages.split(prompt).length - 1 > prompts) void answer(prompts++)
   })
   using _ = call.signal && addAbortListener(call.signal, () => child.kill())
-  const result = await collect(child)
+  const result = await collectStdout(child)
   if (isRoot) return { ...result, stderr: messages }
   const message: string = messages.replaceAll(prompt, '\n')
   throw (
@@ -77,7 +77,9 @@ export async function runAsRoot(
 }
 
 /** Waits for the end of a program, and returns what it has printed on stdout. */
-export async function collect(child: ChildProcessWithoutNullStreams): Promise<Omit<CommandResult, 'stderr'>> {
+export async function collectStdout(
+  child: ChildProcessWithoutNullStreams,
+): Promise<Omit<CommandResult, 'stderr'>> {
   const stdout = new BoundedBytes(outputLimit)
   child.stdout.on('data', (part: Buffer) => stdout.add(part))
   // The exit code shows why the program has not read its input.
@@ -98,11 +100,11 @@ export function listLastLines(text: string, max: number = 15): string[] {
     .slice(-max)
 }
 
-function explainSudo({ name }: Machine, message: string, prompts: number): Refusal {
+function explainSudo({ name }: Machine, message: string, prompts: number): UserError {
   const hint: Hint = [
     prompts > 0 && /password (?:was provided|attempt)/.test(message)
       ? fix('Type your password for sudo. Without a terminal, send it as a line on stdin')
       : fix('Use a user who may run all commands with sudo, or root'),
   ]
-  return new Refusal(`cannot become root on ${name}`, hint, listLastLines(message, 3))
+  return new UserError(`cannot become root on ${name}`, hint, listLastLines(message, 3))
 }

@@ -5,9 +5,9 @@ import { defaultsOf } from '@lvs/plugin/runner'
 import { quoteWord } from '@lvs/plugin/text'
 import { runFolder, serveOptions } from '../serve/options.ts'
 import { runAsAdmin, thisMachine } from './machines.ts'
-import { adviseLog, icingaData, type Monitoring, renderCallAs } from './monitoring.ts'
+import { adviseLog, icingaData, type MonitoringInstallation, renderCallAs } from './monitoring.ts'
 import { hasOtherCluster, sharedRecords } from './record.ts'
-import type { Session, Step } from './session.ts'
+import type { SetupSession, Step } from './session.ts'
 
 /** The directories of the CA and of the certificates of Icinga 2. */
 const [authority, certificates] = [`${icingaData}/ca`, `${icingaData}/certs`]
@@ -43,8 +43,8 @@ const aboutIcinga: readonly string[] = [
  * There is none if serve cannot work here, if it is enabled, or if the user has disabled it after an earlier setup.
  */
 export async function planServe(
-  session: Session,
-  { format, user, canUseServe }: Monitoring,
+  session: SetupSession,
+  { format, user, canUseServe }: MonitoringInstallation,
 ): Promise<Step[]> {
   const unit: string = quoteWord(`lvs-checks@${user}`)
   const state: string = await runAsAdmin(thisMachine, `systemctl is-enabled ${unit}`)
@@ -88,7 +88,7 @@ fi`
  * Handles a `lvs-checks serve` that Icinga 2 cannot reach: disables it if the setup has enabled it.
  * Otherwise the CheckCommands avoid it by themselves.
  */
-export async function giveUpServe(session: Session, output: string): Promise<void> {
+export async function giveUpServe(session: SetupSession, output: string): Promise<void> {
   session.report(output)
   await session.runHere(`${disableServe}\nrm -f ${sharedRecords.serve}`)
   session.notes.push(
@@ -100,7 +100,7 @@ export async function giveUpServe(session: Session, output: string): Promise<voi
  * Plans the step that disables `lvs-checks serve` and removes the CA that the setup has created.
  * There is none while another cluster has a setup.
  */
-export function planServeUndo(session: Session, cluster: string): Step[] {
+export function planServeUndo(session: SetupSession, cluster: string): Step[] {
   const isMade: boolean = [sharedRecords.serve, sharedRecords.authority].some(path => existsSync(path))
   if (!isMade || hasOtherCluster(cluster)) return []
   const script = `${disableServe}

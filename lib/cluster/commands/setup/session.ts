@@ -2,21 +2,21 @@ import type { Hint } from '@lvs/checks/core'
 import { type CommandResult, failure, type Probes, success } from '@lvs/checks/probe'
 import { startDeadline } from '@lvs/plugin/runner'
 import { quoteWord, quoteWords } from '@lvs/plugin/text'
-import type { Context, Loaders } from '#agent/run-check.ts'
+import type { CheckLoaders, Context } from '#agent/run-check.ts'
 import { siteFolder } from '#site/file/site-folder.ts'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import { readSshConfig } from '../init/ssh-config.ts'
-import { ownWords } from '../serve/self.ts'
+import { selfCommand } from '../serve/self.ts'
 import { writeFunction } from '../ssh/script.ts'
-import { type SetupSurroundings, withoutMemory } from '../ssh/setup.ts'
+import { type SetupDependencies, withoutSavedState } from '../ssh/setup.ts'
 import { Connections, thisMachine } from './machines.ts'
 import { Passwords } from './passwords.ts'
 import { listLastLines, type Machine, type RootCall, runAsRoot } from './root-shell.ts'
-import type { ConfigReader } from './ssh-settings.ts'
+import type { SshConfigReader } from './ssh-settings.ts'
 import type { Terminal } from './terminal.ts'
 
-export interface Program extends SetupSurroundings {
-  readonly loaders: Loaders
+export interface SetupProgram extends SetupDependencies {
+  readonly loaders: CheckLoaders
 }
 
 /** One step of the setup, which is one numbered line of the plan. */
@@ -36,24 +36,24 @@ export interface Step {
 
 const fileLimit: number = 4_000_000
 const askingSeconds: number = 120
-/** The start of each script that runs on this host. Those for other hosts begin with `hostStart`. */
+/** The start of each script that runs on this host. Those for other hosts begin with `hostScriptPrelude`. */
 const localStart: string = `set -e; umask 022; PATH=$PATH:/usr/sbin:/sbin
 trap '[ $? = 0 ] || echo "failed step: $step"' EXIT
 run() { step=$*; printf '+ %s\\n' "$step" >&2; "$@" >&2; }
 ${writeFunction}`
 
 /** The I/O of one run of `lvs-checks setup`: the terminal, ssh, sudo and scripts. */
-export class Session implements Disposable {
+export class SetupSession implements Disposable {
   readonly connections = new Connections()
   readonly terminal: Terminal
-  readonly program: Program
+  readonly program: SetupProgram
   readonly signal: AbortSignal
   /** Notes that are printed at the end of the output. */
   readonly notes: string[] = []
   hasChanged: boolean = false
   readonly #passwords: Passwords
 
-  constructor(terminal: Terminal, program: Program, signal: AbortSignal) {
+  constructor(terminal: Terminal, program: SetupProgram, signal: AbortSignal) {
     this.terminal = terminal
     this.program = { ...program, probes: this.#addSudo(program.probes) }
     this.signal = signal
@@ -84,7 +84,7 @@ export class Session implements Disposable {
     return content.ok ? content.value.toString() : ''
   }
 
-  readonly readSshConfig: ConfigReader = async host => {
+  readonly readSshConfig: SshConfigReader = async host => {
     using deadline = startDeadline(askingSeconds, this.signal)
     return await readSshConfig(host, this.program.probes, deadline)
   }
@@ -96,7 +96,7 @@ export class Session implements Disposable {
 
   /** Runs a shell command as root, and prints its changes. Throws `Refusal` if the login or sudo fails. */
   runAsRoot(machine: Machine, call: RootCall): Promise<CommandResult> {
-    if (this.signal.aborted) throw new Refusal('the setup was stopped')
+    if (this.signal.aborted) throw new UserError('the setup was stopped')
     const onChange = (change: string): void => {
       this.hasChanged = true
       this.report(`+ ${change}`)
@@ -119,7 +119,7 @@ export class Session implements Disposable {
         ? `the work on ${machine.name} was interrupted`
         : `on ${machine.name}, this step has failed: ${step}`
     const said: string = result.stderr.slice(result.stderr.lastIndexOf(`+ ${step}\n`) + 1)
-    throw new Refusal(message, hint, listLastLines(said.replace(` ${step}\n`, '').replace(/^\+ .*$/gm, '')))
+    throw new UserError(message, hint, listLastLines(said.replace(` ${step}\n`, '').replace(/^\+ .*$/gm, '')))
   }
 
   /** Runs a script as root on this host, and returns its output. */
@@ -131,11 +131,11 @@ export class Session implements Disposable {
 
   /** Runs another command of this program as root, and reports its output. */
   async runCommand(words: readonly string[]): Promise<void> {
-    const line = `umask 022; exec ${quoteWords([...ownWords, ...words])}`
+    const line = `umask 022; exec ${quoteWords([...selfCommand, ...words])}`
     const { exitCode, stdout, stderr } = await this.runAsRoot(thisMachine, { line })
     const lines: string[] = `${stdout}${stderr}`.trimEnd().split('\n')
     if (exitCode === 0) return this.report(...lines)
-    throw new Refusal(`this command has failed: sudo lvs-checks ${quoteWords(words)}`, undefined, lines)
+    throw new UserError(`this command has failed: sudo lvs-checks ${quoteWords(words)}`, undefined, lines)
   }
 
   /**
@@ -148,7 +148,7 @@ export class Session implements Disposable {
     work: (context: Context) => Promise<Answer>,
     files: ReadonlyMap<string, string> = new Map(),
   ): Promise<Answer> {
-    const own: Probes = withoutMemory(this.program.probes)
+    const own: Probes = withoutSavedState(this.program.probes)
     const probes: Probes = {
       ...own,
       readFile: async (path, ...limits) => {
@@ -163,7 +163,7 @@ export class Session implements Disposable {
           const withoutStore = `export LVS_CHECKS_CACHE=/dev/null; ${line}`
           return success(await this.runAsRoot(machine, { line: withoutStore, signal: ended.signal }))
         } catch (error) {
-          if (error instanceof Refusal) return failure('denied', error.message, error.hint)
+          if (error instanceof UserError) return failure('denied', error.message, error.hint)
           throw error
         }
       },

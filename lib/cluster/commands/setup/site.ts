@@ -9,7 +9,7 @@ import { refuseSkipped } from '#site/file/read-site.ts'
 import { emptySite, type Site, type SiteDirector } from '#site/file/site.ts'
 import { siteFolder } from '#site/file/site-folder.ts'
 import { clusterOptions } from '#site/options/options.ts'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import { siteEnding } from '#site/options/typed-words.ts'
 import { removeAgentMarks } from '../init/render.ts'
 import { readText } from '../objects/publish/survey.ts'
@@ -17,7 +17,7 @@ import { listDirectors } from '../ssh/plan-replacement.ts'
 import { refuseOwnKey } from '../ssh/setup.ts'
 import { findDirector, type NamedDirector } from './directors.ts'
 import { locateRecords } from './record.ts'
-import type { Session } from './session.ts'
+import type { SetupSession } from './session.ts'
 
 const maxFiles: number = 100_000
 
@@ -43,7 +43,7 @@ export async function findSiteFile(
   const found: SiteFile[] = []
   const names = await probes.listFolder(siteFolder, maxFiles)
   if (!names.ok && names.kind !== 'missing')
-    throw new Refusal(names.text, [
+    throw new UserError(names.text, [
       fix('Let your user read this directory', `sudo setfacl -m u:$USER:rx ${siteFolder}`),
     ])
   for (const each of (names.ok ? names.value : []).filter(file => siteEnding.test(file))) {
@@ -59,12 +59,12 @@ export async function findSiteFile(
   }
   const [first, second] = found
   if (second !== undefined)
-    throw new Refusal(`both ${first?.path} and ${second.path} describe this cluster`, [
+    throw new UserError(`both ${first?.path} and ${second.path} describe this cluster`, [
       fix(cluster === undefined ? 'Use --cluster NAME' : 'Give each cluster a name of its own'),
     ])
   if (first !== undefined) return first
   if (existsSync(usual))
-    throw new Refusal(`${usual} is the file of another cluster`, [fix('Use --cluster NAME')])
+    throw new UserError(`${usual} is the file of another cluster`, [fix('Use --cluster NAME')])
   return { path: usual, cluster: name, site: undefined }
 }
 
@@ -87,35 +87,35 @@ export function refuseOtherDirectors({ path, site }: SiteFile, directors: readon
   const matched = matchDirectors(site, directors)
   const added = directors.find(each => ![...matched.values()].includes(each))
   if (added !== undefined)
-    throw new Refusal(`${added.machine.name} is not among the directors in ${path}`, [
+    throw new UserError(`${added.machine.name} is not among the directors in ${path}`, [
       fix('Add it there'),
       orElse(fix('For another cluster, use --cluster with a new name')),
     ])
   const [missing] = [...matched].find(([, director]) => director === undefined) ?? []
   if (missing !== undefined)
-    throw new Refusal(`${path} also has the director ${missing}`, [
+    throw new UserError(`${path} also has the director ${missing}`, [
       fix('Name every director on the command line'),
     ])
 }
 
 /** Throws `Refusal` if this cluster needs a manual setup, for example because it uses NRPE or satellites of Icinga 2. */
-export function refuseOtherWays({ path, site }: SiteFile): void {
+export function refuseUnsupportedSite({ path, site }: SiteFile): void {
   if (site === undefined) return
   const byHand = fix('Use the steps by hand', 'lvs-checks docs setup')
   refuseOwnKey(refuseSkipped(site))
   if (site.transport !== 'ssh')
-    throw new Refusal(`${path} uses NRPE, but the setup uses ssh`, [
+    throw new UserError(`${path} uses NRPE, but the setup uses ssh`, [
       fix('Write transport: ssh there'),
       orElse(byHand),
     ])
   if (site.icinga2 !== undefined)
-    throw new Refusal(`${path} has satellites of Icinga 2`, [
+    throw new UserError(`${path} has satellites of Icinga 2`, [
       fix('Use the steps for satellites', 'lvs-checks docs site-file'),
     ])
 }
 
 /** Returns the options for a snapshot of directors that no site file names yet. */
-export function askWithoutSite(cluster: string, directors: readonly NamedDirector[]) {
+export function makeOptionsWithoutSite(cluster: string, directors: readonly NamedDirector[]) {
   const config: string[] = directors.map(({ word }) => word)
   return { ...defaultsOf({ ...commonOptions, ...clusterOptions }), cluster, config, ssh: true }
 }
@@ -124,7 +124,11 @@ export function askWithoutSite(cluster: string, directors: readonly NamedDirecto
  * Removes a real server from `unreachable-hosts` in the site file, so that the monitoring queries its agent.
  * The file keeps its owner and its mode.
  */
-export async function noteAgent(session: Session, { path }: SiteFile, name: string): Promise<void> {
+export async function enableAgentInSite(
+  session: SetupSession,
+  { path }: SiteFile,
+  name: string,
+): Promise<void> {
   const before: string = await session.readText(path)
   const text: string = removeAgentMarks(before, [name])
   if (text === before) return
@@ -138,7 +142,7 @@ printf %s ${quoteWord(text)} >"$file.new"; mv "$file.new" "$file"`)
  * One that the setup has not written stays.
  */
 export async function planSiteUndo(
-  session: Session,
+  session: SetupSession,
   { path, cluster }: SiteFile,
 ): Promise<{ title: string; script: string } | undefined> {
   const written: string = readText(locateRecords(cluster).site)

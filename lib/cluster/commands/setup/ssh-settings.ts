@@ -9,14 +9,14 @@ import type { SshConfig } from '../init/ssh-config.ts'
 import type { Login } from './machines.ts'
 
 /** Returns the effective ssh configuration for a host. */
-export type ConfigReader = (host: string) => Promise<SshConfig>
+export type SshConfigReader = (host: string) => Promise<SshConfig>
 
 const usualPort: number = 22
 
 /** Returns the host and the port to which ssh connects for a login. */
 export async function findSshRoute(
   login: Login,
-  read: ConfigReader,
+  read: SshConfigReader,
 ): Promise<{ target: string; port: number }> {
   const config: SshConfig = await read(login.host)
   return {
@@ -31,7 +31,7 @@ export async function findSshRoute(
  */
 export async function findCommonJump(
   logins: readonly Login[],
-  read: ConfigReader,
+  read: SshConfigReader,
 ): Promise<string | undefined> {
   const configs: SshConfig[] = await Promise.all(logins.map(({ host }) => read(host)))
   const jumps = new Set(configs.map(each => each.get('proxyjump')))
@@ -40,7 +40,7 @@ export async function findCommonJump(
   return (await Promise.all(jump.split(',').map(each => formatJump(each, read)))).join(',')
 }
 
-async function formatJump(word: string, read: ConfigReader): Promise<string> {
+async function formatJump(word: string, read: SshConfigReader): Promise<string> {
   const typed: TypedHost | undefined = parseTypedHost(word)
   if (typed === undefined) return word
   const { target, port } = await findSshRoute(typed, read)
@@ -55,7 +55,7 @@ async function formatJump(word: string, read: ConfigReader): Promise<string> {
 export async function writeSshSection(
   logins: ReadonlyMap<string, Login>,
   jump: string | undefined,
-  read: ConfigReader,
+  read: SshConfigReader,
 ): Promise<Record<string, unknown> | undefined> {
   const ports = await Promise.all(
     [...logins].map(async ([name, login]) => [name, (await findSshRoute(login, read)).port] as const),

@@ -2,12 +2,12 @@ import { existsSync } from 'node:fs'
 import { fix } from '@lvs/checks/core'
 import { joinWords, quoteWord, withVerb } from '@lvs/plugin/text'
 import { locateHostKeys, setupFolder } from '#site/file/ssh-login.ts'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import { readText } from '../objects/publish/survey.ts'
 import { ownKeyFunctions, renderKeyRemoval } from '../ssh/own-keys.ts'
 import { locateHostList, planUndo, readHostList } from '../ssh/plan-undo.ts'
 import type { UndoneHost } from '../ssh/script.ts'
-import { askCluster } from '../ssh/setup.ts'
+import { queryClusterHosts } from '../ssh/setup.ts'
 import { undoAgent } from './agents.ts'
 import { findDirector, type NamedDirector } from './directors.ts'
 import { findMonitoring } from './monitoring.ts'
@@ -18,13 +18,13 @@ import { type ListedServer, listServers } from './real-servers.ts'
 import {
   hasOtherCluster,
   locateRecords,
-  readStart,
+  readSetupRecord,
   recordFolder,
-  type Start,
+  type SetupRecord,
   sharedRecords,
 } from './record.ts'
 import { planServeUndo } from './serve.ts'
-import type { Session, Step } from './session.ts'
+import type { SetupSession, Step } from './session.ts'
 import { matchDirectors, planSiteUndo, type SiteFile } from './site.ts'
 
 /**
@@ -34,15 +34,15 @@ import { matchDirectors, planSiteUndo, type SiteFile } from './site.ts'
  * No director is queried, because the setup has listed its hosts. Throws `Refusal` if there is no record of a setup.
  */
 export async function planSetupUndo(
-  session: Session,
+  session: SetupSession,
   options: SetupOptions,
   file: SiteFile,
   directors: readonly NamedDirector[],
 ): Promise<Plan> {
   const { cluster } = file
-  const start: Start | undefined = readStart(cluster)
+  const start: SetupRecord | undefined = readSetupRecord(cluster)
   if (start === undefined)
-    throw new Refusal(`this host has no record of a setup for the cluster ${cluster}`, [
+    throw new UserError(`this host has no record of a setup for the cluster ${cluster}`, [
       fix('Check --cluster. For a setup by hand, see', 'lvs-checks docs agents'),
     ])
   // Objects that stay need their agents.
@@ -71,7 +71,7 @@ export async function planSetupUndo(
  * Throws `Refusal` if a real server has an agent and --real-servers is not given.
  */
 async function planAgentsUndo(
-  session: Session,
+  session: SetupSession,
   options: SetupOptions,
   { path, site, cluster }: SiteFile,
   directors: readonly NamedDirector[],
@@ -96,7 +96,7 @@ async function planAgentsUndo(
   )
   const titles: string[] = others.map(({ title }) => title)
   if (others.length > 0 && !options['real-servers'])
-    throw new Refusal(`${withVerb(titles, 'has', 'have')} an agent too`, [
+    throw new UserError(`${withVerb(titles, 'has', 'have')} an agent too`, [
       fix('Use --real-servers, so that the undo may log in there'),
     ])
   const all: ListedServer[] = [...own.filter(({ address }) => isOpen(address)), ...others]
@@ -106,7 +106,7 @@ async function planAgentsUndo(
       planUndo(
         path,
         { targets: all.map(({ address }) => ({ address, allowed: [] })), isIncomplete: false, files: [] },
-        other => askCluster(other, undefined, { ...session.program, probes }, deadline),
+        other => queryClusterHosts(other, undefined, { ...session.program, probes }, deadline),
         probes,
       ),
   )
@@ -140,7 +140,7 @@ async function planAgentsUndo(
   return [...steps, removeKey]
 }
 
-async function planOwnFiles(session: Session, file: SiteFile, keepsSite: boolean): Promise<Step> {
+async function planOwnFiles(session: SetupSession, file: SiteFile, keepsSite: boolean): Promise<Step> {
   const site = keepsSite ? undefined : await planSiteUndo(session, file)
   const shared: string[] = hasOtherCluster(file.cluster) ? [] : Object.values(sharedRecords)
   const script = `${site?.script ?? ''}

@@ -7,7 +7,7 @@ import { quote, quoteWords, splitWords } from '@lvs/plugin/text'
 import { type Call, readCall, wordsOf } from '#site/options/call.ts'
 
 /** A function that loads each check, by the name of the check. */
-export type Loaders = Readonly<Record<string, () => Promise<Check>>>
+export type CheckLoaders = Readonly<Record<string, () => Promise<Check>>>
 
 export interface AgentCall {
   readonly check: Check
@@ -25,7 +25,7 @@ export async function admitCall(
   words: readonly string[],
   allowed: readonly string[],
   subject: string,
-  checks: Loaders,
+  checks: CheckLoaders,
   probes: Probes,
 ): Promise<AgentCall> {
   const call: AgentCall = await readAgentCall(words, subject, checks)
@@ -41,7 +41,7 @@ export async function admitCall(
 export async function readAgentCall(
   [name = '', ...words]: readonly string[],
   subject: string,
-  checks: Loaders,
+  checks: CheckLoaders,
   isNested: boolean = false,
 ): Promise<AgentCall> {
   const request = isNested && name === 'check_vip_service' ? await checks[name]?.() : undefined

@@ -4,7 +4,7 @@
  * `offered` has those that it can use, the best first. `ours` has all that it has ever had.
  */
 
-import { hostStart } from './host-start.ts'
+import { hostScriptPrelude } from './host-start.ts'
 
 /** Shell functions that read the settings of sshd. They change nothing, and only a real login decides. */
 const sshdFunctions: string = String.raw`  # sudo removes this variable, but a parent process still has it.
@@ -138,7 +138,7 @@ OPTIONS
 
 /** A script that adds the new key with all options of the old one. It needs no program of ours. */
 export const newKeySteps: string = String.raw`{
-${hostStart}
+${hostScriptPrelude}
 
 ${keyFunctions}
 
@@ -154,7 +154,7 @@ ${keyFunctions}
 
 /** A script that removes all keys in `ours` except those in `kept`. */
 export const oldKeySteps: string = String.raw`{
-${hostStart}
+${hostScriptPrelude}
 
 ${sshdFunctions}
 

@@ -11,7 +11,7 @@ import type { Result } from '@lvs/plugin/runner'
 import { splitWords } from '@lvs/plugin/text'
 
 /** The call with which the monitoring host takes a snapshot. */
-interface UsualCall extends Pick<DoorRequest, 'words' | 'keyAllows'> {
+interface SnapshotCall extends Pick<DoorRequest, 'words' | 'keyAllows'> {
   /** The value of -t. */
   readonly seconds: number
 }
@@ -24,14 +24,14 @@ export async function forwardToDoor(
   argv: readonly string[],
   signal: Signal,
 ): Promise<Result | FailedHelperCall | undefined> {
-  const call: UsualCall | undefined = readUsualCall(argv)
+  const call: SnapshotCall | undefined = readUsualCall(argv)
   if (call === undefined) return undefined
   const { seconds, ...request } = call
   return forwardCall({ ...request, colour: false, isNrpe: false }, seconds, signal)
 }
 
 /** Recognizes the call for a snapshot, with a key as `lvs-checks ssh-setup` writes it. Any other form needs the option parser. */
-function readUsualCall(argv: readonly string[]): UsualCall | undefined {
+function readUsualCall(argv: readonly string[]): SnapshotCall | undefined {
   const keyAllows: string[] = argv.filter((_, at) => at % 2 === 1)
   const isUsualKey: boolean =
     argv.length % 2 === 0 && argv.every((word, at) => at % 2 === 1 || word === '--allow')

@@ -5,7 +5,7 @@ export const hostRecord: string = '/var/lib/lvs-checks-setup'
  * The start of each script for a director or real server: common shell functions, and a trap that reports the failed step to
  * the monitoring host.
  */
-export const hostStart: string = String.raw`  set -e; umask 022
+export const hostScriptPrelude: string = String.raw`  set -e; umask 022
   trap '[ $? = 0 ] || echo "failed step: $step"' EXIT
   PATH=$PATH:/usr/local/bin:/usr/sbin:/sbin
   run() { step=$*; printf '+ %s\n' "$step" >&2; "$@" >&2; }

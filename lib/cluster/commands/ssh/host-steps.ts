@@ -3,7 +3,7 @@
 import { listSystems, missingProgramsFile } from '@lvs/checks/core'
 import { neededPrograms } from '../permissions/lacks.ts'
 import { entryFunction, keyFunctions } from './authorized-keys.ts'
-import { hostStart } from './host-start.ts'
+import { hostScriptPrelude } from './host-start.ts'
 
 const installers: readonly string[] = listSystems().map(({ installer }) => installer)
 
@@ -69,7 +69,7 @@ export const grantFunctions: string = String.raw`  list_packages() {
  * Its arguments are the checks.
  */
 export const setupSteps: string = String.raw`{
-${hostStart}
+${hostScriptPrelude}
 
 ${grantFunctions}
 

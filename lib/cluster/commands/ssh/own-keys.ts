@@ -4,7 +4,7 @@ import { quoteWord, quoteWords } from '@lvs/plugin/text'
 import { secondKey, secondKeyMark } from '#site/file/setup-keys.ts'
 import type { Site } from '#site/file/site.ts'
 import { narrowToHost, setupFolder, setupKey, setupUser } from '#site/file/ssh-login.ts'
-import { ownWords } from '../serve/self.ts'
+import { selfCommand } from '../serve/self.ts'
 
 /** The file with all public keys that this host has had. Only they show which line on another host is ours. */
 const knownKeys: string = `${setupFolder}/public-keys`
@@ -94,7 +94,7 @@ try_login() {
   chmod 755 $trial
   printf '%s\n' "$host_keys" >$trial/hosts
   printf '%s\n' "$2" | sed "s|@KEY@|$key|; s|@HOSTS@|$trial/hosts|" >$trial/site.yaml
-  answer=$(runuser -u "$owner" -- ${quoteWords(ownWords)} check_lvs_cluster --relay --site $trial/site.yaml --on "$1" -t 60 2>&1 </dev/null) &&
+  answer=$(runuser -u "$owner" -- ${quoteWords(selfCommand)} check_lvs_cluster --relay --site $trial/site.yaml --on "$1" -t 60 2>&1 </dev/null) &&
     { rm -r $trial; return; }
   rm -r $trial
   case $answer in

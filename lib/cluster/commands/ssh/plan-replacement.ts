@@ -8,17 +8,17 @@ import type { Site } from '#site/file/site.ts'
 import { addSiteOptions } from '#site/file/site-options.ts'
 import { findOwnPort, locateHostKeys, setupFolder, setupUser } from '#site/file/ssh-login.ts'
 import { directorsOptions } from '#site/options/directors-options.ts'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import { listFolder, readText } from '../objects/publish/survey.ts'
 import { pendingHosts, writeTrialSite } from './own-keys.ts'
 import { listOtherSites, readHostList } from './plan-undo.ts'
-import type { KeyHolder, Replacement } from './script.ts'
+import type { KeyHolder, KeyReplacement } from './script.ts'
 
 /**
  * Lists the hosts on which the key must be replaced. All clusters of this monitoring host share the key.
  * The hosts come only from the lists that root keeps; no director is queried. Throws `Refusal` if no host has the key.
  */
-export async function planReplacement(path: string, probes: Probes): Promise<Replacement> {
+export async function planReplacement(path: string, probes: Probes): Promise<KeyReplacement> {
   const own: Site = await readSiteFile(path, probes)
   const sites = new Map<string, Site>()
   for (const each of [path, ...(await listOtherSites(path, probes))]) {
@@ -30,7 +30,7 @@ export async function planReplacement(path: string, probes: Probes): Promise<Rep
   for (const { name } of listFolder(setupFolder))
     if (name.endsWith(ending)) sites.getOrInsert(name.slice(0, -ending.length), own)
   if (sites.size === 0)
-    throw new Refusal('no host has a key of this monitoring host', [
+    throw new UserError('no host has a key of this monitoring host', [
       fix('Run this command without --replace-key'),
     ])
   const hasBegun: boolean = existsSync(pendingHosts)

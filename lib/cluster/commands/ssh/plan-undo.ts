@@ -6,12 +6,12 @@ import { listParents, type Probes, readTextFile } from '@lvs/checks/probe'
 import { readSiteFile } from '#site/file/read-cluster.ts'
 import { siteFolder } from '#site/file/site-folder.ts'
 import { acceptsSetup, locateHostKeys, setupFolder } from '#site/file/ssh-login.ts'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import { findRealPath } from '../real-path.ts'
-import type { Target, Undo, UndoneHost } from './script.ts'
+import type { SshSetupTarget, UndoneHost, UndoScriptInput } from './script.ts'
 
 /** The hosts of a site file, according to its directors. */
-export interface AskedCluster<Host = Pick<Target, 'address' | 'allowed'>> {
+export interface ClusterHosts<Host = Pick<SshSetupTarget, 'address' | 'allowed'>> {
   readonly targets: readonly Host[]
   /** True if no director has sent its description, so the real servers are unknown. */
   readonly isIncomplete: boolean
@@ -19,8 +19,8 @@ export interface AskedCluster<Host = Pick<Target, 'address' | 'allowed'>> {
   readonly files: readonly string[]
 }
 
-type Ask = (site: string) => Promise<AskedCluster>
-type Need = NonNullable<UndoneHost['neededBy']>
+type ClusterHostsQuery = (site: string) => Promise<ClusterHosts>
+type HostUsage = NonNullable<UndoneHost['neededBy']>
 
 const listPrefix = 'hosts-of-'
 const fileLimit = 1_000_000
@@ -37,14 +37,14 @@ export function locateHostList(site: string): string {
 /** Returns the hosts that have the key for this site file, and the other clusters that still need some of them. */
 export async function planUndo(
   site: string,
-  { targets, isIncomplete, files }: AskedCluster,
-  ask: Ask,
+  { targets, isIncomplete, files }: ClusterHosts,
+  ask: ClusterHostsQuery,
   probes: Probes,
-): Promise<Pick<Undo, 'hosts' | 'folders' | 'isIncomplete'>> {
+): Promise<Pick<UndoScriptInput, 'hosts' | 'folders' | 'isIncomplete'>> {
   const listed = await readHostList(site, probes)
   const current: string[] = targets.map(({ address }) => address)
   const others: string[] = await listOtherSites(site, probes)
-  const needs: Need[] = (await Promise.all(others.map(each => listNeeds(each, ask, probes)))).flat()
+  const needs: HostUsage[] = (await Promise.all(others.map(each => listNeeds(each, ask, probes)))).flat()
   const keys = new Map<string, string | undefined>()
   for (const address of [...current, ...(listed ?? []), ...needs.map(each => each.address)])
     keys.set(address, await readText(locateHostKeys(address), probes))
@@ -83,9 +83,9 @@ export async function listOtherSites(site: string, probes: Probes): Promise<stri
   )
 }
 
-async function listNeeds(site: string, ask: Ask, probes: Probes): Promise<Need[]> {
+async function listNeeds(site: string, ask: ClusterHostsQuery, probes: Probes): Promise<HostUsage[]> {
   if (!(await probes.describeFile(site)).ok) return []
-  const addresses = (await readHostList(site, probes)) ?? (await askHosts(site, ask, probes))
+  const addresses = (await readHostList(site, probes)) ?? (await queryUnlistedHosts(site, ask, probes))
   return addresses.map(address => ({ site, address }))
 }
 
@@ -93,9 +93,13 @@ async function listNeeds(site: string, ask: Ask, probes: Probes): Promise<Need[]
  * Queries the hosts of a cluster that has no host list.
  * Throws `Refusal` if this cluster uses the key, but its real servers are unknown.
  */
-async function askHosts(site: string, ask: Ask, probes: Probes): Promise<readonly string[]> {
+async function queryUnlistedHosts(
+  site: string,
+  ask: ClusterHostsQuery,
+  probes: Probes,
+): Promise<readonly string[]> {
   const read = await readSiteFile(site, probes).catch(error => {
-    if (!(error instanceof Refusal)) throw error
+    if (!(error instanceof UserError)) throw error
   })
   if (read?.transport !== 'ssh' || !acceptsSetup(read)) return []
   const { targets, isIncomplete } = await ask(site)
@@ -103,7 +107,7 @@ async function askHosts(site: string, ask: Ask, probes: Probes): Promise<readonl
   const files = await Promise.all(addresses.map(address => probes.describeFile(locateHostKeys(address))))
   if (!files.some(({ ok }) => ok)) return []
   if (!isIncomplete) return addresses
-  throw new Refusal(`${site} may need the same hosts, but none of its directors answers`, [
+  throw new UserError(`${site} may need the same hosts, but none of its directors answers`, [
     fix('Try again when one of them answers. If that cluster is gone, remove its site file'),
   ])
 }

@@ -11,7 +11,7 @@ import { newKeyFunctions, ownKeyFunctions, renderKeyRemoval, renderKeySteps } fr
 import { undoSteps } from './undo-steps.ts'
 
 /** A director or a real server that gets the key. */
-export interface Target {
+export interface SshSetupTarget {
   readonly name: string
   readonly isDirector: boolean
   readonly address: string
@@ -28,20 +28,20 @@ export interface Target {
 interface Script {
   /** The options of ssh for the login of the administrator. */
   readonly login: readonly string[]
-  readonly targets: readonly Target[]
+  readonly targets: readonly SshSetupTarget[]
   /** True if no director has sent its description, so the real servers are unknown. */
   readonly isIncomplete: boolean
   /** The file that lists the hosts that were set up for this site file. */
   readonly hostList: string
 }
 
-export interface Setup extends Script {
+export interface SetupScriptInput extends Script {
   /** The user of the monitoring system. */
   readonly owner: string
   readonly opensDoor: boolean
 }
 
-export interface Undo extends Script {
+export interface UndoScriptInput extends Script {
   readonly hosts: readonly UndoneHost[]
   /** Directories with files that the checks read. */
   readonly folders: readonly string[]
@@ -54,20 +54,27 @@ export interface UndoneHost {
 }
 
 /** A host that may have the old key. */
-export interface KeyHolder extends Pick<Target, 'name' | 'address' | 'port' | 'trialSite'> {
+export interface KeyHolder extends Pick<SshSetupTarget, 'name' | 'address' | 'port' | 'trialSite'> {
   readonly site: Site
   /** False if its setup has failed halfway. It then needs no new key. */
   readonly isSetUp: boolean
 }
 
-export interface Replacement {
+export interface KeyReplacement {
   readonly holders: readonly KeyHolder[]
   /** True if an earlier run has created the new key. */
   readonly hasBegun: boolean
 }
 
 /** Renders the setup script for the monitoring host. It can run again at any time. */
-export function renderSetup({ owner, opensDoor, login, targets, isIncomplete, hostList }: Setup): string {
+export function renderSetup({
+  owner,
+  opensDoor,
+  login,
+  targets,
+  isIncomplete,
+  hostList,
+}: SetupScriptInput): string {
   return `# Run this script as root on the monitoring host, or use --run. lvs-checks ssh-setup --undo undoes it.
 ${renderComment([
   ownChanges,
@@ -93,7 +100,7 @@ ${renderEnd('The setup is incomplete', isIncomplete)}
 
 /** Renders the script that replaces the key on the hosts of all clusters. */
 export function renderReplacement(
-  { holders, hasBegun }: Replacement,
+  { holders, hasBegun }: KeyReplacement,
   owner: string,
   findLogin: (holder: KeyHolder) => string[],
 ): string {
@@ -121,7 +128,14 @@ ${holders.some(({ site }) => listJumps(site).length > 0) ? `echo ${quoteWord(jum
 }
 
 /** Renders the script that undoes the setup. */
-export function renderUndo({ login, targets, hosts, folders, isIncomplete, hostList }: Undo): string {
+export function renderUndo({
+  login,
+  targets,
+  hosts,
+  folders,
+  isIncomplete,
+  hostList,
+}: UndoScriptInput): string {
   return `# Run this script as root on the monitoring host, or use --run. It undoes lvs-checks ssh-setup, and prints each change.
 # It logs in to each host at its end with your own ssh, and removes the key of this host there.
 # If no other key remains, it also removes the permissions, the user ${setupUser}, and the packages that the setup has installed.
@@ -190,8 +204,11 @@ function addPort(login: readonly string[], port: number | undefined): readonly s
   return port === undefined ? login : ['-p', `${port}`, ...login]
 }
 
-function listOwnLogins(login: readonly string[], targets: readonly Target[]): Map<string, readonly string[]> {
-  const withPort: Target[] = targets.filter(({ port }) => port !== undefined)
+function listOwnLogins(
+  login: readonly string[],
+  targets: readonly SshSetupTarget[],
+): Map<string, readonly string[]> {
+  const withPort: SshSetupTarget[] = targets.filter(({ port }) => port !== undefined)
   return new Map(withPort.map(({ address, port }) => [address, addPort(login, port)]))
 }
 
@@ -270,14 +287,14 @@ export function formatAllowed(allowed: readonly string[]): string {
 }
 
 function renderTarget(
-  { address, trialSite }: Pick<Target, 'address' | 'trialSite'>,
+  { address, trialSite }: Pick<SshSetupTarget, 'address' | 'trialSite'>,
   settings: string,
 ): string {
   return `set_up ${quoteWord(address)} ${quoteSettings(settings)} \\\n  ${quoteWords([locateHostKeys(address), trialSite])}`
 }
 
 /** Renders the shell line that sets the variables and arguments for `setupSteps`. */
-export function renderSettings({ address, allowed, calls }: Target, opensDoor: boolean): string {
+export function renderSettings({ address, allowed, calls }: SshSetupTarget, opensDoor: boolean): string {
   if (allowed.some(each => /[\0-\x1f\x7f]/.test(each)))
     throw new RangeError(
       `an option for ${address} contains a control character, which authorized_keys cannot contain`,

@@ -13,18 +13,18 @@ import type { Site } from '#site/file/site.ts'
 import { acceptsSetup, findOwnPort, findSshUser, setupFolder, setupKey } from '#site/file/ssh-login.ts'
 import { type Checks, checkOf, wordsOf } from '#site/options/call.ts'
 import { directorsOptions } from '#site/options/directors-options.ts'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import { makePlan } from '#site/plan/make-plan.ts'
 import { validateCalls } from '../objects/validate-plan.ts'
 import { nameRequest } from './allowed.ts'
 import { sshSetupHelp, sshSetupOptions } from './options.ts'
 import { writeTrialSite } from './own-keys.ts'
 import { planReplacement } from './plan-replacement.ts'
-import { type AskedCluster, locateHostList, planUndo } from './plan-undo.ts'
-import { renderReplacement, renderSetup, renderUndo, type Target } from './script.ts'
+import { type ClusterHosts, locateHostList, planUndo } from './plan-undo.ts'
+import { renderReplacement, renderSetup, renderUndo, type SshSetupTarget } from './script.ts'
 
 /** What the command needs from the program around it. */
-export interface SetupSurroundings {
+export interface SetupDependencies {
   readonly checks: readonly Check[]
   readonly probes: Probes
 }
@@ -36,21 +36,21 @@ const usualOwners: readonly string[] = ['icinga', 'nagios', 'naemon']
 export async function runSshSetup(
   words: readonly string[],
   signal: Signal,
-  program: SetupSurroundings,
+  program: SetupDependencies,
 ): Promise<Result> {
   if (containsFlag(sshSetupOptions, words, 'help'))
     return { exitCode: exitCodes.UNKNOWN, stdout: sshSetupHelp() }
   using deadline = startDeadline(seconds, signal)
   try {
     const parsed = parseCommand(sshSetupOptions, words, 'site')
-    if (!parsed.ok) throw new Refusal(parsed.problem)
-    const work: string = nameWork(parsed.values)
+    if (!parsed.ok) throw new UserError(parsed.problem)
+    const work: string = nameSetupOperation(parsed.values)
     const script: string = await writeScript(parsed.values, program, deadline)
     return parsed.values.run ? runScript(script, work) : { exitCode: exitCodes.OK, stdout: script }
   } catch (error) {
-    if (!(error instanceof Refusal || error instanceof RangeError)) throw error
+    if (!(error instanceof UserError || error instanceof RangeError)) throw error
     const finding = state('UNKNOWN', error.message, {
-      actions: error instanceof Refusal ? error.hint : undefined,
+      actions: error instanceof UserError ? error.hint : undefined,
     })
     const stderr: string = renderText(finding, {
       explainCommand,
@@ -65,8 +65,8 @@ export async function runSshSetup(
 }
 
 /** Returns the name of the requested operation, for messages. Throws `Refusal` if both --undo and --replace-key are given. */
-export function nameWork(given: Readonly<Record<'undo' | 'replace-key', boolean>>): string {
-  if (given.undo && given['replace-key']) throw new Refusal('use either --undo or --replace-key')
+export function nameSetupOperation(given: Readonly<Record<'undo' | 'replace-key', boolean>>): string {
+  if (given.undo && given['replace-key']) throw new UserError('use either --undo or --replace-key')
   if (given.undo) return 'undo'
   return given['replace-key'] ? 'replacement of the key' : 'setup'
 }
@@ -80,11 +80,11 @@ function runScript(script: string, work: string): Result {
 
 async function writeScript(
   given: Values<typeof sshSetupOptions>,
-  program: SetupSurroundings,
+  program: SetupDependencies,
   deadline: Deadline,
 ): Promise<string> {
-  if (given.site === undefined) throw new Refusal('the site file is missing: use --site FILE')
-  const probes: Probes = withoutMemory(program.probes)
+  if (given.site === undefined) throw new UserError('the site file is missing: use --site FILE')
+  const probes: Probes = withoutSavedState(program.probes)
   const site: Site = await readSiteFile(given.site, probes)
   if (!given.undo) refuseOwnKey(site)
   if (given['replace-key'])
@@ -94,8 +94,8 @@ async function writeScript(
       holder => listLoginWords(holder.site, given.login),
     )
   const owner = given.undo ? undefined : await chooseOwner(given.owner, probes, deadline)
-  const ask = (path: string) => askCluster(path, given.login, { ...program, probes }, deadline)
-  const cluster: AskedCluster<Target> = await ask(given.site)
+  const ask = (path: string) => queryClusterHosts(path, given.login, { ...program, probes }, deadline)
+  const cluster: ClusterHosts<SshSetupTarget> = await ask(given.site)
   const common = {
     ...cluster,
     login: listLoginWords(site, given.login),
@@ -112,7 +112,7 @@ async function writeScript(
  * Wraps the probes so that they neither load nor save state.
  * The monitoring system can write the saved descriptions, so those must not choose the hosts and files for root.
  */
-export function withoutMemory(probes: Probes): Probes {
+export function withoutSavedState(probes: Probes): Probes {
   return {
     ...probes,
     store: makeReadOnly({
@@ -125,19 +125,19 @@ export function withoutMemory(probes: Probes): Probes {
 /** Throws `Refusal` if the site file names a key or forces a user, because the checks would then not use the key of the setup. */
 export function refuseOwnKey(site: Site): void {
   if (acceptsSetup(site)) return
-  throw new Refusal(
+  throw new UserError(
     'the site file names your own key or forces a user, so the checks would not use a new key',
     [fix('Remove ssh.key from the site file, and User from ssh.options')],
   )
 }
 
 /** Queries the directors of a site file for all hosts that need the agent. */
-export async function askCluster(
+export async function queryClusterHosts(
   path: string,
   login: string | undefined,
-  { checks, probes }: SetupSurroundings,
+  { checks, probes }: SetupDependencies,
   deadline: Deadline,
-): Promise<AskedCluster<Target>> {
+): Promise<ClusterHosts<SshSetupTarget>> {
   const asLogin: string[] = login === undefined ? [] : [`User=${login}`]
   const options = { ...defaultsOf(directorsOptions), site: path, ssh: true }
   const { site } = await readCluster(options, probes, deadline)
@@ -192,13 +192,17 @@ async function chooseOwner(given: string | undefined, probes: Probes, deadline: 
     const answer = await probes.command('id', ['-u', '--', name], deadline)
     if (answer.ok && answer.value.exitCode === 0) return name
   }
-  throw new Refusal(`the key needs an owner, but this host lacks these users: ${joinWords([...names])}`, [
+  throw new UserError(`the key needs an owner, but this host lacks these users: ${joinWords([...names])}`, [
     fix('Install Nagios or Icinga 2 first, or use --owner USER'),
   ])
 }
 
 /** Lists the hosts that need the agent, each with its check calls and the options that its key must allow. */
-export function listTargets(sources: readonly DirectorSource[], site: Site, checks: Checks): Target[] {
+export function listTargets(
+  sources: readonly DirectorSource[],
+  site: Site,
+  checks: Checks,
+): SshSetupTarget[] {
   const plan = makePlan(sources, site)
   validateCalls(plan, checks)
   const servicesOf = Map.groupBy(plan.services, ({ host }) => host)

@@ -6,7 +6,7 @@ import {
   missingProgramsFile,
 } from '@lvs/checks/core'
 import { unitFile } from '../door/unit.ts'
-import { hostStart } from './host-start.ts'
+import { hostScriptPrelude } from './host-start.ts'
 
 const files: string = String.raw`  has_acl() { ls -ldL "$1" | grep -q '^.\{10\}+'; }
   has_our_group() { [ -e "$1" ] && has_user && [ "$(stat -Lc %g "$1")" = "$(id -g "$user")" ]; }
@@ -87,7 +87,7 @@ const leftovers: string = `  close_door() {
  * Its arguments are the directories that the checks read.
  */
 export const undoSteps: string = String.raw`{
-${hostStart}
+${hostScriptPrelude}
 
 ${files}
 

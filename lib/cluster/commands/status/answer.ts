@@ -5,19 +5,19 @@ import { fix } from '@lvs/checks/core'
 import type { Failure, Probes } from '@lvs/checks/probe'
 import { startDeadline, validateCommon } from '@lvs/plugin/runner'
 import { joinWords, plural, quoteWord } from '@lvs/plugin/text'
-import type { Loaders, Progress } from '#agent/run-check.ts'
+import type { CheckLoaders, Progress } from '#agent/run-check.ts'
 import { describeFailure } from '#agent/summarize.ts'
 import { gatherCluster } from '#gather.ts'
 import { makeFailedSnapshot } from '#model/normalize/layout.ts'
 import { type ClusterOptions, namesCluster, validateCluster } from '#site/options/options.ts'
 import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
-import { describeStranger } from './from.ts'
-import type { Monitor } from './history/find.ts'
+import { describeUnknownPlannedHost } from './from.ts'
+import type { MonitoringHostContext } from './history/find.ts'
 import { chooseSiteFiles, listSiteFiles, nameAfterFile } from './site-files.ts'
 
-export interface StatusContext extends Monitor {
-  readonly checks: Loaders
+export interface StatusContext extends MonitoringHostContext {
+  readonly checks: CheckLoaders
   readonly progress?: Progress | undefined
   readonly isForPage?: boolean | undefined
   /** Set if the run repeats, so that each snapshot goes into the history. Without an interval, a timer starts each run. */
@@ -37,20 +37,20 @@ export async function takeSnapshots(
   const isNamed = namesCluster(options) || options.call.length > 0
   const found = isNamed ? undefined : await listSiteFiles(asking.siteFolder, asking.probes)
   if (found === undefined || (found.ok && found.value.length === 0))
-    return askOne(options, [], signal, asking)
+    return takeSingleSnapshot(options, [], signal, asking)
   // These options have no meaning for a single host.
   const isForSites = options.ssh || options.cluster !== undefined
   if (!isForSites && (await hasOwnChecks(options, signal, asking)))
-    return askOne(options, found.ok ? [mentionSiteFiles(found.value)] : [], signal, asking)
+    return takeSingleSnapshot(options, found.ok ? [mentionSiteFiles(found.value)] : [], signal, asking)
   if (!found.ok) return { look: describeUnreadable(found), others: [] }
   const paths =
     options.cluster === undefined
       ? found.value
       : await chooseSiteFiles(options.cluster, found.value, asking.probes)
-  return typeof paths === 'string' ? paths : askSites(paths, options, signal, asking)
+  return typeof paths === 'string' ? paths : takeSiteSnapshots(paths, options, signal, asking)
 }
 
-async function askOne(
+async function takeSingleSnapshot(
   options: ClusterOptions,
   remarks: readonly string[],
   signal: AbortSignal,
@@ -61,7 +61,7 @@ async function askOne(
   return { look: await gather(options, signal, asking), remarks }
 }
 
-async function askSites(
+async function takeSiteSnapshots(
   paths: readonly string[],
   options: ClusterOptions,
   signal: AbortSignal,
@@ -72,7 +72,7 @@ async function askSites(
   // Each cluster takes its own hosts from a list of downtimes, but would refuse the others in --planned.
   const shared = { ...options, cluster: undefined, planned: [], downtimes: options.planned }
   const all = await Promise.all(paths.map(site => gather({ ...shared, site }, signal, asking)))
-  const stranger = describeStranger(options, all)
+  const stranger = describeUnknownPlannedHost(options, all)
   if (stranger !== undefined) return stranger
   const [snapshot, ...others] = nameClusters(all, paths)
   return snapshot === undefined ? 'no site file is given' : { look: snapshot, others }
@@ -123,7 +123,7 @@ async function gather(
   const { recording, probes } = asking
   if (recording === undefined || signal.aborted || !namesCluster(options)) return snapshot
   const { recordSnapshot } = await import('#history.ts')
-  const pause = recording.interval ?? (await findPause(options, probes))
+  const pause = recording.interval ?? (await findTimerInterval(options, probes))
   const { watchStore } = await import('#collect/unstored.ts')
   return watchStore(probes, false, async watched => {
     await recordSnapshot(snapshot, options, watched, {
@@ -135,7 +135,7 @@ async function gather(
 }
 
 /** Returns the seconds between two runs of the timer for the metrics. */
-async function findPause({ site }: ClusterOptions, probes: Probes): Promise<number> {
+async function findTimerInterval({ site }: ClusterOptions, probes: Probes): Promise<number> {
   const usual = 60
   if (site === undefined) return usual
   const { readSiteFile } = await import('#site/file/read-cluster.ts')

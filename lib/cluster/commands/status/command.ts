@@ -30,9 +30,9 @@ import { adviseSudo } from './advise-sudo.ts'
 import { type StatusContext, takeSnapshots } from './answer.ts'
 import { formatRefusal, loadSnapshots, mentionMoment } from './from.ts'
 import { renderStatusJson, renderStatusMetrics } from './output/data.ts'
-import { makeAnswer, type StatusResult } from './output/status.ts'
-import { renderAnswer } from './output/text.ts'
-import { addRuns, makeBoard, type Runs } from './page/board.ts'
+import { makeStatusResult, type StatusResult } from './output/status.ts'
+import { renderStatusText } from './output/text.ts'
+import { addRuns, type ChartSamples, makeClusterDashboard } from './page/board.ts'
 import { renderPage } from './page/page.ts'
 import { withProgress } from './progress.ts'
 
@@ -79,7 +79,7 @@ export async function runStatus(
     if (typeof found === 'string') return refuse(found)
     const taken = { ...found, since: values.since ?? found.since }
     const { looks, failure } = values.save === undefined ? { looks: taken } : await save(values.save, taken)
-    const answer = makeAnswer(
+    const answer = makeStatusResult(
       values.certificates === undefined
         ? looks
         : { ...looks, look: ignoreExpiring(looks.look), others: looks.others?.map(ignoreExpiring) },
@@ -160,14 +160,17 @@ function render(
   const { worst, others } = answer
   if (output === 'json') return renderStatusJson(worst, others)
   if (output === 'prometheus') return renderStatusMetrics(worst, others)
-  return renderAnswer(answer, { colour, isVerbose: verbose > 0 })
+  return renderStatusText(answer, { colour, isVerbose: verbose > 0 })
 }
 
 /** Returns a function that renders the page of each run, with charts of the runs before it. */
 function startPages({ every, timeout }: StatusOptions): (answer: StatusResult, since?: number) => string {
-  let runs: Runs = new Map()
+  let runs: ChartSamples = new Map()
   return ({ worst, others = [] }, since) => {
-    const boards = [makeBoard(worst, since), ...others.map(each => makeBoard(each, since))] as const
+    const boards = [
+      makeClusterDashboard(worst, since),
+      ...others.map(each => makeClusterDashboard(each, since)),
+    ] as const
     runs = addRuns(runs, boards)
     return renderPage(
       boards,

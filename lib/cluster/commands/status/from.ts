@@ -7,13 +7,13 @@ import { findPlannedHosts } from '#collect/planned-hosts.ts'
 import { formatTime } from '#core/time.ts'
 import { formatSpan } from '#site/options/moment.ts'
 import type { ClusterOptions, StatusOptions } from '#site/options/options.ts'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
-import type { Monitor } from './history/find.ts'
+import type { MonitoringHostContext } from './history/find.ts'
 
 /** The options that make `lvs-checks status` query hosts. They conflict with `--from`, which reads a saved snapshot instead. */
-const asking = [
+const liveOnlyOptions = [
   'site',
   'config',
   'config-id',
@@ -24,52 +24,52 @@ const asking = [
   'call',
 ] as const
 
-export type Past = Pick<StatusOptions, 'from' | 'at'>
+export type ReplayOptions = Pick<StatusOptions, 'from' | 'at'>
 
 /**
  * Loads the snapshots from a file or from the history, and applies the options that change their result.
  * Returns undefined without --from and --at. Throws `Refusal` for conflicting options or unusable data.
  */
 export async function loadSnapshots(
-  { from, at }: Past,
+  { from, at }: ReplayOptions,
   options: ClusterOptions,
-  program: Monitor,
+  program: MonitoringHostContext,
   now: number,
 ): Promise<SavedSnapshot | undefined> {
-  if (from !== undefined && at !== undefined) throw new Refusal('use only one of --from and --at')
+  if (from !== undefined && at !== undefined) throw new UserError('use only one of --from and --at')
   if (from !== undefined) return chooseSnapshots(await readSnapshots(from, options, program.probes), options)
   if (at === undefined) return undefined
-  if (options.call.length > 0) throw new Refusal('--at asks no host: remove --call')
+  if (options.call.length > 0) throw new UserError('--at asks no host: remove --call')
   const { loadSnapshotsAt } = await import('./history/at.ts')
   return chooseSnapshots(await loadSnapshotsAt(at, options, program, now), { ...options, cluster: undefined })
 }
 
 async function readSnapshots(path: string, options: ClusterOptions, probes: Probes): Promise<SavedSnapshot> {
-  const needless = asking.find(name => [options[name] || []].flat().length > 0)
+  const needless = liveOnlyOptions.find(name => [options[name] || []].flat().length > 0)
   if (needless !== undefined)
-    throw new Refusal(
+    throw new UserError(
       `--from asks no host: remove ${needless === 'config' ? 'the directors' : `--${needless}`}`,
     )
   // Loaded on demand: the schema would slow down all other runs.
   const { readSavedSnapshot, savedSnapshotLimit } = await import('#wire/saved-snapshot.ts')
   const text = await readTextFile(path, savedSnapshotLimit, probes)
-  if (!text.ok) throw new Refusal(`--from: ${text.text}`, text.hint)
+  if (!text.ok) throw new UserError(`--from: ${text.text}`, text.hint)
   const read = readSavedSnapshot(text.value)
-  if (!read.ok) throw new Refusal(`cannot use ${quote(path)}: ${read.text}`, read.hint)
+  if (!read.ok) throw new UserError(`cannot use ${quote(path)}: ${read.text}`, read.hint)
   return read.value
 }
 
 function chooseSnapshots(saved: SavedSnapshot, options: ClusterOptions): SavedSnapshot {
   const all = [saved.look, ...(saved.others ?? [])]
   const chosen = all.filter(({ layout }) => layout.name === (options.cluster ?? layout.name))
-  const stranger = describeStranger(options, chosen)
+  const stranger = describeUnknownPlannedHost(options, chosen)
   const [snapshot, ...others] = chosen.map(each => addOptions(each, options))
   if (snapshot === undefined) {
     const names: string[] = all.map(({ layout }) => layout.name)
     const advice = advise(options.cluster ?? '', names)
-    throw new Refusal(`--cluster: unknown cluster ${quote(options.cluster ?? '')}, ${advice}`)
+    throw new UserError(`--cluster: unknown cluster ${quote(options.cluster ?? '')}, ${advice}`)
   }
-  if (stranger !== undefined) throw new Refusal(stranger)
+  if (stranger !== undefined) throw new UserError(stranger)
   return { ...saved, look: snapshot, others: saved.others && others }
 }
 
@@ -80,7 +80,7 @@ function chooseSnapshots(saved: SavedSnapshot, options: ClusterOptions): SavedSn
 export function mentionMoment(
   result: Result,
   { look, others }: SavedSnapshot,
-  { from, at, output, colour }: Past & { readonly output: string; readonly colour: boolean },
+  { from, at, output, colour }: ReplayOptions & { readonly output: string; readonly colour: boolean },
   now: number,
 ): Result {
   const write = (time: string) => `This is the status at ${time}. No host was contacted.\n`
@@ -111,7 +111,7 @@ function addOptions(
 }
 
 /** Returns an error message about the first host of --planned that none of these snapshots has. */
-export function describeStranger(
+export function describeUnknownPlannedHost(
   { planned }: ClusterOptions,
   snapshots: readonly Snapshot[],
 ): string | undefined {
@@ -125,6 +125,6 @@ export function describeStranger(
 
 /** Formats a `Refusal` with its hint as one line. Any other error is thrown again. */
 export function formatRefusal(error: unknown): string {
-  if (!(error instanceof Refusal)) throw error
+  if (!(error instanceof UserError)) throw error
   return [error.message, formatHint(error.hint)].filter(Boolean).join('. ')
 }

@@ -1,7 +1,7 @@
 import { basename, join } from 'node:path'
 import { type Outcome, type Probes, success } from '@lvs/checks/probe'
 import { advise, quote } from '@lvs/plugin/text'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import { siteEnding } from '#site/options/typed-words.ts'
 
 const nameLimit: number = 10_000
@@ -33,7 +33,7 @@ export async function chooseSiteFiles(
     try {
       return (await readSiteFile(site, probes)).cluster
     } catch (error) {
-      if (error instanceof Refusal) return nameAfterFile(site)
+      if (error instanceof UserError) return nameAfterFile(site)
       throw error
     }
   }

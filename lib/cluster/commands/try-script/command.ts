@@ -31,7 +31,7 @@ import {
   withVerb,
 } from '@lvs/plugin/text'
 import { parseCommand } from '#core/command.ts'
-import { type Launch, planLaunch, searchPath } from './launch.ts'
+import { planLaunch, type ScriptLaunch, searchPath } from './launch.ts'
 import { tryScriptHelp, tryScriptOptions } from './options.ts'
 import { runOnce, type ScriptRun } from './run.ts'
 import { type CheckingScript, listScripts } from './scripts.ts'
@@ -81,7 +81,7 @@ async function tryScript(
       fix('Name another file with --config FILE'),
     ])
   const role = script.users === undefined ? 'checkers' : 'vrrp'
-  const running = await findReachable(located.value, model, role, probes)
+  const running = await findImitableKeepalived(located.value, model, role, probes)
   const inherited = running.ok ? await readInherited(running.value, role, version, probes) : running
   if (!inherited.ok) return inherited
   const launch = await planLaunch(script, model, inherited.value, probes, deadline)
@@ -109,7 +109,8 @@ async function tryScript(
   )
   const source: string = [...texts, ...rest.filter((_, at) => rest[at - 1] === '-c')].join('\n')
   const stops: boolean =
-    pitfalls.some(({ rule }) => rule === 'script-stops-keepalived') || mayStop(launch.value.argv, source)
+    pitfalls.some(({ rule }) => rule === 'script-stops-keepalived') ||
+    mayStopKeepalived(launch.value.argv, source)
   if (stops && !options['may-stop-keepalived'])
     return failure(
       'denied',
@@ -130,7 +131,7 @@ async function tryScript(
  * Finds the running keepalived of this configuration file, if any.
  * Fails if it runs in a container or another network namespace, where a script would see another host.
  */
-async function findReachable(
+async function findImitableKeepalived(
   location: ConfigLocation,
   { global }: Model,
   role: ChildRole,
@@ -160,7 +161,7 @@ const ending = /(?<![\w-])(?:stop|restart|p?kill(?:all)?(?! -0))(?![\w.-])/
  * True if a script may stop keepalived. This test is wider than the rule script-stops-keepalived, and works for any
  * language: a needless refusal costs less than a failover.
  */
-export function mayStop(argv: readonly string[], source: string): boolean {
+export function mayStopKeepalived(argv: readonly string[], source: string): boolean {
   const call: string = argv.join(' ')
   // With a number or without an argument, killall5 sends a signal to all processes.
   if (/^\S*\/killall5(?: -?[\do]|$)/.test(call)) return true
@@ -195,7 +196,7 @@ function renderList(scripts: readonly CheckingScript[], path: string): Result {
 /** True if keepalived would count the run as a success. If it has used a shell, that includes "not found" and "not executable". */
 function hasSucceeded(
   { isDynamic }: CheckingScript,
-  { usesShell }: Launch,
+  { usesShell }: ScriptLaunch,
   { exitCode }: ScriptRun,
 ): boolean {
   if (exitCode === undefined) return false
@@ -207,7 +208,7 @@ function hasSucceeded(
 /** Renders the result of a run. It shows only the number of arguments, because they may contain passwords. */
 function renderRun(
   script: CheckingScript,
-  launch: Launch,
+  launch: ScriptLaunch,
   run: ScriptRun,
   pitfalls: readonly HostDiagnostic[],
   differences: readonly string[],
@@ -285,7 +286,7 @@ const implicit =
  * It shows no value of a variable, except PATH. `source` has the commands of the script, as far as they are known.
  */
 function listDifferences(
-  launch: Launch,
+  launch: ScriptLaunch,
   source: string,
   hasFailed: boolean,
   shell: NodeJS.ProcessEnv,

@@ -16,7 +16,7 @@ import {
 import { type HostDiagnostic, hostRules, lintFiles, type Rule } from '@lvs/checks/rules'
 import type { Deadline } from '@lvs/plugin'
 import { formatPhrase, quote, quoteWord } from '@lvs/plugin/text'
-import type { Inherited } from './surroundings.ts'
+import type { ScriptEnvironment } from './surroundings.ts'
 
 export interface User {
   readonly name: string
@@ -25,7 +25,7 @@ export interface User {
 }
 
 /** How keepalived starts a script: system_call_script() of its notify.c. */
-export interface Launch extends Inherited {
+export interface ScriptLaunch extends ScriptEnvironment {
   readonly user: User
   /** The program of the script, after the search in PATH. */
   readonly path: string
@@ -39,16 +39,16 @@ export interface Launch extends Inherited {
 export async function planLaunch(
   script: Script,
   model: Model,
-  inherited: Inherited,
+  inherited: ScriptEnvironment,
   probes: Probes,
   deadline: Deadline,
-): Promise<Outcome<Launch>> {
+): Promise<Outcome<ScriptLaunch>> {
   const [written = '', ...rest] = script.words
   const { version } = model.global
   const user = await findUser(script, model, probes, deadline)
   if (!user.ok) return user
   const common = { ...inherited, user: user.value }
-  const viaShell = (path: string, first: string): Outcome<Launch> => {
+  const viaShell = (path: string, first: string): Outcome<ScriptLaunch> => {
     const line: string = [first, ...rest.map(quoteWord)].join(' ')
     return success({ ...common, path, file: '/bin/sh', argv: ['sh', '-c', line], usesShell: true })
   }

@@ -14,7 +14,7 @@ import {
   success,
 } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
-import type { Launch, User } from './launch.ts'
+import type { ScriptLaunch, User } from './launch.ts'
 
 export interface ScriptRun {
   readonly exitCode: number | undefined
@@ -35,7 +35,7 @@ const grace = 2_000
  * Like keepalived, it does not end the programs that a script has started in time, such as a restarted service.
  */
 export async function runOnce(
-  launch: Launch,
+  launch: ScriptLaunch,
   timeout: number,
   stop: AbortSignal,
   probes: Probes,
@@ -76,7 +76,7 @@ export async function runOnce(
 }
 
 function start(
-  { file, argv: [argv0, ...rest], user, environment, folder, umask }: Launch,
+  { file, argv: [argv0, ...rest], user, environment, folder, umask }: ScriptLaunch,
   output: number,
 ): ChildProcess {
   const own: number = process.umask(umask)

@@ -18,7 +18,7 @@ import {
 } from '@lvs/checks/probe'
 
 /** What a script inherits from keepalived. */
-export interface Inherited {
+export interface ScriptEnvironment {
   readonly environment: Readonly<Record<string, string>>
   readonly folder: string
   readonly umask: number
@@ -34,7 +34,7 @@ export async function readInherited(
   role: ChildRole,
   version: string,
   probes: Probes,
-): Promise<Outcome<Inherited>> {
+): Promise<Outcome<ScriptEnvironment>> {
   const found =
     running === undefined ? await readFromUnit(probes) : await readFromProcess(running, role, probes)
   if (!found.ok || isNewer('2.4.0', version)) return found
@@ -44,7 +44,7 @@ export async function readInherited(
   return success({ ...found.value, environment: Object.fromEntries(kept) })
 }
 
-async function readFromUnit(probes: Probes): Promise<Outcome<Inherited>> {
+async function readFromUnit(probes: Probes): Promise<Outcome<ScriptEnvironment>> {
   const service = await readService(probes)
   const source: string = service === undefined ? 'the defaults of systemd' : 'the variables of its unit'
   return success({
@@ -62,7 +62,7 @@ async function readFromProcess(
   running: Keepalived,
   role: ChildRole,
   probes: Probes,
-): Promise<Outcome<Inherited>> {
+): Promise<Outcome<ScriptEnvironment>> {
   const { pid } = processOf(running, role)
   const variables = await readTextFile(`/proc/${pid}/environ`, fileLimit, probes)
   if (!variables.ok) return variables

@@ -14,9 +14,9 @@ import { joinWords } from '@lvs/plugin/text'
 import { parseCommand } from '#core/command.ts'
 import { joinMoment } from '#site/options/moment.ts'
 import { type ClusterOptions, clusterOptions, namesCluster, validateCluster } from '#site/options/options.ts'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import { expandWords } from '#site/options/typed-words.ts'
-import { askWhatIf, type Predicted, predictFromSnapshot } from '#what-if.ts'
+import { askWhatIf, predictFromSnapshot, type WhatIfResult } from '#what-if.ts'
 import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
 import { adviseSudo } from '../status/advise-sudo.ts'
 import type { CommandContext } from '../status/command.ts'
@@ -37,16 +37,16 @@ export async function runWhatIf(
   if (containsFlag(whatIfOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: whatIfHelp() }
   const parsed = parseCommand(whatIfOptions, joinMoment(words), 'config')
   if (!parsed.ok)
-    return { exitCode: exitCodes.UNKNOWN, stdout: renderRefusal(new Refusal(parsed.problem), program) }
+    return { exitCode: exitCodes.UNKNOWN, stdout: renderRefusal(new UserError(parsed.problem), program) }
   const values = await expandWords(parsed.values, program.probes)
   const isJson = values.output === 'json'
   try {
     const mistake = validateWhatIf(values)
-    if (mistake !== undefined) throw new Refusal(mistake)
+    if (mistake !== undefined) throw new UserError(mistake)
     const given = { ...defaultsOf({ ...commonOptions, ...clusterOptions }), ...values, help: undefined }
     const now = Date.now()
     const saved = await loadSnapshots(values, given, program, now)
-    const forecast = await ask(values, given, saved, signal, program)
+    const forecast = await runPrediction(values, given, saved, signal, program)
     const style = {
       colour: program.colour,
       isVerbose: values.verbose > 0,
@@ -60,8 +60,8 @@ export async function runWhatIf(
       ? mentionMoment(result, saved, { ...values, colour: program.colour }, now)
       : await adviseSudo(result, program.probes)
   } catch (error) {
-    if (!(error instanceof Refusal || error instanceof RangeError)) throw error
-    const refusal = error instanceof Refusal ? error : new Refusal(error.message)
+    if (!(error instanceof UserError || error instanceof RangeError)) throw error
+    const refusal = error instanceof UserError ? error : new UserError(error.message)
     return {
       exitCode: exitCodes.UNKNOWN,
       stdout: isJson ? renderJsonRefusal(refusal) : renderRefusal(refusal, program),
@@ -70,13 +70,13 @@ export async function runWhatIf(
 }
 
 /** Makes the prediction, from a saved snapshot or from the live cluster. Throws `Refusal` for wrong options and on a timeout. */
-async function ask(
+async function runPrediction(
   values: WhatIfOptions,
   given: ClusterOptions,
   saved: SavedSnapshot | undefined,
   signal: AbortSignal,
   program: CommandContext,
-): Promise<Predicted> {
+): Promise<WhatIfResult> {
   if (saved?.others?.length)
     refuseSeveral(
       values.at === undefined ? 'the file' : 'the history',
@@ -87,7 +87,7 @@ async function ask(
       ? given
       : { ...given, cluster: undefined, site: await findSite(given, program) }
   const problem = validateCommon(options) ?? validateCluster(options)
-  if (problem !== undefined) throw new Refusal(problem)
+  if (problem !== undefined) throw new UserError(problem)
   const { checks, probes } = program
   const deadline = startDeadline(options.timeout, signal)
   try {
@@ -98,9 +98,9 @@ async function ask(
         deadline.overdue,
       ])
     })
-    if (signal.aborted) throw new Refusal('lvs-checks what-if was stopped before it finished')
+    if (signal.aborted) throw new UserError('lvs-checks what-if was stopped before it finished')
     if (forecast === undefined)
-      throw new Refusal(`the checks did not finish within ${options.timeout} s`, [fix('Use a larger -t')])
+      throw new UserError(`the checks did not finish within ${options.timeout} s`, [fix('Use a larger -t')])
     return forecast
   } finally {
     deadline.stop()
@@ -116,19 +116,19 @@ async function findSite(
   { siteFolder, probes }: CommandContext,
 ): Promise<string> {
   const found = await listSiteFiles(siteFolder, probes)
-  if (!found.ok) throw new Refusal(found.text, found.hint)
+  if (!found.ok) throw new UserError(found.text, found.hint)
   if (found.value.length === 0)
-    throw new Refusal('no cluster is given', [
+    throw new UserError('no cluster is given', [
       fix('Name its directors, or use --site FILE', 'lvs-checks what-if lvs1 lvs2 --ssh'),
     ])
   const paths = cluster === undefined ? found.value : await chooseSiteFiles(cluster, found.value, probes)
-  if (typeof paths === 'string') throw new Refusal(paths)
+  if (typeof paths === 'string') throw new UserError(paths)
   const [only = '', other] = paths
   return other === undefined ? only : refuseSeveral('this host', paths.map(nameAfterFile), ', or --site FILE')
 }
 
 function refuseSeveral(owner: string, names: readonly string[], more = ''): never {
-  throw new Refusal(`${owner} has several clusters: ${joinWords(names)}`, [
+  throw new UserError(`${owner} has several clusters: ${joinWords(names)}`, [
     fix(`Choose one with --cluster NAME${more}`),
   ])
 }

@@ -13,38 +13,38 @@ import {
 import type { Cluster } from '#model/cluster.ts'
 import type { Director } from '#model/parts.ts'
 import type { Problem } from '#model/problem.ts'
-import type { Trackers, Unnoticed } from '#predict/stay.ts'
+import type { Trackers, UnnoticedReason } from '#predict/stay.ts'
 import { findConfigRule } from '#rules/rule-index.ts'
-import type { Instance, Standing, TrackerState } from '#wire/answer.ts'
+import type { Instance, InstanceElectionState, TrackerState } from '#wire/answer.ts'
 import { findInstance } from '#wire/floating.ts'
 
 /**
  * Why a VIP stays on its director.
  * With `isForeseen`, the trackers are not known to fail, and the priorities are those that a failure would cause.
  */
-export type StayReason =
-  | Unnoticed
+export type NoFailoverReason =
+  | UnnoticedReason
   | (FailoverObstacle & { readonly trackers: Trackers; readonly isForeseen?: true })
 
-type Known = Instance & { readonly standing: Standing }
+type InstanceWithElectionState = Instance & { readonly standing: InstanceElectionState }
 
 /** The director that has a VIP. */
 export interface Holder {
   readonly name: string
-  readonly instance: Known
+  readonly instance: InstanceWithElectionState
   /** The instance, then the others of its sync group. */
-  readonly members: readonly Known[]
+  readonly members: readonly InstanceWithElectionState[]
   readonly instances: readonly Instance[]
   /** The problems in its keepalived.conf. */
   readonly mistakes: readonly Problem[]
 }
 
-function isKnown(instance: Instance | undefined): instance is Known {
+function isKnown(instance: Instance | undefined): instance is InstanceWithElectionState {
   return instance?.standing !== undefined
 }
 
 /** Returns the instance of this director that has a VIP, or that a floating address follows. */
-export function findOwner(
+export function findInstanceOfVip(
   vip: string,
   director: string | undefined,
   { findDirector, findVip }: Cluster,
@@ -61,7 +61,7 @@ export function findHolder(vip: string, cluster: Cluster): Holder | undefined {
   const { findVip, findDirector, problems } = cluster
   const [name, ...others] = findVip(vip).holders
   const instances = findDirector(name)?.instances.or([]) ?? []
-  const instance = findOwner(vip, name, cluster)
+  const instance = findInstanceOfVip(vip, name, cluster)
   if (name === undefined || others.length > 0 || !isKnown(instance)) return undefined
   if (instance.role !== 'MASTER' || instance.isJustTaken) return undefined
   const { group } = instance.standing
@@ -73,12 +73,12 @@ export function findHolder(vip: string, cluster: Cluster): Holder | undefined {
 }
 
 /** Finds why the VIP stays, by following a failure from the trackers of its owner to the election. */
-export function findReason(holder: Holder, cluster: Cluster): StayReason | undefined {
+export function findNoFailoverReason(holder: Holder, cluster: Cluster): NoFailoverReason | undefined {
   const listed = holder.members.flatMap(({ standing }) => standing.trackers)
   const all = groupAlike(listed, ({ kind, name }) => `${kind} ${name}`).map(([each]) =>
     addMistake(each, holder),
   )
-  const watching = all.filter(isWatching)
+  const watching = all.filter(mayTestService)
   const having = (state: TrackerState['state']) => some(watching.filter(each => each.state === state))
   const failing = having('fails')
   // Without a weight, the instance is just entering the FAULT state.
@@ -87,10 +87,13 @@ export function findReason(holder: Holder, cluster: Cluster): StayReason | undef
   const standbys = cluster.directors.filter(
     each => each.name !== holder.name && (!each.instances.or(undefined) || findRival(holder.instance, each)),
   )
-  if (failing !== undefined) return askAll(standbys.map(each => explainStandby(holder, each, failing)))
+  if (failing !== undefined)
+    return combineStandbyReasons(standbys.map(each => explainStandby(holder, each, failing)))
   const stoppers = cluster.findDirector(holder.name)?.stoppers
   const mayStop: boolean = watching.some(({ name }) => (stoppers?.get(name) ?? 'no') !== 'no')
-  const foreseen = mayStop ? undefined : askAll(standbys.map(each => foresee(holder, each, watching)))
+  const foreseen = mayStop
+    ? undefined
+    : combineStandbyReasons(standbys.map(each => predictStandbyObstacle(holder, each, watching)))
   const beginning = having('begins to fail')
   if (beginning !== undefined) return foreseen ?? { kind: 'not-yet', trackers: beginning }
   const hanging = having('hangs')
@@ -100,7 +103,7 @@ export function findReason(holder: Holder, cluster: Cluster): StayReason | undef
   const ignored = some(all.filter(({ ignoredFor }) => ignoredFor !== undefined))
   const reason = ignored?.[0].ignoredFor
   if (ignored && reason) return { kind: 'tracker ignored', director: holder.name, reason, trackers: ignored }
-  const left = findLeft(holder, cluster)
+  const left = findMissingSyncGroup(holder, cluster)
   if (left !== undefined) return left
   if (watching.length === 0) return explainUntracked(holder)
   const trackers = some(watching.filter(({ isReversed }) => !isReversed))
@@ -118,7 +121,7 @@ function some(trackers: readonly TrackerState[]): Trackers | undefined {
 }
 
 /** True if a tracker may test a service: it is a script, process or file that keepalived does not ignore. */
-function isWatching({ kind, ignoredFor }: TrackerState): boolean {
+function mayTestService({ kind, ignoredFor }: TrackerState): boolean {
   return (kind === 'script' || kind === 'process' || kind === 'file') && ignoredFor === undefined
 }
 
@@ -127,7 +130,7 @@ function findRival({ name, held: [vip] }: Instance, { instances }: Director): In
 }
 
 /** Returns what keeps a standby from taking over while these trackers fail on the VIP owner. */
-function explainStandby(holder: Holder, standby: Director, trackers: Trackers): StayReason | undefined {
+function explainStandby(holder: Holder, standby: Director, trackers: Trackers): NoFailoverReason | undefined {
   const about = { director: standby.name, trackers }
   const rival = findRival(holder.instance, standby)
   if (rival === undefined) return standby.isUp.or(true) ? undefined : { kind: 'host down', ...about }
@@ -136,7 +139,7 @@ function explainStandby(holder: Holder, standby: Director, trackers: Trackers): 
   const failing = rival.standing?.trackers.filter(each => fails(each) && each.weight === 0) ?? []
   // If a script has failed since the start, the log does not mention the FAULT state.
   if (rival.role === 'FAULT' || failing.length > 0) return { kind: 'FAULT', failing, ...about }
-  const findCurrent = (each: Standing) => each.effectivePriority ?? findPriority(each, fails)
+  const findCurrent = (each: InstanceElectionState) => each.effectivePriority ?? findPriority(each, fails)
   return elect(holder, standby, trackers, [findCurrent, findCurrent], fails)
 }
 
@@ -144,16 +147,16 @@ function explainStandby(holder: Holder, standby: Director, trackers: Trackers): 
  * Returns what would keep a healthy standby from taking over if all trackers failed.
  * If one of them can move the VIP, a small weight is only a preference.
  */
-function foresee(
+function predictStandbyObstacle(
   holder: Holder,
   standby: Director,
   watching: readonly TrackerState[],
-): StayReason | undefined {
+): NoFailoverReason | undefined {
   const trackers = some(watching)
   // The content of a file can cause the FAULT state.
-  const mayFault = (each: TrackerState) => isWatching(each) && (each.weight === 0 || each.kind === 'file')
+  const mayFault = (each: TrackerState) => mayTestService(each) && (each.weight === 0 || each.kind === 'file')
   if (!trackers || holder.members.some(({ standing }) => standing.trackers.some(mayFault))) return undefined
-  const reason = elect(holder, standby, trackers, [each => findPriority(each, isWatching), findPriority])
+  const reason = elect(holder, standby, trackers, [each => findPriority(each, mayTestService), findPriority])
   return reason && 'holder' in reason ? { ...reason, isForeseen: true } : undefined
 }
 
@@ -165,9 +168,12 @@ function elect(
   { name: holder, members }: Holder,
   standby: Director,
   trackers: Trackers,
-  [ofHolder, ofStandby]: readonly [(each: Standing) => number, (each: Standing) => number],
+  [ofHolder, ofStandby]: readonly [
+    (each: InstanceElectionState) => number,
+    (each: InstanceElectionState) => number,
+  ],
   failsThere: (tracker: TrackerState) => boolean = () => false,
-): StayReason | undefined {
+): NoFailoverReason | undefined {
   const contests = members.flatMap(member => {
     const { name: instance, standing: own } = member
     const rival = findRival(member, standby)?.standing
@@ -189,7 +195,9 @@ function elect(
     return seconds > 0 ? { kind: 'preempt delay', director, seconds, trackers } : undefined
   }
   const own = some(
-    defeat.own.trackers.filter(each => isWatching(each) && trackers.some(({ name }) => name === each.name)),
+    defeat.own.trackers.filter(
+      each => mayTestService(each) && trackers.some(({ name }) => name === each.name),
+    ),
   )
   const failing = defeat.rival.trackers.filter(failsThere)
   return { ...toObstacle(defeat, { director, holder }, own?.[0], failing), trackers: own ?? trackers }
@@ -207,7 +215,7 @@ function addMistake(tracker: TrackerState, { mistakes }: Holder): TrackerState {
   return refusal === undefined ? tracker : { ...tracker, state: 'not run', refusal }
 }
 
-function explainUntracked({ instance, mistakes }: Holder): StayReason {
+function explainUntracked({ instance, mistakes }: Holder): NoFailoverReason {
   if (
     mistakes.some(({ rule, about }) => rule === 'track-unknown' && about?.instances?.includes(instance.name))
   )
@@ -220,13 +228,18 @@ function explainUntracked({ instance, mistakes }: Holder): StayReason {
  * Combines the reasons of all standbys. There is none if one standby can take over.
  * Otherwise the reason of one that runs is the most useful.
  */
-function askAll(reasons: readonly (StayReason | undefined)[]): StayReason | undefined {
+function combineStandbyReasons(
+  reasons: readonly (NoFailoverReason | undefined)[],
+): NoFailoverReason | undefined {
   if (reasons.includes(undefined)) return undefined
   return reasons.find(each => each && !['FAULT', 'stopped', 'host down'].includes(each.kind)) ?? reasons[0]
 }
 
 /** Finds another instance that has left the VIP owner because of a failure there. No sync group has moved this VIP along. */
-function findLeft({ name, members, instances }: Holder, { findVip }: Cluster): StayReason | undefined {
+function findMissingSyncGroup(
+  { name, members, instances }: Holder,
+  { findVip }: Cluster,
+): NoFailoverReason | undefined {
   for (const other of instances) {
     const hasFailed =
       other.role === 'FAULT' || other.standing?.trackers.some(({ state }) => state === 'fails')

@@ -5,8 +5,8 @@ import type { Fault } from '#model/fault.ts'
 import type { Service } from '#model/parts.ts'
 import { isOfWebsite, type Problem, problemsOf } from '#model/problem.ts'
 import { hasTrait } from '#rules/rule-index.ts'
-import type { Stay } from '../details.ts'
-import { findHolder, findOwner, findReason, type Holder } from './reason.ts'
+import type { MissedFailover } from '../details.ts'
+import { findHolder, findInstanceOfVip, findNoFailoverReason, type Holder } from './reason.ts'
 
 /** For this many seconds after a change of role, a service that does not run has probably never started. */
 const afterChange = 3_600
@@ -14,8 +14,8 @@ const afterChange = 3_600
  * Returns why the VIP has not moved.
  * Returns undefined unless this fault is a failure on the one director that has a VIP, and the reason is known.
  */
-export function findStay(fault: Fault, cluster: Cluster): Stay | undefined {
-  if (hasTrait(fault.cause.rule, 'address not moved')) return findMover(fault.cause, cluster)
+export function findMissedFailover(fault: Fault, cluster: Cluster): MissedFailover | undefined {
+  if (hasTrait(fault.cause.rule, 'address not moved')) return findFailedAddressMove(fault.cause, cluster)
   if (isOfWebsite(fault.cause)) return undefined
   const all = problemsOf(fault)
   const outage = all.find(isLocalOutage)
@@ -33,7 +33,7 @@ export function findStay(fault: Fault, cluster: Cluster): Stay | undefined {
   const notify = own.some(({ rule }) => rule === 'service-down')
     ? findNotify(holder, service, cluster)
     : undefined
-  const reason = findReason(holder, cluster)
+  const reason = findNoFailoverReason(holder, cluster)
   const caveat = findCaveat(own, service, cluster)
   return (
     (notify ?? reason) && { vip, holder: holder.name, instance: holder.instance.name, notify, reason, caveat }
@@ -44,7 +44,7 @@ function findCaveat(
   own: readonly Problem[],
   service: Service | undefined,
   { directors }: Cluster,
-): Stay['caveat'] {
+): MissedFailover['caveat'] {
   if (own.length > 0 && own.every(({ rule }) => !hasTrait(rule, 'of program')))
     return 'fault before the socket'
   const sockets = directors.flatMap(({ sockets }) => sockets.filter(({ key }) => key === service?.key))
@@ -52,9 +52,12 @@ function findCaveat(
 }
 
 /** Finds the notify script of the new MASTER that should have moved a floating address, but has not. */
-function findMover({ host, vips, variant }: Problem, cluster: Cluster): Stay | undefined {
+function findFailedAddressMove(
+  { host, vips, variant }: Problem,
+  cluster: Cluster,
+): MissedFailover | undefined {
   const [vip] = vips ?? []
-  const instance = vip === undefined ? undefined : findOwner(vip, host, cluster)
+  const instance = vip === undefined ? undefined : findInstanceOfVip(vip, host, cluster)
   const notify =
     instance?.role === 'MASTER' && variant !== 'two-masters' ? instance.standing?.notify : undefined
   if (vip === undefined || instance === undefined || notify === undefined || notify.starts !== undefined)
@@ -88,7 +91,7 @@ function findNotify(
   { instance }: Holder,
   service: Service | undefined,
   { directors }: Cluster,
-): Stay['notify'] {
+): MissedFailover['notify'] {
   const { notify } = instance.standing
   const { starts, refusal, seconds = afterChange } = notify ?? {}
   const runsElsewhere = directors.some(({ sockets }) =>

@@ -24,7 +24,7 @@ import type { Facts } from '../facts.ts'
 import { toProblem } from '../normalize/findings.ts'
 import type { Director, Vip } from '../parts.ts'
 import type { Problem } from '../problem.ts'
-import { isUnheard } from './moved-addresses.ts'
+import { isVipSilent } from './moved-addresses.ts'
 
 /** Seconds for which a Cisco router keeps an ARP entry. */
 const maxEntrySeconds = 4 * 3_600
@@ -43,7 +43,7 @@ export function judgeAnnouncements(facts: Facts): Problem[] {
   // No ARP entry leads to a routed VIP.
   const seen = new Set([...neighbours.map(({ vip }) => vip), ...views.flatMap(({ routed = [] }) => routed)])
   const unseen = facts.vips.filter(
-    each => !seen.has(each.address) && findHolder(each) && isUnheard(each.address, snapshot),
+    each => !seen.has(each.address) && findHolder(each) && isVipSilent(each.address, snapshot),
   )
   return facts.directors.flatMap(holder =>
     [

@@ -5,14 +5,14 @@ import { elsewhere, inspect, joinAbout, orderBy, placeholder } from '@lvs/checks
 import { externalCauseKinds } from '@lvs/checks/parsers'
 import { worst } from '@lvs/plugin'
 import { formatPhrase, joinWords, type Phrase, say } from '@lvs/plugin/text'
-import type { Instance, Upset } from '#wire/answer.ts'
+import type { Instance, RoleDisruption } from '#wire/answer.ts'
 import type { Facts } from '../facts.ts'
 import { arePartners } from '../filtered-adverts.ts'
-import type { Parts } from '../parts.ts'
+import type { ClusterParts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 
 /** A disturbance of the VRRP roles, with the director that has logged it. */
-interface HostUpset extends Upset {
+interface HostDisturbance extends RoleDisruption {
   readonly host: string
 }
 
@@ -86,12 +86,16 @@ export function judgeFlapping(facts: Facts): Problem[] {
 
 const checkSwitch = elsewhere(inspect('Check the firewalls and the switch between the directors'))
 
-export function listRootUpsets(host: string, instance: string, parts: Parts): HostUpset[] {
+export function listRootDisturbances(host: string, instance: string, parts: ClusterParts): HostDisturbance[] {
   return listRoots(findPartners(host, instance, parts))
 }
 
 /** Returns the same instance on each director, by the name of the director. */
-function findPartners(host: string, name: string, { directors, findDirector }: Parts): Map<string, Instance> {
+function findPartners(
+  host: string,
+  name: string,
+  { directors, findDirector }: ClusterParts,
+): Map<string, Instance> {
   const own = findDirector(host)
     ?.instances.or([])
     .find(each => each.name === name)
@@ -105,13 +109,13 @@ function findPartners(host: string, name: string, { directors, findDirector }: P
 }
 
 /** Returns the disturbances that no log of another director explains, oldest first. */
-function listRoots(partners: ReadonlyMap<string, Instance>): HostUpset[] {
+function listRoots(partners: ReadonlyMap<string, Instance>): HostDisturbance[] {
   const all = [...partners].flatMap(([host, { past }]) =>
     (past?.upsets ?? []).map(each => ({ ...each, host })),
   )
-  const isOwn = ({ kind }: Upset): boolean => !externalCauseKinds.includes(kind)
+  const isOwn = ({ kind }: RoleDisruption): boolean => !externalCauseKinds.includes(kind)
   // keepalived logs a stall or a crash when it is over.
-  const doesExplain = (cause: HostUpset, effect: HostUpset): boolean =>
+  const doesExplain = (cause: HostDisturbance, effect: HostDisturbance): boolean =>
     cause.host !== effect.host &&
     cause.seconds <= effect.seconds + takeover &&
     cause.seconds >= (['stall', 'crash'].includes(cause.kind) ? effect.ended : effect.seconds) - slack
@@ -124,7 +128,7 @@ function listRoots(partners: ReadonlyMap<string, Instance>): HostUpset[] {
 
 /** Describes one cause of flapping. `senders` are all directors, if their logs show no other cause. */
 function describe(
-  { detail, ...cause }: Counted<HostUpset>,
+  { detail, ...cause }: Counted<HostDisturbance>,
   senders: readonly string[],
   host: Phrase,
 ): Phrase {

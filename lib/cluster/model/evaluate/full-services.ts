@@ -1,5 +1,5 @@
 import type { Facts } from '../facts.ts'
-import { readSent } from '../normalize/findings.ts'
+import { readSentProblem } from '../normalize/findings.ts'
 import type { Problem } from '../problem.ts'
 
 /**
@@ -11,7 +11,7 @@ export function judgeFullServices(facts: Facts): Problem[] {
   return facts.directors.flatMap(({ name: host, shares }) =>
     shares.flatMap(sent => {
       if (sent.rule !== 'real-servers-full') return []
-      const advice: Problem = readSent(sent, { host, check: 'check_lvs_director' }, facts)
+      const advice: Problem = readSentProblem(sent, { host, check: 'check_lvs_director' }, facts)
       const refusing = [...(advice.services ?? [])].filter(
         ({ answers, servers, findDirect }) =>
           !answers.or(true) && servers.some(each => findDirect(each)?.answers),

@@ -8,11 +8,11 @@ import { daemon, elsewhere, fix, groupAlike, inspect, thisHost, unique } from '@
 import { joinWords, say } from '@lvs/plugin/text'
 import { report } from '#rules/cluster.ts'
 import { toProblem } from '../normalize/findings.ts'
-import type { Parts } from '../parts.ts'
+import type { ClusterParts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 
 /** Reports the gateways that are not on the director with the VIP. A service that responds needs none, as with SNAT. */
-export function judgeGateways(parts: Parts): Problem[] {
+export function judgeGateways(parts: ClusterParts): Problem[] {
   const { findVip, directors } = parts
   const apart = [...parts.gateways].flatMap(([service, gateways]) => {
     const [holder, second] = findVip(service.vip).holders
@@ -50,7 +50,7 @@ export function judgeGateways(parts: Parts): Problem[] {
  * True if a gateway problem is only about a response to a director, which needs no gateway.
  * A real server takes a failed health check for a client.
  */
-export function isAnswerToDirector({ values }: Problem, { directors }: Parts): boolean {
+export function isAnswerToDirector({ values }: Problem, { directors }: ClusterParts): boolean {
   return (
     values.gateway === undefined && directors.some(({ addresses }) => addresses.includes(`${values.client}`))
   )

@@ -11,17 +11,17 @@ import type { Facts } from '../facts.ts'
 import { nameService } from '../names.ts'
 import { toProblem } from '../normalize/findings.ts'
 import type { FloatingRole } from '../normalize/floating-roles.ts'
-import type { Parts } from '../parts.ts'
+import type { ClusterParts } from '../parts.ts'
 import { type Problem, withRule } from '../problem.ts'
 import { isLeftToScript } from '../table-scripts.ts'
-import { findLimits } from '../traffic.ts'
+import { findTrafficThresholds } from '../traffic.ts'
 import { findFloatingRole, interpretForRole } from './floating-roles.ts'
 import { isAnswerToDirector } from './gateways.ts'
 import { isOfFollower } from './leaders.ts'
 import { interpretSecondHolder, interpretUnanswered, isAboutHolder } from './vip-ownership.ts'
 
 /** Returns what a finding means for the cluster; undefined if it is the usual state of this cluster. */
-export function interpret(finding: Problem, facts: Facts): Problem | undefined {
+export function interpretFinding(finding: Problem, facts: Facts): Problem | undefined {
   if (isOfUnloadedVip(finding, facts)) return undefined
   if (hasTrait(finding.rule, 'silent host')) return interpretSilence(finding, facts)
   const role: FloatingRole | undefined = findFloatingRole(finding, facts)
@@ -38,7 +38,9 @@ export function interpret(finding: Problem, facts: Facts): Problem | undefined {
     case 'address-conflict':
       return unless(isAboutHolder(finding, facts))
     case 'listen-overflows':
-      return unless(findLimits(facts.snapshot.trafficSettings, finding.about.services ?? []) === undefined)
+      return unless(
+        findTrafficThresholds(facts.snapshot.trafficSettings, finding.about.services ?? []) === undefined,
+      )
     case 'split-brain':
     case 'duplicate-on-holder':
       return interpretSecondHolder(finding, facts)
@@ -61,7 +63,7 @@ export function interpret(finding: Problem, facts: Facts): Problem | undefined {
  */
 function isOfUnloadedVip(
   { host, check, about: { vips = [] } }: Problem,
-  { findDirector, index }: Parts,
+  { findDirector, index }: ClusterParts,
 ): boolean {
   const { from, loaded } = findDirector(host)?.origin ?? {}
   const isAhead: boolean = from === 'earlier answer' && loaded === 'no'
@@ -91,7 +93,7 @@ function interpretSilence(finding: Problem, facts: Facts): Problem {
  * Removes the links to other problems from a permanent neighbour entry on a director or real server.
  * Unlike a stale entry for a VIP, one that was set by hand says nothing about the clients.
  */
-function interpretNeighbour(finding: Problem, { directors, realServers }: Parts): Problem {
+function interpretNeighbour(finding: Problem, { directors, realServers }: ClusterParts): Problem {
   const isOnMember: boolean = [...directors, ...realServers].some(({ name }) => name === finding.host)
   return isOnMember && finding.values.entry === 'permanent'
     ? { ...finding, breaks: [], explains: undefined }
@@ -118,7 +120,7 @@ function interpretStop(finding: Problem, { snapshot }: Facts): Problem {
  * Turns a refused login into an outage if the server refuses the address of a director.
  * It then refuses all clients of that proxy, not only the check.
  */
-function interpretRefusal(finding: Problem, { directors }: Parts): Problem {
+function interpretRefusal(finding: Problem, { directors }: ClusterParts): Problem {
   const { place, values, services: [service] = [] } = finding
   const proxy = directors.find(({ addresses }) =>
     addresses.some(each => namesAddress(`${values.error}`, each)),

@@ -12,7 +12,7 @@ import {
 import { joinWords, type Phrase, say } from '@lvs/plugin/text'
 import { report } from '#rules/cluster.ts'
 import { toProblem } from '../normalize/findings.ts'
-import type { LeaderCandidate, Leadership, Parts } from '../parts.ts'
+import type { ClusterParts, LeaderCandidate, Leadership } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 
 /**
@@ -21,7 +21,7 @@ import type { Problem } from '../problem.ts'
  */
 export function isOfFollower(
   { rule, host, about: { trackers = [] } }: Problem,
-  { leaderships, isOneHost, findDirector }: Parts,
+  { leaderships, isOneHost, findDirector }: ClusterParts,
 ): boolean {
   if (rule === 'no-takeover' && isOneHost) return false
   const isExpected = (name: string): boolean =>
@@ -31,11 +31,11 @@ export function isOfFollower(
 }
 
 /** Reports a wrong number of leaders, or a VIP on a follower. Only the whole cluster shows that. */
-export function judgeLeaderships(parts: Parts): Problem[] {
+export function judgeLeaderships(parts: ClusterParts): Problem[] {
   return parts.isOneHost ? [] : parts.leaderships.flatMap(each => judgeLeadership(each, parts))
 }
 
-function judgeLeadership({ script, members }: Leadership, parts: Parts): Problem | [] {
+function judgeLeadership({ script, members }: Leadership, parts: ClusterParts): Problem | [] {
   const list = (test: (member: LeaderCandidate) => boolean): string[] =>
     members.filter(test).map(({ host }) => host)
   const leaders: string[] = list(({ role }) => role === 'leader')

@@ -6,27 +6,32 @@ import { report } from '#rules/cluster.ts'
 import { writeCommandLine } from '#site/options/command-line.ts'
 import type { Facts } from '../facts.ts'
 import { toProblem } from '../normalize/findings.ts'
-import { type Failing, isOnlyForTraffic, listFailing, minMisses } from '../occurrences/sources.ts'
+import {
+  type FailingSource,
+  isOnlyForTraffic,
+  listFailingSources,
+  minMisses,
+} from '../occurrences/sources.ts'
 import type { Service } from '../parts.ts'
 import { listVipsOf, type Problem } from '../problem.ts'
-import { findLimits } from '../traffic.ts'
+import { findTrafficThresholds } from '../traffic.ts'
 
 /** Reports the lost sources, at most one for each host. */
 export function judgeLostSources(facts: Facts): Problem[] {
   const { trafficSettings = [] } = facts.snapshot
   const ignoresTraffic: boolean =
-    findLimits(trafficSettings) === undefined && trafficSettings.every(({ isOff }) => isOff)
-  const failing: Failing[] = listFailing(facts).filter(
+    findTrafficThresholds(trafficSettings) === undefined && trafficSettings.every(({ isOff }) => isOff)
+  const failing: FailingSource[] = listFailingSources(facts).filter(
     ({ source }) => !(ignoresTraffic && isOnlyForTraffic(source)),
   )
-  const doubted: Failing[] = failing.filter(each => listUnproven(each, facts).length > 0)
+  const doubted: FailingSource[] = failing.filter(each => listUnproven(each, facts).length > 0)
   // One change often takes a source from all hosts. An older alarm must not end because of that.
-  const repeatsDoubt = ({ source, sighting }: Failing): boolean =>
+  const repeatsDoubt = ({ source, sighting }: FailingSource): boolean =>
     doubted.some(
       each => each.source.name === source.name && Number(each.sighting.after) <= Number(sighting.after),
     )
   return groupAlike(failing, ({ source }) => source.host).flatMap(same => {
-    const needed: Failing | undefined = same.find(each => doubted.includes(each))
+    const needed: FailingSource | undefined = same.find(each => doubted.includes(each))
     if (needed !== undefined) return reportDoubt(needed, facts)
     const lost = same.find(({ isExcused, sighting: { misses = 0 } }) => !isExcused && misses >= minMisses)
     return lost === undefined || repeatsDoubt(lost) ? [] : reportLoss(lost, facts)
@@ -36,14 +41,14 @@ export function judgeLostSources(facts: Facts): Problem[] {
 /** Returns the keys of the services about which this rule reports a doubt. */
 export function listUnseenServices(facts: Facts): Set<string> {
   return new Set(
-    listFailing(facts)
+    listFailingSources(facts)
       .flatMap(each => listUnproven(each, facts))
       .map(({ key }) => key),
   )
 }
 
 /** Returns the services whose alarm was based on this source, unless their clients have left its host since. */
-function listUnproven({ source, sighting: { alarms = [] } }: Failing, facts: Facts): Service[] {
+function listUnproven({ source, sighting: { alarms = [] } }: FailingSource, facts: Facts): Service[] {
   const host = facts.findDirector(source.host) ?? facts.realServers.find(({ name }) => name === source.host)
   const isServer: boolean = facts.findDirector(source.host) === undefined
   if (!host?.isUp.or(true) || (isServer && host.isPlanned)) return []
@@ -54,7 +59,7 @@ function listUnproven({ source, sighting: { alarms = [] } }: Failing, facts: Fac
   return alarms.flatMap(key => facts.index.findServices(key)).filter(each => isServer || !hasMoved(each))
 }
 
-function reportLoss({ source }: Failing, facts: Facts): Problem {
+function reportLoss({ source }: FailingSource, facts: Facts): Problem {
   const { host, name, reason = 'it is not readable', actions = [] } = source
   const command: string = `${writeCommandLine('status', facts.snapshot.naming ?? [])} --forget-sources`
   const forget = elsewhere(fix('If you have removed it on purpose, run on the monitoring host', command))
@@ -68,7 +73,7 @@ function reportLoss({ source }: Failing, facts: Facts): Problem {
  * Reports a lost source that had shown failures, as an UNKNOWN about its services.
  * That keeps the state of the clients from becoming OK, so it cannot wait for further runs.
  */
-function reportDoubt(failing: Failing, facts: Facts): Problem {
+function reportDoubt(failing: FailingSource, facts: Facts): Problem {
   const { name, reason = 'it is not readable' } = failing.source
   const services: Service[] = listUnproven(failing, facts)
   const vips: string[] = listVipsOf(services)

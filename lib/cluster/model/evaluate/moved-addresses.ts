@@ -3,8 +3,8 @@ import { addressesOf, daemon, elsewhere, fix, inspect, thisHost } from '@lvs/che
 import { joinWords, type Phrase, say } from '@lvs/plugin/text'
 import { report } from '#rules/cluster.ts'
 import { findLinks, hasTrait } from '#rules/rule-index.ts'
-import type { Report, SentProblem, View } from '#wire/answer.ts'
-import { listOccurrences, type Occurrence } from '#wire/floating.ts'
+import type { HostView, Report, SentProblem } from '#wire/answer.ts'
+import { type FloatingAddressState, listFloatingStates } from '#wire/floating.ts'
 import type { FloatingAddress } from '#wire/layout.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import type { Facts } from '../facts.ts'
@@ -31,9 +31,10 @@ export function judgeMovedAddresses(facts: Facts): Problem[] {
 function judgeFloating(floating: FloatingAddress, facts: Facts): Problem[] {
   const { address, bound } = floating
   const { isCertain } = facts.findVip(address)
-  const views: View[] = orderViews(facts.snapshot)
-  const occurrences = listOccurrences(floating, views)
-  const select = (test: (each: Occurrence) => boolean) => occurrences.filter(test).map(({ host }) => host)
+  const views: HostView[] = orderViews(facts.snapshot)
+  const occurrences = listFloatingStates(floating, views)
+  const select = (test: (each: FloatingAddressState) => boolean) =>
+    occurrences.filter(test).map(({ host }) => host)
   const masters = select(({ instance }) => instance.role === 'MASTER')
   const [having, lacking] = [select(each => each.isBound === true), select(each => each.isBound === false)]
   const [master] = masters
@@ -131,7 +132,7 @@ function judgeRoute({ address: vip, holders, floating }: Vip, facts: Facts): Pro
     sockets.length > 0 && sockets.every(({ socket }) => socket === 'open' || socket === 'VIP only')
   const isElsewhere = isEverywhere && isListening && services.every(isRefused)
   // A firewall that only drops ping is common.
-  if (services.length === 0 || !(isUnheard(vip, { reports }) || isElsewhere)) return []
+  if (services.length === 0 || !(isVipSilent(vip, { reports }) || isElsewhere)) return []
   const role = isEverywhere ? 'is the MASTER for' : 'has'
   const text = say`${thisHost} ${role} ${vip}, but does not seem to get its packets: the network may not route them to ${holder}`
   const actions = [
@@ -150,7 +151,7 @@ function findOutage({ check, problems }: Report): SentProblem | undefined {
 }
 
 /** True if neither a ping nor a connection to this VIP has got any response. */
-export function isUnheard(vip: string, { reports }: Pick<Snapshot, 'reports'>): boolean {
+export function isVipSilent(vip: string, { reports }: Pick<Snapshot, 'reports'>): boolean {
   return reports.every(each => {
     if (each.host !== vip) return true
     if (each.check !== 'check_vip_service')

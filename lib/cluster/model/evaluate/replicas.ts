@@ -21,22 +21,22 @@ import { joinWords, say } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import { clusterRules } from '#rules/cluster.ts'
 import type { Replica } from '#wire/replication.ts'
-import type { Parts, Service } from '../parts.ts'
+import type { ClusterParts, Service } from '../parts.ts'
 import { listVipsOf, type Problem } from '../problem.ts'
 
 const rule = 'replica-outdated'
 
-export function judgeReplicas(parts: Parts): Problem[] {
+export function judgeReplicas(parts: ClusterParts): Problem[] {
   const broken: Replica[] = listKnown(parts).filter(isReplicationBroken)
   return groupAlike(broken, ({ name }) => name).map(same => reportReplica(same, parts))
 }
 
-function listKnown({ services }: Parts): Replica[] {
+function listKnown({ services }: ClusterParts): Replica[] {
   return services.flatMap(({ replicas }) => replicas.filter(({ state }) => state !== 'unknown'))
 }
 
 /** True if the replicas of this service were queried by their names. */
-export function hasKnownReplicas({ replicas, pools }: Service, parts: Parts): boolean {
+export function hasKnownReplicas({ replicas, pools }: Service, parts: ClusterParts): boolean {
   const names = new Set(namesOf(listKnown(parts)))
   return (
     replicas.some(({ state }) => state !== 'unknown') ||
@@ -44,7 +44,7 @@ export function hasKnownReplicas({ replicas, pools }: Service, parts: Parts): bo
   )
 }
 
-function reportReplica(same: NonEmpty<Replica>, { index }: Parts): Problem {
+function reportReplica(same: NonEmpty<Replica>, { index }: ClusterParts): Problem {
   const [replica] = same
   const { name, protocol, isOnDirector, seconds } = replica
   const services: Service[] = same.flatMap(({ service }) => index.findServices(service))

@@ -5,22 +5,22 @@ import { namesOf } from '#core/lists.ts'
 import { report } from '#rules/cluster.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import type { Facts } from '../facts.ts'
-import { listDrops } from '../filtered-adverts.ts'
-import { readSent, toProblem } from '../normalize/findings.ts'
-import type { Parts, Service } from '../parts.ts'
+import { listAdvertDrops } from '../filtered-adverts.ts'
+import { readSentProblem, toProblem } from '../normalize/findings.ts'
+import type { ClusterParts, Service } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 import { judgeAnnouncements } from './announcements.ts'
 import { judgeFlapping } from './flapping.ts'
 import { judgeUnstarted } from './floating-roles.ts'
 import { judgeFullServices } from './full-services.ts'
 import { judgeGateways } from './gateways.ts'
-import { interpret } from './interpret.ts'
+import { interpretFinding } from './interpret.ts'
 import { judgeLeaderships } from './leaders.ts'
 import { judgeLostSources } from './lost-sources.ts'
 import { judgeMovedAddresses } from './moved-addresses.ts'
 import { judgeReplicas } from './replicas.ts'
 import { judgeStandbys } from './standbys.ts'
-import { judgeLosses } from './traffic/segments.ts'
+import { judgePacketLoss } from './traffic/segments.ts'
 import { judgeTraffic } from './traffic/traffic.ts'
 import { judgeTrees, judgeTunnels } from './trees.ts'
 import { judgeOwnership } from './vip-ownership.ts'
@@ -36,7 +36,7 @@ export const rules: readonly ClusterRule[] = [
   judgeFullServices,
   judgeGateways,
   judgeLeaderships,
-  judgeLosses,
+  judgePacketLoss,
   judgeLostAdverts,
   judgeLostSources,
   judgeMovedAddresses,
@@ -57,21 +57,21 @@ export function evaluate(facts: Facts, chosen: readonly ClusterRule[] = rules): 
 }
 
 function judgeFindings(facts: Facts): Problem[] {
-  return facts.findings.flatMap(each => interpret(each, facts) ?? [])
+  return facts.findings.flatMap(each => interpretFinding(each, facts) ?? [])
 }
 
 function judgeLostAdverts(facts: Facts): Problem[] {
   const { views } = facts.snapshot
   return views.flatMap(view =>
-    listDrops(view, views).map(each =>
-      readSent(each, { host: view.host, check: 'check_lvs_director' }, facts),
+    listAdvertDrops(view, views).map(each =>
+      readSentProblem(each, { host: view.host, check: 'check_lvs_director' }, facts),
     ),
   )
 }
 
 function reportUnreadable(
   { text, actions, isCutOff }: NonNullable<Snapshot['problem']>,
-  parts: Parts,
+  parts: ClusterParts,
 ): Problem {
   return toProblem(
     '',
@@ -86,7 +86,7 @@ function reportUnreadable(
  */
 function sortProblems(
   problems: readonly Problem[],
-  { directors, realServers, vips, services, index }: Parts,
+  { directors, realServers, vips, services, index }: ClusterParts,
 ): Problem[] {
   const hosts: string[] = namesOf([...directors, ...realServers])
   const parts: (string | Service | undefined)[] = [...hosts, ...addressesOf(vips), ...services]

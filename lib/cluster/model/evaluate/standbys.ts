@@ -6,7 +6,7 @@ import { say } from '@lvs/plugin/text'
 import { clusterRules } from '#rules/cluster.ts'
 import type { Facts } from '../facts.ts'
 import { findProgram } from '../hosts.ts'
-import { listSockets, nameService } from '../names.ts'
+import { chooseSsCommand, nameService } from '../names.ts'
 import type { Service, Vip } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 
@@ -30,7 +30,7 @@ export function judgeStandbys({ services, findings, findVip, findDirector }: Fac
         ? inspect(`On ${host}, read the whole error`, `sudo ${log}`)
         : inspect(
             `On ${host}, find the program. Read its log, and compare its settings with those on ${findVip(vip).holders[0] ?? 'the MASTER'}`,
-            `sudo ${listSockets(service)} sport = :${port}`,
+            `sudo ${chooseSsCommand(service)} sport = :${port}`,
           )
     return {
       rule: 'standby-failed',

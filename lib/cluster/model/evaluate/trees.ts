@@ -18,7 +18,7 @@ import type { Snapshot } from '#wire/snapshot.ts'
 import type { Facts } from '../facts.ts'
 import { toProblem } from '../normalize/findings.ts'
 import { indexTunnels } from '../normalize/tunnels.ts'
-import type { OwnTree, Parts } from '../parts.ts'
+import type { ClusterParts, DirectorTree } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 import { listActiveServices, listHeldSockets } from '../traffic.ts'
 import { groupByService } from '../trees.ts'
@@ -64,7 +64,7 @@ function reportAs(check: string, host: string, findings: readonly Finding[], fac
     .map(each => toProblem(host, each, facts, check))
 }
 
-function judgeTree(tree: OwnTree, snapshot: Snapshot, parts: Parts): Finding[] {
+function judgeTree(tree: DirectorTree, snapshot: Snapshot, parts: ClusterParts): Finding[] {
   const { director, balancer } = tree
   if (balancer.proxy !== undefined) {
     const { empty, others } = judgePools(tree, balancer, findCircumstances(tree, snapshot, parts))
@@ -75,9 +75,9 @@ function judgeTree(tree: OwnTree, snapshot: Snapshot, parts: Parts): Finding[] {
 }
 
 function findCircumstances(
-  tree: OwnTree,
+  tree: DirectorTree,
   { usedPools = [], unusedPools, planned }: Snapshot,
-  parts: Parts,
+  parts: ClusterParts,
 ): PoolContext {
   const { trees, findVip, index } = parts
   const lost = new Set(
@@ -92,7 +92,7 @@ function findCircumstances(
     index.findServices(key).some(({ vip }) => hasUnseenHolder(findVip(vip)))
   const asked = new Set(
     [...groupByService(tree.websites)].flatMap(([key, websites]) =>
-      listAskedPools(websites, index.findServices(key)[0]?.request),
+      listPoolsReachedBy(websites, index.findServices(key)[0]?.request),
     ),
   )
   return {
@@ -110,9 +110,9 @@ function findCircumstances(
 
 function findDowntime(
   pool: Pool,
-  { websites, pools }: OwnTree,
+  { websites, pools }: DirectorTree,
   planned: ReadonlySet<string | undefined>,
-  { findDirector }: Parts,
+  { findDirector }: ClusterParts,
 ): 'website' | 'servers' | undefined {
   if (planned.size === 0) return undefined
   // A host may have the name of a pool.
@@ -129,7 +129,7 @@ function findDowntime(
 }
 
 /** Returns the pools that this request may reach. `websites` are those of its service. */
-export function listAskedPools(websites: readonly Website[], request: PageRequest | undefined): string[] {
+export function listPoolsReachedBy(websites: readonly Website[], request: PageRequest | undefined): string[] {
   if (request === undefined) return listPoolNames(websites)
   const host: string = request.host?.toLowerCase().replace(/:\d+$/, '') ?? ''
   const named: Website[] = websites.filter(({ names }) => names.some(name => matchesName(name, host)))

@@ -19,7 +19,7 @@ import { joinWords } from '@lvs/plugin/text'
 import type { RuleId } from '#rules/findings.ts'
 import { findLinks } from '#rules/rule-index.ts'
 import type { Facts } from '../facts.ts'
-import type { Parts, Vip } from '../parts.ts'
+import type { ClusterParts, Vip } from '../parts.ts'
 import { type Problem, withRule } from '../problem.ts'
 
 const check = 'check_vip_conflict'
@@ -45,7 +45,7 @@ export function isDoubled({ instances, holders }: Vip): boolean {
  * Turns a reported split brain into an address conflict if only one director has the VIP. check_vip_conflict cannot tell the
  * other director from a foreign host.
  */
-export function interpretSecondHolder(finding: Problem, { findVip }: Parts): Problem {
+export function interpretSecondHolder(finding: Problem, { findVip }: ClusterParts): Problem {
   const { rule: reportedRule, servers, values, actions } = finding
   const vips: Vip[] = [...(finding.vips ?? [])].map(findVip)
   if (vips.some(isDoubled) || !vips[0]?.isCertain || vips[0].holders.length === 0) return finding
@@ -63,15 +63,15 @@ export function interpretSecondHolder(finding: Problem, { findVip }: Parts): Pro
  * Fits the actions for an unanswered VIP to the directors. check_vip_conflict does not know how the other directors run
  * keepalived.
  */
-export function interpretUnanswered(finding: Problem, parts: Parts): Problem {
+export function interpretUnanswered(finding: Problem, parts: ClusterParts): Problem {
   return hasManager(parts) ? { ...finding, actions: adviseStatus(parts) } : finding
 }
 
-function hasManager({ directors }: Parts): boolean {
+function hasManager({ directors }: ClusterParts): boolean {
   return directors.some(({ manager }) => manager !== undefined)
 }
 
-function adviseStatus(parts: Parts): Hint {
+function adviseStatus(parts: ClusterParts): Hint {
   const isOwnOnly: boolean = parts.isOneHost && hasManager(parts)
   return fitToDirectors(
     parts.directors.map(({ name, manager }) => ({ host: name, manager })),

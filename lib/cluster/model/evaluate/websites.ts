@@ -22,21 +22,21 @@ import { namesOf } from '#core/lists.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import {
+  findCertificateLoss,
   findLimits,
-  findLoss,
   indexCertificates,
   isExpiring,
   lacksCertificate,
   ratePage,
 } from '#wire/website-answers.ts'
-import type { Visit, WebsiteAnswer } from '#wire/websites.ts'
+import type { WebsiteAnswer, WebsiteRequest } from '#wire/websites.ts'
 import { dayMs } from '../certificates.ts'
 import type { Facts } from '../facts.ts'
 import { findProgram } from '../hosts.ts'
-import type { Parts } from '../parts.ts'
+import type { ClusterParts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 
-type Group = NonEmpty<Visit>
+type Group = NonEmpty<WebsiteRequest>
 type SeenCertificate = NonNullable<WebsiteAnswer['certificate']>
 
 /** The maximum number of problems of each kind, so that a broken agent cannot keep the judge busy. */
@@ -45,31 +45,33 @@ const maxProblems: number = 50
 export function judgeWebsites(facts: Facts): Problem[] {
   const { snapshot } = facts
   if (snapshot.websites === undefined) return []
-  const visits: Visit[] = snapshot.websites.visits.filter(({ isPaused }) => !isPaused)
+  const visits: WebsiteRequest[] = snapshot.websites.visits.filter(({ isPaused }) => !isPaused)
   const isPlanned = indexDowntimes(snapshot, facts)
   const findAtVip = indexCertificates(visits)
-  const group = (some: readonly Visit[], identify: (visit: Visit) => unknown): Group[] =>
+  const group = (some: readonly WebsiteRequest[], identify: (visit: WebsiteRequest) => unknown): Group[] =>
     groupAlike(some, each => `${each.standby} ${isPlanned(each)} ${identify(each)}`).slice(0, maxProblems)
   const { atVip = [], onStandby = [] } = Object.groupBy(visits, each =>
     each.standby ? 'onStandby' : 'atVip',
   )
-  const expires = (visit: Visit): boolean =>
+  const expires = (visit: WebsiteRequest): boolean =>
     visit.answer !== undefined &&
     isExpiring(visit.answer, visit.answer.time) &&
     !(snapshot.websites?.ignoresExpiring && !hasExpired(visit)) &&
     !isReported(visit, facts)
-  const isUnready = (visit: Visit): boolean =>
+  const isUnready = (visit: WebsiteRequest): boolean =>
     lacksCertificate(visit, findAtVip(visit)) || (expires(visit) && endOf(visit) !== findAtVip(visit)?.end)
   const report = (groups: readonly Group[], write: (own: Group) => Problem): Problem[] =>
-    groups.map(own => (isPlanned(own[0]) ? excuse(write(own)) : write(own)))
-  const failing: Visit[] = atVip.filter(each => ratePage(each) === 'bad')
-  const rejected: Visit[] = atVip.filter(each => findLoss(each) && !isReported(each, facts))
+    groups.map(own => (isPlanned(own[0]) ? markAsPlanned(write(own)) : write(own)))
+  const failing: WebsiteRequest[] = atVip.filter(each => ratePage(each) === 'bad')
+  const rejected: WebsiteRequest[] = atVip.filter(
+    each => findCertificateLoss(each) && !isReported(each, facts),
+  )
   return [
     ...report(
       group(failing, each => `${describeFailure(each)} ${each.answer?.hasWorked}`),
       own => reportFailure(own, facts),
     ),
-    ...report(group(rejected, findLoss), own => reportLoss(own, facts)),
+    ...report(group(rejected, findCertificateLoss), own => reportLoss(own, facts)),
     ...report(group(atVip.filter(expires), endOf), own => reportExpiry(own, onStandby, facts)),
     ...report(
       group(onStandby.filter(isUnready), each => each.answer?.certificate?.isForeign ?? endOf(each)),
@@ -78,16 +80,16 @@ export function judgeWebsites(facts: Facts): Problem[] {
   ]
 }
 
-function endOf({ answer }: Visit): number {
+function endOf({ answer }: WebsiteRequest): number {
   return answer?.certificate?.end ?? Number.POSITIVE_INFINITY
 }
 
-function hasExpired(visit: Visit): boolean {
+function hasExpired(visit: WebsiteRequest): boolean {
   return endOf(visit) < (visit.answer?.time ?? 0)
 }
 
 /** True if the test request of the service has met the same certificate, and reports a problem of its own. */
-function isReported(visit: Visit, { snapshot: { direct = [] }, findings, index }: Facts): boolean {
+function isReported(visit: WebsiteRequest, { snapshot: { direct = [] }, findings, index }: Facts): boolean {
   const [service] = index.findServices(visit.service)
   if (visit.standby !== undefined)
     return direct.some(
@@ -106,7 +108,10 @@ function isReported(visit: Visit, { snapshot: { direct = [] }, findings, index }
  * Returns a function that tells whether a website is in a downtime.
  * A downtime may name the website, another name of it, its pool, or all servers of that pool.
  */
-function indexDowntimes({ planned = [] }: Snapshot, { trees }: Parts): (visit: Visit) => boolean {
+function indexDowntimes(
+  { planned = [] }: Snapshot,
+  { trees }: ClusterParts,
+): (visit: WebsiteRequest) => boolean {
   if (planned.length === 0) return () => false
   const given = new Set<string | undefined>(planned)
   const aliases = trees.flatMap(({ websites }) =>
@@ -123,7 +128,7 @@ function indexDowntimes({ planned = [] }: Snapshot, { trees }: Parts): (visit: V
   return ({ name, pool }) => names.has(name) || poolNames.has(pool)
 }
 
-function excuse(problem: Problem): Problem {
+function markAsPlanned(problem: Problem): Problem {
   const values = {
     ...problem.values,
     downtime: 'website',
@@ -133,7 +138,7 @@ function excuse(problem: Problem): Problem {
 }
 
 /** Returns the name of a tested page: `shop.example.com`, or `shop.example.com/api` if the rest of the website may work. */
-export function nameVisit({ name, path = '/', kind }: Visit): string {
+export function nameVisit({ name, path = '/', kind }: WebsiteRequest): string {
   return kind === 'listed' ? name : name + path.replace(/\/$/, '')
 }
 
@@ -141,7 +146,7 @@ export function nameVisit({ name, path = '/', kind }: Visit): string {
  * Returns the fields that all problems of websites have.
  * Such a problem lies on the path of no other request, so it explains nothing.
  */
-function locate(own: Group, websites: readonly string[], { index }: Parts) {
+function locate(own: Group, websites: readonly string[], { index }: ClusterParts) {
   const [keys, vips] = [unique(own.map(each => each.service)), unique(own.map(each => each.vip))]
   return {
     host: own[0].vip,
@@ -154,11 +159,11 @@ function locate(own: Group, websites: readonly string[], { index }: Parts) {
   } as const
 }
 
-export function describeFailure({ answer }: Visit): string {
+export function describeFailure({ answer }: WebsiteRequest): string {
   return answer?.failure ?? `status ${answer?.status}`
 }
 
-function reportFailure(own: Group, parts: Parts): Problem {
+function reportFailure(own: Group, parts: ClusterParts): Problem {
   const [first] = own
   const { service, vip, port, kind, name, answer: { status, failure } = {} } = first
   const pages: string[] = unique(own.map(each => each.name + (each.path ?? '').replace(/^\/$/, '')))
@@ -195,10 +200,10 @@ function reportFailure(own: Group, parts: Parts): Problem {
   }
 }
 
-function reportLoss(own: Group, parts: Parts): Problem {
+function reportLoss(own: Group, parts: ClusterParts): Problem {
   const [first] = own
   const { subject, problem } = first.answer?.certificate ?? {}
-  const isForeign: boolean = findLoss(first) === 'name'
+  const isForeign: boolean = findCertificateLoss(first) === 'name'
   const names: string[] = listNames(own)
   const has: string = withVerb(names, 'has', 'have', 2)
   const install: string = isForeign
@@ -207,7 +212,7 @@ function reportLoss(own: Group, parts: Parts): Problem {
   return {
     ...locate(own, names, parts),
     rule: 'website-failed',
-    variant: findLoss(first),
+    variant: findCertificateLoss(first),
     // Browsers fetch a missing intermediate certificate, and a CDN may trust other issuers.
     state: isForeign ? 'CRITICAL' : 'WARNING',
     text: isForeign
@@ -235,12 +240,12 @@ function listNames(own: Group): string[] {
   return unique(namesOf(own))
 }
 
-function reportExpiry(own: Group, onStandby: readonly Visit[], parts: Facts): Problem {
+function reportExpiry(own: Group, onStandby: readonly WebsiteRequest[], parts: Facts): Problem {
   const [{ answer, vip, service, name }] = own
   const certificate = answer?.certificate as SeenCertificate
   const days: number = (certificate.end - (answer?.time ?? 0)) / dayMs
   // A response from an earlier run does not show what a standby has today.
-  const isRenewed = (each: Visit): boolean =>
+  const isRenewed = (each: WebsiteRequest): boolean =>
     each.answer?.certificate !== undefined &&
     each.answer.time >= Math.min(parts.snapshot.began, answer?.time ?? 0) &&
     !each.answer.certificate.isForeign &&
@@ -264,7 +269,7 @@ function reportExpiry(own: Group, onStandby: readonly Visit[], parts: Facts): Pr
   }
 }
 
-function reportStandby(own: Group, atVip: SeenCertificate | undefined, parts: Parts): Problem {
+function reportStandby(own: Group, atVip: SeenCertificate | undefined, parts: ClusterParts): Problem {
   const [{ standby: host = '', vip, answer }] = own
   const isMissing: boolean = answer?.certificate?.isForeign === true
   const isHarmful: boolean = isMissing || hasExpired(own[0])

@@ -24,9 +24,9 @@ import {
 } from '@lvs/checks/balancers'
 import { unique } from '@lvs/checks/core'
 import { chooseTraffic } from '#balancers/traffic/select.ts'
-import type { OwnTree } from '../parts.ts'
+import type { DirectorTree } from '../parts.ts'
 import { listPoolTraffic, listSeen } from '../traffic.ts'
-import { type Entry, isSuspicious, type KeyedEntry } from './evidence.ts'
+import { type EvidenceEntry, isSuspicious, type KeyedEntry } from './evidence.ts'
 
 /** What the entries of one tree have in common. */
 export interface TrafficContext {
@@ -52,7 +52,7 @@ export function readTraffic(
   traffic: Traffic,
   context: TrafficContext,
   maxWindow: number = maxRunIntervalSeconds,
-): Entry {
+): EvidenceEntry {
   const { requests, failed, seconds } = sumPresent(traffic)
   const layer = traffic.source === 'connections' ? 'connection' : 'answer'
   return {
@@ -68,7 +68,7 @@ function rateTraffic(
   traffic: Traffic,
   context: TrafficContext,
   maxWindow: number,
-): Pick<Entry, 'result' | 'reason'> {
+): Pick<EvidenceEntry, 'result' | 'reason'> {
   const { source, rejected, stretches } = traffic
   const present: TimeBucket = sumPresent(traffic)
   if (present.age >= presentSeconds) return { result: 'unknown', reason: 'expired' }
@@ -113,17 +113,17 @@ export function measureSilence(all: readonly Traffic[]): number {
  * Returns the traffic entries of each service.
  * The sum of a service may hide a small part that fails, or that no source shows. Such a part adds an unknown entry.
  */
-export function listServiceTraffic(tree: OwnTree, context: TrafficContext): KeyedEntry[] {
+export function listServiceTraffic(tree: DirectorTree, context: TrafficContext): KeyedEntry[] {
   const seen = listSeen(tree)
   const sums = new Set<Traffic>(seen.map(({ traffic }) => traffic))
-  const listSuspicious = (all: readonly Traffic[] = []): Entry[] =>
+  const listSuspicious = (all: readonly Traffic[] = []): EvidenceEntry[] =>
     all
       .flatMap(each => (sums.has(each) ? [] : readTraffic(each, context)))
       .filter(isSuspicious)
       .map(each => ({ ...each, result: 'unknown', reason: each.reason ?? 'some fail', counts: undefined }))
-  const listUnseen = (pool: Pool): Entry[] =>
+  const listUnseen = (pool: Pool): EvidenceEntry[] =>
     listUnseenServers(pool).length === 0 ? [] : [makeUnknown('no result', context)]
-  const assign = (keys: readonly string[], entries: readonly Entry[]): KeyedEntry[] =>
+  const assign = (keys: readonly string[], entries: readonly EvidenceEntry[]): KeyedEntry[] =>
     unique(keys).flatMap(key => entries.map(entry => ({ key, entry })))
   return [
     ...seen.flatMap(each => assign(each.services, [readTraffic(each.traffic, context)])),
@@ -135,9 +135,9 @@ export function listServiceTraffic(tree: OwnTree, context: TrafficContext): Keye
 }
 
 export function makeUnknown(
-  reason: Entry['reason'],
+  reason: EvidenceEntry['reason'],
   { director, time }: { readonly director: string | undefined; readonly time: number },
-): Entry {
+): EvidenceEntry {
   return {
     source: 'real clients',
     result: 'unknown',
@@ -160,7 +160,7 @@ export function listUnseenServers(pool: Pool): Server[] {
  * Returns the traffic entry of each website. A website only gets traffic that cannot belong to another one.
  * Its worst part decides.
  */
-export function listWebsiteTraffic(tree: OwnTree, context: TrafficContext): KeyedEntry[] {
+export function listWebsiteTraffic(tree: DirectorTree, context: TrafficContext): KeyedEntry[] {
   const hasPool = (block: Website): boolean => listPoolNames([block]).length > 0
   const pooled = new Set(tree.websites.filter(hasPool).flatMap(({ names }) => names))
   // The redirects of port 80 succeed although a website fails, and one block may have them for several websites.
@@ -182,10 +182,10 @@ export function listWebsiteTraffic(tree: OwnTree, context: TrafficContext): Keye
   }
   return [...byName].flatMap(([name, blocks]) => {
     if (name === undefined) return []
-    const entries: Entry[] = findTraffic(blocks)
+    const entries: EvidenceEntry[] = findTraffic(blocks)
       .filter(({ source }) => source !== 'connections')
       .map(each => readTraffic(each, context, maxWebsiteWindow))
-    const entry: Entry | undefined =
+    const entry: EvidenceEntry | undefined =
       entries.find(isSuspicious) ?? entries.find(({ result }) => result === 'works') ?? entries[0]
     return entry ? unique(blocks.flatMap(({ names }) => names)).map(key => ({ key, entry })) : []
   })

@@ -17,13 +17,13 @@ import { chooseTraffic } from '#balancers/traffic/select.ts'
 import { namesOf } from '#core/lists.ts'
 import { findLinks } from '#rules/rule-index.ts'
 import { groupRequests } from '#site/plan/address-index.ts'
-import type { Report, View } from '#wire/answer.ts'
+import type { HostView, Report } from '#wire/answer.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
-import { findLoss, intervals, ratePage } from '#wire/website-answers.ts'
-import type { Visit, WebsiteAnswer } from '#wire/websites.ts'
+import { findCertificateLoss, intervals, ratePage } from '#wire/website-answers.ts'
+import type { WebsiteAnswer, WebsiteRequest } from '#wire/websites.ts'
 import { findProgramOfTree } from '../hosts.ts'
-import type { OwnTree, Parts, Service, Vip } from '../parts.ts'
-import { findLimits, listActiveTrees, listSeen } from '../traffic.ts'
+import type { ClusterParts, DirectorTree, Service, Vip } from '../parts.ts'
+import { findTrafficThresholds, listActiveTrees, listSeen } from '../traffic.ts'
 import {
   listServiceTraffic,
   listWebsiteTraffic,
@@ -34,33 +34,33 @@ import {
 } from './clients.ts'
 import {
   type Coverage,
-  type Entry,
+  type EntriesByName,
   type Evidence,
+  type EvidenceEntry,
   type HostSource,
   type KeyedEntry,
-  type Reason,
-  type Records,
+  type NoEvidenceReason,
   toResult,
 } from './evidence.ts'
 import { indexFailovers } from './failovers.ts'
 
-export function collectEvidence(snapshot: Snapshot, parts: Parts): Evidence {
+export function collectEvidence(snapshot: Snapshot, parts: ClusterParts): Evidence {
   const reports = groupRequests(snapshot, parts.index)
   const time: number = snapshot.ended
   const findHolder = (vip: string | undefined): string | undefined => findOnlyHolder(parts.findVip(vip))
   const sources: HostSource[] = listHostSources(snapshot, parts)
   const listFailures = indexFailures(sources, parts)
-  const active: readonly OwnTree[] = listActiveTrees(parts)
+  const active: readonly DirectorTree[] = listActiveTrees(parts)
   const readTrees = (
-    trees: readonly OwnTree[],
-    list: (tree: OwnTree, context: TrafficContext) => KeyedEntry[],
+    trees: readonly DirectorTree[],
+    list: (tree: DirectorTree, context: TrafficContext) => KeyedEntry[],
   ): KeyedEntry[] => trees.flatMap(tree => list(tree, makeContext(tree, snapshot, parts)))
   // After a failover, only the former director has seen the clients.
   const hasStopped: boolean = measureSilence(parts.trees.flatMap(listSeen).map(each => each.traffic)) > 0
   const readService = (service: Service): KeyedEntry[] => {
     const { key, vip } = service
     const place = { director: findHolder(vip), time }
-    const isOff: boolean = findLimits(snapshot.trafficSettings, [key]) === undefined
+    const isOff: boolean = findTrafficThresholds(snapshot.trafficSettings, [key]) === undefined
     return [
       ...listRequests(service, reports.get(key) ?? [], parts, time),
       ...listFailures(service).map(failure => ({
@@ -70,12 +70,12 @@ export function collectEvidence(snapshot: Snapshot, parts: Parts): Evidence {
       ...(hasStopped ? [makeUnknown('clients stopped', place)] : []),
     ].map(entry => ({ key, entry }))
   }
-  const services: Records = toRecords([
+  const services: EntriesByName = toRecords([
     ...parts.services.flatMap(readService),
     ...readTrees(active, listServiceTraffic),
     ...readTrees(active, listPoolEntries),
   ])
-  const websites: Records = toRecords([
+  const websites: EntriesByName = toRecords([
     ...listVisitEntries(snapshot, findHolder),
     ...readTrees(active, listWebsiteTraffic),
   ])
@@ -92,13 +92,13 @@ export function collectEvidence(snapshot: Snapshot, parts: Parts): Evidence {
   }
 }
 
-function toRecords(all: readonly KeyedEntry[]): Records {
-  const records = new Map<string, Entry[]>()
+function toRecords(all: readonly KeyedEntry[]): EntriesByName {
+  const records = new Map<string, EvidenceEntry[]>()
   for (const { key, entry } of all) records.getOrInsert(key, []).push(entry)
   return records
 }
 
-function makeContext(tree: OwnTree, { websites, ended }: Snapshot, parts: Parts): TrafficContext {
+function makeContext(tree: DirectorTree, { websites, ended }: Snapshot, parts: ClusterParts): TrafficContext {
   const program = findProgramOfTree(tree, parts)
   const visits = websites?.visits.filter(({ path, answer }) => path && answer && ended - answer.time < 90_000)
   return {
@@ -113,25 +113,30 @@ function findOnlyHolder({ holders }: Vip): string | undefined {
   return holders.length === 1 ? holders[0] : undefined
 }
 
-function readPing(vip: Vip, time: number): Entry {
+function readPing(vip: Vip, time: number): EvidenceEntry {
   const covers: Coverage = { path: 'VIP', director: findOnlyHolder(vip), layer: 'ping' }
   return { source: 'our request', time, covers, ...toResult(vip.answersPing.or(undefined), 'no result') }
 }
 
-const reasons: Readonly<Record<Service['test'], Reason>> = {
+const reasons: Readonly<Record<Service['test'], NoEvidenceReason>> = {
   asked: 'no result',
   unconfirmed: 'needs no answer',
   none: 'not asked',
 }
 
 /** Returns the entries for the test requests of a service. A wrong response still shows that connections work. */
-function listRequests(service: Service, reports: readonly Report[], parts: Parts, time: number): Entry[] {
+function listRequests(
+  service: Service,
+  reports: readonly Report[],
+  parts: ClusterParts,
+  time: number,
+): EvidenceEntry[] {
   const director: string | undefined = findOnlyHolder(parts.findVip(service.vip))
   const answers: boolean | undefined = service.answers.or(undefined)
   const connects: boolean = reports.every(({ check, problems }) =>
     problems.every(each => findLinks(check, each).shows !== 'service'),
   )
-  const makeEntry = (covers: Coverage, works: boolean | undefined): Entry => ({
+  const makeEntry = (covers: Coverage, works: boolean | undefined): EvidenceEntry => ({
     source: 'our request',
     time,
     covers,
@@ -151,16 +156,16 @@ function listRequests(service: Service, reports: readonly Report[], parts: Parts
 
 /** Turns what a balancer knows about its servers into entries. */
 function listServerEntries(
-  tree: OwnTree,
+  tree: DirectorTree,
   context: TrafficContext,
   services: ReadonlyMap<string, Service>,
 ): KeyedEntry[] {
   const { director, time } = context
-  const readServer = (server: Server, pool: Pool): Entry[] => {
+  const readServer = (server: Server, pool: Pool): EvidenceEntry[] => {
     const [key = ''] = pool.services
     const covers: Coverage = { path: 'direct', director, layer: 'connection', pool: pool.name || key }
     const detail: string | undefined = server.defect ? describeDefect(server.defect) : server.whyUnused
-    const entries: Entry[] = [
+    const entries: EvidenceEntry[] = [
       { source: 'health check', time, covers, detail, ...toResult(passesCheck(server, tree), 'no result') },
     ]
     if (!tree.balancer.proxy)
@@ -177,7 +182,7 @@ function listServerEntries(
       entries.push({ source: 'our request', time, covers: own, result: answers ? 'works' : 'fails' })
     }
     const traffic: Traffic | undefined = chooseTraffic(server.traffic)
-    const ofClients: Entry | undefined = traffic && readTraffic(traffic, context)
+    const ofClients: EvidenceEntry | undefined = traffic && readTraffic(traffic, context)
     return ofClients
       ? [...entries, { ...ofClients, covers: { ...ofClients.covers, pool: covers.pool } }]
       : entries
@@ -196,19 +201,21 @@ function isForwarded({ inUse, whyUnused }: Server): boolean | undefined {
  * True if a server passes its health check. keepalived only shows its results in the IPVS table.
  * If a proxy has no health checks, the agent has tried a connection.
  */
-function passesCheck(server: Server, { balancer }: OwnTree): boolean | undefined {
+function passesCheck(server: Server, { balancer }: DirectorTree): boolean | undefined {
   if (balancer.proxy) return server.alive === 'unknown' ? undefined : server.alive === 'yes'
   return server.isUnchecked || server.isStray || server.isBackup ? undefined : isForwarded(server)
 }
 
 /** Sums up the servers of each pool, for its services. */
-function listPoolEntries(tree: OwnTree, { director, time }: TrafficContext): KeyedEntry[] {
+function listPoolEntries(tree: DirectorTree, { director, time }: TrafficContext): KeyedEntry[] {
   return tree.pools.flatMap(pool => {
     const covers: Coverage = { path: 'direct', director, layer: 'connection', pool: pool.name || undefined }
     const results = pool.servers.map(each => passesCheck(each, tree))
     const isKnown: boolean = results.length > 0 && !results.includes(undefined)
     const passes: boolean | undefined = results.includes(true) || (isKnown ? false : undefined)
-    const entries: Entry[] = [{ source: 'health check', time, covers, ...toResult(passes, 'no result') }]
+    const entries: EvidenceEntry[] = [
+      { source: 'health check', time, covers, ...toResult(passes, 'no result') },
+    ]
     if (!tree.balancer.proxy)
       entries.push({
         source: 'kernel',
@@ -226,12 +233,12 @@ const agentName: string = 'the agent'
 const maxFailures: number = 10
 
 /** Lists the permanent data sources of all hosts, each with whether it is readable. */
-function listHostSources(snapshot: Snapshot, { directors, realServers }: Parts): HostSource[] {
+function listHostSources(snapshot: Snapshot, { directors, realServers }: ClusterParts): HostSource[] {
   const views = new Map(snapshot.views.map(each => [each.host, each]))
   const reportsOf = Map.groupBy(snapshot.reports, ({ host }) => host)
   const hosts = new Map([...directors, ...realServers].map(each => [each.name, each]))
   return [...hosts].flatMap(([host, { agent }]) => {
-    const view: View | undefined = views.get(host)
+    const view: HostView | undefined = views.get(host)
     const reports: readonly Report[] = reportsOf.get(host) ?? []
     const ofTable: Report[] = reports.filter(({ check }) => check === 'check_ipvs_drift')
     const unfinished: Report[] = reports.filter(({ problems }) =>
@@ -252,7 +259,7 @@ function listHostSources(snapshot: Snapshot, { directors, realServers }: Parts):
 /** Returns a function that finds the sources that would show the clients of a service, but fail. */
 function indexFailures(
   sources: readonly HostSource[],
-  { directors, findVip }: Parts,
+  { directors, findVip }: ClusterParts,
 ): (service: Service) => HostSource[] {
   const failed = sources.filter(each => each.hidesRequests || (each.name === agentName && !each.isReadable))
   const byHost = Map.groupBy(failed, ({ host }) => host)
@@ -284,7 +291,7 @@ function listVisitEntries(
   const { visits = [], skipped = [], unreached = [] } = websites ?? {}
   const failures = new Map(unreached.map(each => [`${each.service} ${each.standby}`, each.reason]))
   const common = { source: 'our request', result: 'unknown', time: ended } as const
-  const readVisit = (visit: Visit, layer: 'answer' | 'certificate'): Entry => {
+  const readVisit = (visit: WebsiteRequest, layer: 'answer' | 'certificate'): EvidenceEntry => {
     const { service, vip, standby, answer, isPaused } = visit
     const covers: Coverage = {
       path: standby ? 'direct' : 'VIP',
@@ -294,7 +301,7 @@ function listVisitEntries(
     }
     const detail: string | undefined = failures.get(`${service} ${standby}`)
     if (isPaused) return { ...common, covers, reason: 'not asked', detail: 'its pool or its service is down' }
-    const entry: Entry = {
+    const entry: EvidenceEntry = {
       ...common,
       covers,
       ...(answer ? rateAnswer(visit, answer, layer, ended) : { reason: 'no result' }),
@@ -329,18 +336,19 @@ function listVisitEntries(
  * A bad one lasts until a better one comes.
  */
 function rateAnswer(
-  visit: Visit,
+  visit: WebsiteRequest,
   answer: WebsiteAnswer,
   layer: 'answer' | 'certificate',
   now: number,
-): Pick<Entry, 'result' | 'reason' | 'detail' | 'time'> {
+): Pick<EvidenceEntry, 'result' | 'reason' | 'detail' | 'time'> {
   const { certificate, failure, status } = answer
   const isPage: boolean = layer === 'answer'
   const { time, generation } = (isPage && answer.page) || answer
   const end: number =
     isPage || !certificate || certificate.isForeign ? Number.POSITIVE_INFINITY : certificate.end
   const detail: string | undefined = isPage ? (failure ?? `status ${status}`) : undefined
-  const rating = isPage || !certificate ? ratePage(visit) : findLoss(visit) || end < time ? 'bad' : 'good'
+  const rating =
+    isPage || !certificate ? ratePage(visit) : findCertificateLoss(visit) || end < time ? 'bad' : 'good'
   if (rating === 'bad') return { result: 'fails', time, detail }
   if (rating === 'unproven') return { result: 'unknown', reason: 'never worked', time, detail }
   if (isPage && answer.hasWorked && Number(status) >= 400)

@@ -10,7 +10,7 @@ import type { Service } from '../parts.ts'
 export type EvidenceSource = 'our request' | 'real clients' | 'health check' | 'kernel'
 
 /** Why a source shows nothing. */
-export type Reason =
+export type NoEvidenceReason =
   | 'not asked'
   | 'no result'
   | 'needs no answer'
@@ -36,10 +36,10 @@ export interface Coverage {
 }
 
 /** What one source has shown about one subject. An old entry has the result `unknown`, so no reader compares times. */
-export interface Entry {
+export interface EvidenceEntry {
   readonly source: EvidenceSource
   readonly result: 'works' | 'fails' | 'unknown'
-  readonly reason?: Reason | undefined
+  readonly reason?: NoEvidenceReason | undefined
   /** What the source has reported, such as `status 401`. */
   readonly detail?: string | undefined
   /** The source of a host that has failed. */
@@ -66,18 +66,18 @@ export interface Evidence {
    */
   readonly sources: readonly HostSource[]
   /** Returns the entries of a service, by its key as formatService() writes it. */
-  readonly ofService: (key: string) => readonly Entry[]
-  readonly ofWebsite: (name: string) => readonly Entry[]
-  readonly ofVip: (address: string) => readonly Entry[]
+  readonly ofService: (key: string) => readonly EvidenceEntry[]
+  readonly ofWebsite: (name: string) => readonly EvidenceEntry[]
+  readonly ofVip: (address: string) => readonly EvidenceEntry[]
   /** Returns a past failover like the next one; undefined if no run has seen the VIP of this service move in that direction. */
-  readonly ofFailover: (service: Service, next: Handover) => PastFailover | undefined
-  readonly websites: Records
+  readonly ofFailover: (service: Service, next: PossibleFailover) => PastFailover | undefined
+  readonly websites: EntriesByName
   /** Returns the entries of the real servers and backends, as each director sees them. */
-  readonly listServers: () => Records
+  readonly listServers: () => EntriesByName
 }
 
 /** A failover that may happen. */
-export interface Handover {
+export interface PossibleFailover {
   readonly from: string
   readonly to: string
   /** `stop`, `death`, or a tracker as keyOf() writes it. */
@@ -93,19 +93,22 @@ export interface PastFailover {
 }
 
 /** The entries of some subjects, by their names. */
-export type Records = ReadonlyMap<string, readonly Entry[]>
+export type EntriesByName = ReadonlyMap<string, readonly EvidenceEntry[]>
 
 export interface KeyedEntry {
   readonly key: string
-  readonly entry: Entry
+  readonly entry: EvidenceEntry
 }
 
-export function toResult(works: boolean | undefined, reason: Reason): Pick<Entry, 'result' | 'reason'> {
+export function toResult(
+  works: boolean | undefined,
+  reason: NoEvidenceReason,
+): Pick<EvidenceEntry, 'result' | 'reason'> {
   return works === undefined ? { result: 'unknown', reason } : { result: works ? 'works' : 'fails' }
 }
 
 /** True if real clients may get errors that no alarm shows. Connections do not count, because scanners leave failed ones. */
-export function isSuspicious({ source, result, reason, covers }: Entry): boolean {
+export function isSuspicious({ source, result, reason, covers }: EvidenceEntry): boolean {
   const isCalm: boolean = result === 'works' || reason === 'no visitors' || reason === 'no result'
   return source === 'real clients' && covers.layer === 'answer' && !isCalm
 }

@@ -7,10 +7,10 @@ import { orderBy } from '@lvs/checks/core'
 import { clusterFiles } from '#probe/stored-files.ts'
 import type { Failover, HostSums } from '#wire/failovers.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
-import type { Parts, Service } from '../parts.ts'
-import { sumHosts } from '../settings/sums.ts'
+import type { ClusterParts, Service } from '../parts.ts'
+import { checksumHosts } from '../settings/sums.ts'
 import { formatSection } from '../settings/words.ts'
-import type { Evidence, Handover, PastFailover } from './evidence.ts'
+import type { Evidence, PastFailover, PossibleFailover } from './evidence.ts'
 
 const maxDays: number = 90
 
@@ -18,17 +18,17 @@ export function isClockSetBack({ sightings, ended }: Snapshot): boolean {
   return (sightings?.failovers?.last.time ?? 0) > ended + clusterFiles.sightings.maxAhead
 }
 
-export function indexFailovers(snapshot: Snapshot, parts: Parts): Evidence['ofFailover'] {
+export function indexFailovers(snapshot: Snapshot, parts: ClusterParts): Evidence['ofFailover'] {
   const all: readonly Failover[] = snapshot.sightings?.failovers?.list ?? []
   let present: readonly HostSums[] | undefined
   const changes = new Map<Failover, Map<string, string | undefined>>()
   const findChange = (failover: Failover, host: string): string | undefined =>
     changes.getOrInsert(failover, new Map()).getOrInsertComputed(host, () => {
-      present ??= sumHosts(snapshot)
+      present ??= checksumHosts(snapshot)
       const [before, now] = [failover.hosts, present].map(sums => sums.find(each => each.host === host))
       return compareSums(host, before, now)
     })
-  const findFlaw = (failover: Failover, service: Service, next: Handover): string | undefined => {
+  const findFlaw = (failover: Failover, service: Service, next: PossibleFailover): string | undefined => {
     const { from, to, event, time, vips, served, failed } = failover
     if (failover.hasUnknownAge || isClockSetBack(snapshot)) return 'the clock has been set back since'
     if (snapshot.ended - time > maxDays * 86_400_000) return `it is more than ${maxDays} days old`
@@ -56,7 +56,7 @@ export function indexFailovers(snapshot: Snapshot, parts: Parts): Evidence['ofFa
 }
 
 /** True if a past failover had the same trigger as the next one. From outside, a director without its link looks dead. */
-function isSameEvent({ event }: Failover, next: Handover): boolean {
+function isSameEvent({ event }: Failover, next: PossibleFailover): boolean {
   return event === next.event || (event === 'death' && next.event.startsWith('interface '))
 }
 
@@ -66,7 +66,7 @@ function describeEvent(event: string | undefined): string {
   return event === 'death' ? 'the loss of the host' : `a failure of the ${event}`
 }
 
-function hasLeader({ vip = '', replicas, direct }: Service, { leaderships }: Parts): boolean {
+function hasLeader({ vip = '', replicas, direct }: Service, { leaderships }: ClusterParts): boolean {
   return (
     replicas.length > 0 ||
     direct.some(({ database }) => database) ||

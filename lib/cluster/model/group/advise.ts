@@ -23,23 +23,23 @@ import { joinWords, plural, quoteWord, say, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import { findProgram } from '../hosts.ts'
-import type { Director, Parts, Service } from '../parts.ts'
+import type { ClusterParts, Director, Service } from '../parts.ts'
 import { isOfWebsite, type Problem, shareService } from '../problem.ts'
 import { findStepDown } from './local-effects.ts'
 import { adviseOnExpiry } from './renewals.ts'
 
 /** Returns a problem with the text and the actions that fit the other problems. Its state stays the same. */
-export function advise(problem: Problem, all: readonly Problem[], parts: Parts): Problem {
+export function refineProblemAdvice(problem: Problem, all: readonly Problem[], parts: ClusterParts): Problem {
   return adviseByRule(problem.isDoubted ? problem : addKnownFix(problem, parts), all, parts)
 }
 
-function addKnownFix(problem: Problem, parts: Parts): Problem {
+function addKnownFix(problem: Problem, parts: ClusterParts): Problem {
   return (problem.values.reason ?? problem.rule) === 'certificate-expires'
     ? { ...problem, actions: adviseOnExpiry(problem, parts) }
     : addProxyFix(problem, parts)
 }
 
-function adviseByRule(problem: Problem, all: readonly Problem[], parts: Parts): Problem {
+function adviseByRule(problem: Problem, all: readonly Problem[], parts: ClusterParts): Problem {
   switch (problem.rule) {
     case 'back-end-down':
     case 'no-back-end':
@@ -59,7 +59,10 @@ function adviseByRule(problem: Problem, all: readonly Problem[], parts: Parts): 
  * Returns the actions for a real server that responds for a VIP.
  * The ARP settings only hide a VIP: behind NAT, the real server would still keep the packets for that address.
  */
-function adviseOnTakenVip({ actions, servers, vips, isDoubted }: Problem, { services, index }: Parts): Hint {
+function adviseOnTakenVip(
+  { actions, servers, vips, isDoubted }: Problem,
+  { services, index }: ClusterParts,
+): Hint {
   if (isDoubted || servers === undefined || vips === undefined) return actions
   const uses = services
     .flatMap(each => each.servers)
@@ -73,7 +76,7 @@ function adviseOnTakenVip({ actions, servers, vips, isDoubted }: Problem, { serv
  * Returns the actions for a dead service that has stopped keepalived.
  * The service must start first, or keepalived would stop itself again.
  */
-function adviseOnStart(problem: Problem, all: readonly Problem[], parts: Parts): Hint {
+function adviseOnStart(problem: Problem, all: readonly Problem[], parts: ClusterParts): Hint {
   const [start] = findStepDown(problem, all, parts)?.actions ?? []
   return start === undefined
     ? problem.actions
@@ -95,7 +98,7 @@ function adviseOnLeader(problem: Problem, all: readonly Problem[]): Hint {
 }
 
 /** Adds to a failing service which director is behind it, and how the others respond. */
-function addComparison(problem: Problem, all: readonly Problem[], parts: Parts): Problem {
+function addComparison(problem: Problem, all: readonly Problem[], parts: ClusterParts): Problem {
   const [service] = problem.services ?? []
   if (problem.state === 'UNKNOWN' || service === undefined) return problem
   // Nothing shows that the directors serve it themselves.
@@ -111,7 +114,11 @@ function addComparison(problem: Problem, all: readonly Problem[], parts: Parts):
  * Describes what the VIP owner knows about a failing service: the last error of its program, or else where that sends the
  * clients.
  */
-function describeProgram({ rule, values }: Problem, { key, vip, branches }: Service, parts: Parts): string {
+function describeProgram(
+  { rule, values }: Problem,
+  { key, vip, branches }: Service,
+  parts: ClusterParts,
+): string {
   if (hasTrait(values.reason ?? rule, 'certificate')) return ''
   const holder = parts.findDirector(parts.findVip(vip).holders[0])
   const program = findProgram(holder, key)
@@ -130,7 +137,7 @@ function compareDirectors(
   { rule, values, hasOwnFix }: Problem,
   service: Service,
   problems: readonly Problem[],
-  { findVip, findDirector }: Parts,
+  { findVip, findDirector }: ClusterParts,
 ): string | undefined {
   const [holder, ...more] = findVip(service.vip).holders
   if (service.scheduler !== undefined || holder === undefined || more.length > 0) return undefined
@@ -172,7 +179,7 @@ const maxLeadSeconds: number = 90
  * Sets the known fix if the proxy has logged why the requests fail.
  * If the fix is on the proxy, nobody needs to inspect its backends.
  */
-function addProxyFix(problem: Problem, parts: Parts): Problem {
+function addProxyFix(problem: Problem, parts: ClusterParts): Problem {
   const { rule, place, traffic, values, services: [service] = [] } = problem
   const failure = traffic?.kind === 'failed' ? traffic.harm.failure : undefined
   const status = values.defect === 'invalid answers' ? 502 : (failure?.code ?? values.status)
@@ -214,7 +221,7 @@ function findOwnError(
 }
 
 /** Compares what the directors report about the same backends. */
-function comparePools(problem: Problem, all: readonly Problem[], parts: Parts): Problem {
+function comparePools(problem: Problem, all: readonly Problem[], parts: ClusterParts): Problem {
   if (problem.hasOwnFix) return problem
   const identify = ({ servers = new Set(), values }: Problem): string => `${[...servers]} ${values.cause}`
   // Only the VIP owner knows who serves the clients.
@@ -226,7 +233,10 @@ function comparePools(problem: Problem, all: readonly Problem[], parts: Parts): 
 }
 
 /** Adds to a problem that another director can use the same backends. They work then, and the fault lies on the path to them. */
-function comparePoolAcrossDirectors(problem: Problem, { directors, trees, findDirector }: Parts): Problem {
+function comparePoolAcrossDirectors(
+  problem: Problem,
+  { directors, trees, findDirector }: ClusterParts,
+): Problem {
   const { host, servers = new Set(), about, values, rule } = problem
   const select = (director: Director | undefined): Server[] =>
     trees

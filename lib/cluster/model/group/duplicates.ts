@@ -3,11 +3,11 @@
 import { hasTrait } from '#rules/rule-index.ts'
 import { hasKnownReplicas } from '../evaluate/replicas.ts'
 import { isDoubled } from '../evaluate/vip-ownership.ts'
-import type { Parts } from '../parts.ts'
+import type { ClusterParts } from '../parts.ts'
 import { isOfWebsite, type Problem, shareService } from '../problem.ts'
 
 /** True if another problem reports the same thing and shows more. */
-export function isDuplicate(problem: Problem, all: readonly Problem[], parts: Parts): boolean {
+export function isDuplicate(problem: Problem, all: readonly Problem[], parts: ClusterParts): boolean {
   const { rule, reportedRule = rule, host, shows } = problem
   const hasOnHost = (test: (other: Problem) => boolean): boolean =>
     all.some(other => other !== problem && other.host === host && test(other))
@@ -46,7 +46,7 @@ export function isDuplicate(problem: Problem, all: readonly Problem[], parts: Pa
  * True if another problem shows the second owner of a VIP better. The agents show two directors best.
  * The VIP owner shows a foreign host best: to the others, that is one of two unknown hosts.
  */
-function isSecondHolderKnown(problem: Problem, all: readonly Problem[], { findVip }: Parts): boolean {
+function isSecondHolderKnown(problem: Problem, all: readonly Problem[], { findVip }: ClusterParts): boolean {
   const { report, reportedRule, host, vips = new Set() } = problem
   if (reportedRule === undefined) return report !== undefined && vips.values().map(findVip).some(isDoubled)
   const [vip = ''] = vips
@@ -71,7 +71,7 @@ function isFlappingTraced({ rule, report, values, instances }: Problem, all: rea
 function isLossKnown(
   { variant, host, servers }: Problem,
   all: readonly Problem[],
-  { trees, directors }: Parts,
+  { trees, directors }: ClusterParts,
 ): boolean {
   const dead: (string | undefined)[] = directors.flatMap(({ name, isUp }) => (isUp.or(true) ? [] : name))
   const isOnDeadDirector = (name: string): boolean =>

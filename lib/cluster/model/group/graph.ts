@@ -6,11 +6,11 @@ import { namesOf } from '#core/lists.ts'
 import type { Subjects } from '#site/plan/address-index.ts'
 import type { ConfiguredInstance } from '#wire/layout.ts'
 import { listInstanceVips } from '../filtered-adverts.ts'
-import type { Parts, Service, Vip } from '../parts.ts'
+import type { ClusterParts, Service, Vip } from '../parts.ts'
 import { hasUnseenHolder } from '../vips.ts'
 
 /** A node of the graph: one part of a cluster on some hosts, as far as some subjects need it. */
-export interface Node {
+export interface DependencyNode {
   readonly part: ClusterComponent
   /** The hosts of the part; undefined for any host. */
   readonly hosts: readonly string[] | undefined
@@ -36,13 +36,13 @@ export function isShared(part: ClusterComponent | undefined): boolean {
 }
 
 /** What depends on what in one cluster, according to its configuration and to who has each VIP. */
-export class Graph {
-  readonly #parts: Parts
+export class DependencyGraph {
+  readonly #parts: ClusterParts
   readonly #instances = new Map<string, ConfiguredInstance[]>()
   readonly #vips = new Map<string, string[]>()
   readonly #behindNat: ReadonlySet<string>
 
-  constructor(parts: Parts) {
+  constructor(parts: ClusterParts) {
     const { directors, realServers } = parts
     this.#parts = parts
     this.#behindNat = new Set(realServers.flatMap(({ name, isBehindNat }) => (isBehindNat ? name : [])))
@@ -80,7 +80,7 @@ export class Graph {
   }
 
   /** Yields a node, and everything that it depends on. */
-  *walk(node: Node): Generator<Node> {
+  *walk(node: DependencyNode): Generator<DependencyNode> {
     yield node
     for (const dependency of dependencies[node.part] ?? []) {
       const next = this.#follow(node, dependency)
@@ -88,7 +88,7 @@ export class Graph {
     }
   }
 
-  #follow(node: Node, dependency: Dependency): Node | undefined {
+  #follow(node: DependencyNode, dependency: Dependency): DependencyNode | undefined {
     const subjects = this.#narrow(node, dependency)
     if (subjects === undefined) return undefined
     const isCertain = node.isCertain && dependency.isUncertain !== true
@@ -97,7 +97,7 @@ export class Graph {
 
   /** Returns the subjects that need a dependency; undefined if none does. */
   #narrow(
-    { part, hosts = [], subjects, isCertain }: Node,
+    { part, hosts = [], subjects, isCertain }: DependencyNode,
     { on, if: condition }: Dependency,
   ): Subjects<Service> | undefined {
     switch (condition) {
@@ -135,7 +135,11 @@ export class Graph {
     }
   }
 
-  #locate({ hosts }: Node, { at }: Dependency, subjects: Subjects<Service>): readonly string[] | undefined {
+  #locate(
+    { hosts }: DependencyNode,
+    { at }: Dependency,
+    subjects: Subjects<Service>,
+  ): readonly string[] | undefined {
     const directors = this.#parts.directors.map(({ name }) => name)
     switch (at) {
       case undefined:

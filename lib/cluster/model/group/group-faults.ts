@@ -4,33 +4,33 @@ import { type State, severity, worst } from '@lvs/plugin'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { Fault } from '../fault.ts'
 import { findRole } from '../hosts.ts'
-import type { Director, Parts } from '../parts.ts'
-import { doesHurt, isOfWebsite, isOutage, type Problem, places, problemsOf } from '../problem.ts'
+import type { ClusterParts, Director } from '../parts.ts'
+import { affectsClients, isOfWebsite, isOutage, type Problem, places, problemsOf } from '../problem.ts'
 import { listHarms } from './harms.ts'
 import { traceOrigins } from './trace.ts'
 
 /** A fault without its impacts, which depend on the consequences that remain in the end. */
-type Draft = Omit<Fault, 'harms'>
+type FaultDraft = Omit<Fault, 'harms'>
 
 /**
  * Groups the problems into independent faults. Those that affect clients come first.
  * What could not be checked, and planned work, come last.
  */
-export function groupFaults(problems: readonly Problem[], parts: Parts): Fault[] {
+export function groupFaults(problems: readonly Problem[], parts: ClusterParts): Fault[] {
   const isExpected = expectPlanned(parts)
   const origins = traceOrigins(problems, parts)
   const { causes = [], explained = [] } = Object.groupBy(problems, each =>
     origins.get(each)?.causes.has(each) ? 'causes' : 'explained',
   )
   const uncertain = new Set(explained.filter(each => origins.get(each)?.isCertain === false))
-  const collect = (alike: readonly Problem[]): Draft[] => {
+  const collect = (alike: readonly Problem[]): FaultDraft[] => {
     const [cause] = alike
     if (cause === undefined) return []
     const own = new Set(alike)
     const consequences = explained.filter(each => origins.get(each)?.causes.isDisjointFrom(own) === false)
     if (hasTrait(cause.rule, 'guess') && consequences.length === 0) return []
     const felt = alike.some(isWebsiteInDowntime) ? [] : [...alike, ...consequences]
-    const hurting = felt.filter(each => doesHurt(each, consequences, parts))
+    const hurting = felt.filter(each => affectsClients(each, consequences, parts))
     const hurtsUsers = hurting.length > 0
     const { planned = [], others = [] } = Object.groupBy(alike, each =>
       !hurtsUsers && isExpected(each) ? 'planned' : 'others',
@@ -146,15 +146,15 @@ function findImpact(hurting: readonly Problem[]): Impact | undefined {
  * True if lost adverts have caused a split brain.
  * While two directors have a VIP, a fault of the second one only affects clients because of that.
  */
-function splitsBrain({ cause, consequences }: Draft): boolean {
+function splitsBrain({ cause, consequences }: FaultDraft): boolean {
   return cause.breaks?.includes('adverts') === true && consequences.some(({ rule }) => rule === 'split-brain')
 }
 
-function countFailing(draft: Draft): number {
+function countFailing(draft: FaultDraft): number {
   return problemsOf(draft).filter(({ place, state }) => place === 'service' && state === 'CRITICAL').length
 }
 
-function rankOf({ alike, state, hurtsUsers }: Draft, parts: Parts): number {
+function rankOf({ alike, state, hurtsUsers }: FaultDraft, parts: ClusterParts): number {
   const isIdle =
     !hurtsUsers &&
     alike.every(({ place, host }) => place === 'director' && !parts.findDirector(host)?.isActive)
@@ -169,7 +169,7 @@ export function isUnexplained({ rule, shows, variant, state, values }: Problem):
 }
 
 /** Returns a function that tells whether a problem follows from planned work. It ignores whether clients are affected. */
-function expectPlanned(parts: Parts): (problem: Problem) => boolean {
+function expectPlanned(parts: ClusterParts): (problem: Problem) => boolean {
   const { directors, planned: names, isOneHost, instances } = parts
   const usesVrrp = instances.length > 0 || directors.some(each => each.instances.or([]).length > 0)
   const [able = [], unknown = [], absent = []] = [true, undefined, false].map(ability =>

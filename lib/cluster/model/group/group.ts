@@ -4,29 +4,29 @@
  */
 
 import type { Fault } from '../fault.ts'
-import type { Parts } from '../parts.ts'
+import type { ClusterParts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
-import { advise } from './advise.ts'
+import { refineProblemAdvice } from './advise.ts'
 import { isDuplicate } from './duplicates.ts'
 import { groupFaults } from './group-faults.ts'
 import { listLocalEffects } from './local-effects.ts'
 import { linkTraffic } from './traffic.ts'
 
 /** The problems of a cluster, and the faults that they form. */
-export interface Grouped {
+export interface GroupedProblems {
   /** Each problem once, in the order of the configuration. */
   readonly problems: readonly Problem[]
   readonly faults: readonly Fault[]
 }
 
-export function groupByCause(weighed: readonly Problem[], parts: Parts): Grouped {
+export function groupByCause(weighed: readonly Problem[], parts: ClusterParts): GroupedProblems {
   const open: Problem[] = weighed.filter(({ state }) => state !== 'OK')
   const distinct: Problem[] = open.filter(each => !isDuplicate(each, open, parts))
   const { duplicates, effects } = linkTraffic(distinct)
   const problems: Problem[] = distinct
     .filter(each => !duplicates.has(each))
     .map(each => ({
-      ...advise(each, distinct, parts),
+      ...refineProblemAdvice(each, distinct, parts),
       explains: [
         ...(each.explains ?? []),
         ...listLocalEffects(each, distinct, parts),

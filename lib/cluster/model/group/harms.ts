@@ -1,15 +1,18 @@
-import type { Fault, Harm, Target } from '../fault.ts'
-import type { Parts } from '../parts.ts'
+import type { ClientTarget, Fault, Harm } from '../fault.ts'
+import type { ClusterParts } from '../parts.ts'
 import { isOfWebsite, type Problem } from '../problem.ts'
-import { listAsked } from '../services.ts'
+import { listTestedServices } from '../services.ts'
 
 /** Lists the worst impact of a fault on each target. What a request has shown comes before what a check expects. */
-export function listHarms({ hurting, alike, consequences }: Omit<Fault, 'harms'>, parts: Parts): Harm[] {
+export function listHarms(
+  { hurting, alike, consequences }: Omit<Fault, 'harms'>,
+  parts: ClusterParts,
+): Harm[] {
   const { seen = [], expected = [] } = Object.groupBy(hurting, ({ place }) =>
     place === 'service' ? 'seen' : 'expected',
   )
-  const harms = new Map<Target, Harm>()
-  const findPart = (target: Target, problem: Problem): Harm['part'] => {
+  const harms = new Map<ClientTarget, Harm>()
+  const findPart = (target: ClientTarget, problem: Problem): Harm['part'] => {
     if (isOfWebsite(problem)) return { websites: problem.about.websites }
     const isEmptyPool = ({ rule, services }: Problem): boolean =>
       rule === 'no-back-end' && typeof target !== 'string' && services?.has(target) === true
@@ -29,7 +32,7 @@ export function listHarms({ hurting, alike, consequences }: Omit<Fault, 'harms'>
   for (const each of [...seen, ...expected]) add(each)
   // Ping is the only evidence for a VIP whose services get no test request.
   const isUnasked = (vip: string): boolean =>
-    parts.index.isVip(vip) && listAsked(parts).every(each => each.vip !== vip)
+    parts.index.isVip(vip) && listTestedServices(parts).every(each => each.vip !== vip)
   for (const each of [...alike, ...consequences])
     if (each.shows === 'VIP' && each.state === 'CRITICAL' && isUnasked(each.host)) add(each, 'CRITICAL')
   return [...harms.values()]

@@ -6,11 +6,11 @@
 import { isLoopbackAddress } from '@lvs/checks/core'
 import type { RuleId } from '#rules/findings.ts'
 import { hasTrait } from '#rules/rule-index.ts'
-import type { Parts } from '../parts.ts'
+import type { ClusterParts } from '../parts.ts'
 import { doClientsNotice, isOfWebsite, type Problem } from '../problem.ts'
 
 /** Returns the problems that this one explains, each as `RULE` or `RULE:VARIANT`. */
-export function listLocalEffects(problem: Problem, all: readonly Problem[], parts: Parts): string[] {
+export function listLocalEffects(problem: Problem, all: readonly Problem[], parts: ClusterParts): string[] {
   return [
     ...listTrackerEffects(problem, all),
     ...(isReplicaLost(problem, all) ? ['commits-hang:replica'] : []),
@@ -79,7 +79,7 @@ function stopsPing({ rule, values }: Problem): boolean {
 export function findStepDown(
   { rule, host }: Problem,
   all: readonly Problem[],
-  { findDirector }: Parts,
+  { findDirector }: ClusterParts,
 ): Problem | undefined {
   if (rule !== 'service-down') return undefined
   const { model, addresses = [] } = findDirector(host) ?? {}

@@ -1,14 +1,14 @@
 import type { CertificateFile } from '@lvs/checks/balancers'
 import { type Action, elsewhere, fix, type Hint } from '@lvs/checks/core'
 import { joinWords } from '@lvs/plugin/text'
-import type { Parts } from '../parts.ts'
+import type { ClusterParts } from '../parts.ts'
 import { isOfWebsite, type Problem } from '../problem.ts'
 
 /**
  * Returns the actions for an expiring certificate.
  * If its successor is already on a director, they are a reload or a copy instead of a renewal.
  */
-export function adviseOnExpiry(problem: Problem, parts: Parts): Hint {
+export function adviseOnExpiry(problem: Problem, parts: ClusterParts): Hint {
   const { place, host, about, services: [service] = [] } = problem
   if (service === undefined) return problem.actions
   const hosts: readonly string[] = place === 'director' ? [host] : parts.findVip(service.vip).holders
@@ -36,7 +36,7 @@ export function adviseReload(
   service: string,
   website: string | undefined,
   hosts: readonly string[],
-  { directors }: Parts,
+  { directors }: ClusterParts,
 ): Action | undefined {
   const pending = directors.flatMap(({ name: host, programs }) => {
     const program = programs.find(({ services }) => services.includes(service))

@@ -5,11 +5,11 @@ import { type ClusterComponent, isListedInExplains } from '@lvs/checks/rules'
 import { severity } from '@lvs/plugin'
 import { findRule, hasTrait, isMisreading, isMistakeInFile } from '#rules/rule-index.ts'
 import type { Subjects } from '#site/plan/address-index.ts'
-import type { Parts, Service } from '../parts.ts'
+import type { ClusterParts, Service } from '../parts.ts'
 import { doClientsNotice, findBasis, isOutage, type Problem, places } from '../problem.ts'
-import { doOverlap, Graph, isShared, type Node } from './graph.ts'
+import { DependencyGraph, type DependencyNode, doOverlap, isShared } from './graph.ts'
 
-interface Origin {
+interface ProblemOrigin {
   /** The problems that nothing else explains. Such a problem is its own cause. */
   readonly causes: ReadonlySet<Problem>
   /** Otherwise they are only possible causes. */
@@ -19,7 +19,7 @@ interface Origin {
 }
 
 /** Follows each problem back to its causes. */
-export function traceOrigins(problems: readonly Problem[], parts: Parts): Map<Problem, Origin> {
+export function traceOrigins(problems: readonly Problem[], parts: ClusterParts): Map<Problem, ProblemOrigin> {
   const needs = linkCauses(problems, parts)
   const gapsOf = (problem: Problem) => needs.get(problem) ?? []
   // A guess or a possible cause only counts if no cause is proven. A small flaw only explains an outage if nothing grave does.
@@ -34,12 +34,12 @@ export function traceOrigins(problems: readonly Problem[], parts: Parts): Map<Pr
       ].find(counts => fill(gapsOf(each), counts) !== undefined),
     ]),
   )
-  const origins = new Map<Problem, Origin>()
+  const origins = new Map<Problem, ProblemOrigin>()
   const begin = (problem: Problem) => {
     const hasOthersOnItsWay = gapsOf(problem).some(({ links }) => links.length > 0)
     origins.set(problem, { causes: new Set([problem]), isCertain: true, hasOthersOnItsWay })
   }
-  const settle = (problem: Problem): Origin | undefined => {
+  const settle = (problem: Problem): ProblemOrigin | undefined => {
     const links = fill(
       gapsOf(problem),
       link => origins.has(link.cause) && certainties.get(problem)?.(link) === true,
@@ -80,7 +80,10 @@ function isGrave(link: CauseLink): boolean {
 }
 
 /** Returns the links that fill all needs; undefined if one stays open. */
-function fill(needs: readonly Need[], counts: (link: CauseLink) => boolean): CauseLink[] | undefined {
+function fill(
+  needs: readonly CauseRequirement[],
+  counts: (link: CauseLink) => boolean,
+): CauseLink[] | undefined {
   const used: CauseLink[][] = []
   for (const need of needs) {
     const links = need.links.filter(counts)
@@ -103,7 +106,7 @@ interface CauseLink {
 }
 
 /** One service or VIP of a problem, with its possible causes. The problem is explained if each of them has a cause. */
-interface Need {
+interface CauseRequirement {
   readonly links: readonly CauseLink[]
   /** Each of these real servers needs a cause, unless one cause concerns them all. */
   readonly servers: ReadonlySet<string>
@@ -123,8 +126,8 @@ const forAllVips: readonly ClusterComponent[] = ['host', 'reach', 'way', 'health
 const maxFollowed = 5_000
 
 /** Finds the possible causes of each problem. */
-function linkCauses(problems: readonly Problem[], parts: Parts): Map<Problem, Need[]> {
-  const graph = new Graph(parts)
+function linkCauses(problems: readonly Problem[], parts: ClusterParts): Map<Problem, CauseRequirement[]> {
+  const graph = new DependencyGraph(parts)
   const located = new Map<string, Problem[]>()
   const keyOf = (part: ClusterComponent, host: string | undefined) =>
     host === undefined ? part : `${part}/${host}`
@@ -132,7 +135,7 @@ function linkCauses(problems: readonly Problem[], parts: Parts): Map<Problem, Ne
     for (const part of listBroken(each))
       for (const host of isShared(part) ? [undefined] : [each.host, each.peer ?? []].flat())
         located.getOrInsert(keyOf(part, host), []).push(each)
-  const findAt = ({ part, hosts = [] }: Node) =>
+  const findAt = ({ part, hosts = [] }: DependencyNode) =>
     (isShared(part) ? [undefined] : hosts).flatMap(host => located.get(keyOf(part, host)) ?? [])
   const naming = problems.filter(({ explains }) => explains?.length)
   const unhealthy = new Set(
@@ -143,7 +146,7 @@ function linkCauses(problems: readonly Problem[], parts: Parts): Map<Problem, Ne
   const findMisreadings = indexMisreadings(problems)
   const followed = new Map<string, number>()
 
-  const findNeeds = (symptom: Problem): Need[] => {
+  const findNeeds = (symptom: Problem): CauseRequirement[] => {
     const named = naming.filter(cause => cause !== symptom && isListedInExplains(cause, symptom))
     if (symptom.shows === undefined && named.length === 0 && symptom.peer === undefined) return []
     const before = followed.get(symptom.host) ?? 0
@@ -215,8 +218,8 @@ function listNodes(
   { shows: part, host, place }: Problem,
   subjects: Subjects<Service>,
   unhealthy: ReadonlySet<string>,
-  graph: Graph,
-): Node[] {
+  graph: DependencyGraph,
+): DependencyNode[] {
   if (part === undefined) return []
   const hosts = place === 'service' ? [...(subjects.servers ?? [])] : [host]
   const nodes = [...graph.walk({ part, hosts, subjects, isCertain: true })]
@@ -226,7 +229,12 @@ function listNodes(
 }
 
 /** True if a problem of this part is about the same things as the symptom. */
-function liesOn({ part, subjects }: Node, cause: Problem, symptom: Problem, { findVip }: Parts): boolean {
+function liesOn(
+  { part, subjects }: DependencyNode,
+  cause: Problem,
+  symptom: Problem,
+  { findVip }: ClusterParts,
+): boolean {
   // Two symptoms of one part do not explain each other.
   if (cause.shows === symptom.shows || isListedInExplains(symptom, cause)) return false
   if (part === 'file') return canCause(cause, symptom)
@@ -268,7 +276,7 @@ function canCause({ check, rule, state, trackers }: Problem, { variant, values }
   return variant !== 'config-error' || !isOfScript || findRule(check, rule)?.silence === undefined
 }
 
-function linkAt({ part, isCertain }: Node, cause: Problem, symptom: Problem): CauseLink {
+function linkAt({ part, isCertain }: DependencyNode, cause: Problem, symptom: Problem): CauseLink {
   const servers = ofSomeServers.includes(part) ? cause.servers : undefined
   if (part === 'other' && cause.breaks?.includes('other') === false) return { cause, certainty: 'none' }
   // A notify script is not tracked.
@@ -310,7 +318,7 @@ function linkMisreading(cause: Problem, difference: Problem): CauseLink | undefi
 function listNeeded(
   symptom: Problem,
   { services = new Set() }: Subjects<Service>,
-  { index }: Parts,
+  { index }: ClusterParts,
 ): ReadonlySet<string> {
   // A scheduler that hashes sends all connections of one client to the same real server.
   const isSpread = [...services].every(({ scheduler = '' }) => !/^[smd]h$|^lblc/.test(scheduler))

@@ -7,7 +7,7 @@ import { type Server, shareOf, testRequestsPerRun } from '@lvs/checks/balancers'
 import { orderBy } from '@lvs/checks/core'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { TrafficFinding } from '../evaluate/traffic/subject.ts'
-import { listAskedPools } from '../evaluate/trees.ts'
+import { listPoolsReachedBy } from '../evaluate/trees.ts'
 import type { Service } from '../parts.ts'
 import { doClientsNotice, isOfWebsite, isOutage, type Problem } from '../problem.ts'
 import { findOutliers } from '../traffic.ts'
@@ -37,7 +37,7 @@ export function linkTraffic(problems: readonly Problem[]): TrafficLinks {
     if (symptoms.some(each => showsMore(each, finding) && !isWorse(harm, each))) continue
     if (
       others.some(
-        each => failsOnSibling(each, finding) || (namesWebsite(each, finding) && !isWorse(harm, each)),
+        each => hasFailingSibling(each, finding) || (namesWebsite(each, finding) && !isWorse(harm, each)),
       )
     )
       continue
@@ -78,7 +78,7 @@ function isOwnSymptom(problem: Problem, { pool, websites }: TrafficFinding, harm
   return [...services].some(
     each =>
       harm.services?.has(each) &&
-      (pool === undefined || listAskedPools(each.websites, each.request).includes(pool.name)),
+      (pool === undefined || listPoolsReachedBy(each.websites, each.request).includes(pool.name)),
   )
 }
 
@@ -95,7 +95,7 @@ function namesWebsite(problem: Problem, { pool, websites, harm }: TrafficFinding
 }
 
 /** True if another server of the pool fails. Its clients leave at once, so this server only seems slow. */
-function failsOnSibling(problem: Problem, { source, siblings }: TrafficFinding): boolean {
+function hasFailingSibling(problem: Problem, { source, siblings }: TrafficFinding): boolean {
   return (
     source === 'lifetimes' &&
     doClientsNotice(problem) &&

@@ -7,7 +7,7 @@ import type { Subjects } from '#site/plan/address-index.ts'
 import type { ProblemData, Report, SentProblem } from '#wire/answer.ts'
 import { splitOlderHint } from '#wire/older-hint.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
-import type { Parts, Service } from '../parts.ts'
+import type { ClusterParts, Service } from '../parts.ts'
 import type { Place, Problem } from '../problem.ts'
 import { listProxyTrees } from '../trees.ts'
 import { indexTunnels, isOfKnownTunnel, type Tunnels } from './tunnels.ts'
@@ -23,18 +23,18 @@ const maxPerHost: number = 200
  * Returns the problems that the single checks have reported.
  * What an agent finds about pools and tunnels only counts if it sends no facts about them.
  */
-export function readFindings(snapshot: Snapshot, parts: Parts): Problem[] {
+export function readFindings(snapshot: Snapshot, parts: ClusterParts): Problem[] {
   const withTree = new Set(listProxyTrees(parts).map(({ director }) => director))
   const tunnels: Tunnels = indexTunnels(snapshot, parts)
   const hasFacts = (finding: Problem): boolean =>
     hasTrait(finding.rule, 'of backend') ? withTree.has(finding.host) : isOfKnownTunnel(finding, tunnels)
   const all: Problem[] = snapshot.reports
-    .flatMap(report => report.problems.map(sent => ({ ...readSent(sent, report, parts), report })))
+    .flatMap(report => report.problems.map(sent => ({ ...readSentProblem(sent, report, parts), report })))
     .filter(each => !hasFacts(each))
   return groupAlike(all, ({ host }) => host).flatMap(own => own.slice(0, maxPerHost))
 }
 
-export function readSent(sent: SentProblem, origin: Origin, parts: Parts): Problem {
+export function readSentProblem(sent: SentProblem, origin: Origin, parts: ClusterParts): Problem {
   const { rule, state, phrase: text = sent.text } = sent
   // A cause can only name the reason of this rule as a variant.
   const variant: string | undefined = rule === 'standby-unready' ? sent.values?.reason : sent.variant
@@ -45,7 +45,7 @@ export function readSent(sent: SentProblem, origin: Origin, parts: Parts): Probl
 export function toProblem(
   host: string,
   finding: Finding,
-  parts: Parts,
+  parts: ClusterParts,
   check: string = 'check_lvs_cluster',
 ): Problem {
   const { rule = 'not-checked', variant, state, text } = finding
@@ -53,7 +53,7 @@ export function toProblem(
   return locate({ rule, variant, state, text, about, clients, values, actions }, { host, check }, parts)
 }
 
-function locate(content: Content, origin: Origin, parts: Parts): Problem {
+function locate(content: Content, origin: Origin, parts: ClusterParts): Problem {
   const { host, check, peer } = origin
   const place: Place = findPlace(content, origin, parts)
   const subjects: Subjects<Service> = parts.index.findSubjects(origin, content.about)
@@ -84,7 +84,7 @@ function assumesInterface({ rule, values: { role, cause, gateway } }: Content): 
   return rule !== 'no-route-back' || gateway !== undefined || /^(?:device|detour) /.test(`${cause}`)
 }
 
-function findPlace({ rule, state, values }: Content, { host, check }: Origin, parts: Parts): Place {
+function findPlace({ rule, state, values }: Content, { host, check }: Origin, parts: ClusterParts): Place {
   if (check === 'check_vip_service') return 'service'
   if (check === 'check_vip_ping' || (check === 'check_vip_conflict' && state !== 'UNKNOWN')) return 'VIP'
   // A director that serves a VIP itself reports its role.
@@ -94,7 +94,7 @@ function findPlace({ rule, state, values }: Content, { host, check }: Origin, pa
   return parts.realServers.some(({ name }) => name === host) ? 'real server' : 'monitoring host'
 }
 
-function readData(problem: SentProblem, check: string, cluster: Parts): ProblemData {
+function readData(problem: SentProblem, check: string, cluster: ClusterParts): ProblemData {
   const { about, clients = 'unknown', values = {}, actions = [] } = problem
   return about === undefined ? adaptOlder(problem, check, cluster) : { about, clients, values, actions }
 }
@@ -106,7 +106,7 @@ function readData(problem: SentProblem, check: string, cluster: Parts): ProblemD
 function adaptOlder(
   { rule, state, text, hint, mentions }: SentProblem,
   check: string,
-  cluster: Parts,
+  cluster: ClusterParts,
 ): ProblemData {
   const about = cluster.index.readMentions(mentions)
   return {
@@ -122,7 +122,11 @@ function adaptOlder(
  * Expands "and 2 more" in a sentence to the other VIPs with the same wrong owners.
  * Any other list stays incomplete, so that it hides no fault.
  */
-function completeVips(named: readonly string[], text: string, { vips, findVip }: Parts): readonly string[] {
+function completeVips(
+  named: readonly string[],
+  text: string,
+  { vips, findVip }: ClusterParts,
+): readonly string[] {
   const holdersOf = (vip: string) => {
     const { instances, holders } = findVip(vip)
     return instances.size > 0 && holders.length !== 1 ? holders.join() : undefined

@@ -3,8 +3,8 @@
  * That is wrong if all directors have the address, or none.
  */
 
-import type { LocalService, View } from '#wire/answer.ts'
-import { listOccurrences } from '#wire/floating.ts'
+import type { HostView, LocalService } from '#wire/answer.ts'
+import { listFloatingStates } from '#wire/floating.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 
 /** The true role of one director, for one service on a floating address. */
@@ -26,7 +26,7 @@ export function listFloatingRoles({ layout, views }: Snapshot): FloatingRole[] {
     const { address: vip, bound } = floating
     if (bound === 'master') return []
     const services = layout.services.filter(each => each.vip === vip && each.scheduler === undefined)
-    return listOccurrences(floating, views).flatMap(({ host, instance, isHeld }) => {
+    return listFloatingStates(floating, views).flatMap(({ host, instance, isHeld }) => {
       if (isHeld === undefined) return []
       const sockets: readonly LocalService[] = views.find(view => view.host === host)?.services ?? []
       return services.map(({ key, port }) => ({
@@ -43,7 +43,7 @@ export function listFloatingRoles({ layout, views }: Snapshot): FloatingRole[] {
   })
 }
 
-export function applyRoles(view: View, roles: readonly FloatingRole[]): View {
+export function applyRoles(view: HostView, roles: readonly FloatingRole[]): HostView {
   const apply = (seen: LocalService): LocalService => {
     const role = roles.find(({ host, key }) => host === view.host && key === seen.key)
     if (role === undefined) return seen

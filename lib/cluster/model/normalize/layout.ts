@@ -4,7 +4,7 @@ import { describeFailure } from '#agent/summarize.ts'
 import { translateKey } from '#simulation/ipvs/twins.ts'
 import { emptyLayout, listServices } from '#site/plan/layout.ts'
 import type { Layout } from '#wire/layout.ts'
-import type { Snapshot, Source } from '#wire/snapshot.ts'
+import type { DirectorConfiguration, Snapshot } from '#wire/snapshot.ts'
 
 /** Returns the layout from the configuration files, completed with the responses of the directors. */
 export function readLayout(snapshot: Snapshot): Layout {
@@ -70,7 +70,7 @@ function joinMarks(services: Layout['services'], { sources = [], views }: Snapsh
  */
 export function findDuplicateHost({ sources = [] }: Snapshot): Snapshot['problem'] {
   const described = sources.filter(({ silence, description }) => !silence && description?.addresses.length)
-  const keyOf = ({ description: each }: Source) =>
+  const keyOf = ({ description: each }: DirectorConfiguration) =>
     JSON.stringify([each?.hostName, each?.addresses, each?.file, each?.configId])
   const [one, other] = groupAlike(described, keyOf).find(({ length }) => length > 1) ?? []
   if (one === undefined || other === undefined) return undefined

@@ -9,19 +9,19 @@ import type { Evidence } from '../evidence/evidence.ts'
 import type { Facts } from '../facts.ts'
 import { listHosts } from '../hosts.ts'
 import { findLeaderships } from '../leaderships.ts'
-import type { Parts } from '../parts.ts'
+import type { ClusterParts } from '../parts.ts'
 import { listGateways, makeServices } from '../services.ts'
 import { indexVips } from '../vips.ts'
 import { readCollectionErrors } from './collection-errors.ts'
 import { readFindings } from './findings.ts'
 import { applyRoles, type FloatingRole, listFloatingRoles } from './floating-roles.ts'
 import { findDuplicateHost, makeFailedSnapshot, readLayout } from './layout.ts'
-import { listResults } from './out-of-reach.ts'
+import { replaceUnreachableReports } from './out-of-reach.ts'
 
 export function normalize(taken: Snapshot): Facts {
   const roles: FloatingRole[] = listFloatingRoles(taken)
   const snapshot: Snapshot = readSnapshot(taken, roles)
-  const parts: Parts = makeParts(snapshot)
+  const parts: ClusterParts = makeParts(snapshot)
   const evidence: Evidence = collectEvidence(snapshot, parts)
   return { ...parts, snapshot, roles, evidence, findings: readFindings(snapshot, parts) }
 }
@@ -43,14 +43,14 @@ function readSnapshot(taken: Snapshot, roles: readonly FloatingRole[]): Snapshot
       ...readCollectionErrors(taken),
     ],
   }
-  return { ...snapshot, reports: listResults(snapshot) }
+  return { ...snapshot, reports: replaceUnreachableReports(snapshot) }
 }
 
-function makeParts(snapshot: Snapshot): Parts {
+function makeParts(snapshot: Snapshot): ClusterParts {
   const { layout } = snapshot
   const findVip = indexVips(snapshot)
   const { directors, realServers } = listHosts(snapshot, findVip)
-  const findDirector: Parts['findDirector'] = name => directors.find(each => each.name === name)
+  const findDirector: ClusterParts['findDirector'] = name => directors.find(each => each.name === name)
   const leaderships = findLeaderships(snapshot, directors)
   const finders = { directors, realServers, findDirector, findVip, leaderships }
   const { services, trees } = makeServices(snapshot, finders)

@@ -13,7 +13,7 @@ import type { Report, SentProblem } from '#wire/answer.ts'
 import type { VirtualService } from '#wire/layout.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { listHosts } from '../hosts.ts'
-import type { Parts, RealServer, Service, Vip } from '../parts.ts'
+import type { ClusterParts, RealServer, Service, Vip } from '../parts.ts'
 import { listGateways, observeAnswers } from '../services.ts'
 import { indexVips } from '../vips.ts'
 
@@ -41,14 +41,14 @@ const gaps = {
 } as const satisfies Record<string, Gap>
 
 /** The part of the cluster model that shows from where the monitoring host and the directors get responses. */
-interface Reach extends Pick<Parts, 'directors' | 'realServers' | 'findVip'> {
+interface Reachability extends Pick<ClusterParts, 'directors' | 'realServers' | 'findVip'> {
   readonly services: readonly (VirtualService & Pick<Service, 'answers'>)[]
   readonly index: AddressIndex
 }
 
-function observeReach(snapshot: Snapshot): Reach {
+function observeReach(snapshot: Snapshot): Reachability {
   const index = new AddressIndex(snapshot.layout)
-  const findVip: Parts['findVip'] = indexVips(snapshot)
+  const findVip: ClusterParts['findVip'] = indexVips(snapshot)
   const requests = groupRequests(snapshot, index)
   const services = snapshot.layout.services.map(each => ({
     ...each,
@@ -71,14 +71,14 @@ function findOutOfReach(snapshot: Snapshot): Map<string, Gap> {
     ),
   )
   if (silences.size === 0) return unreached
-  const reach: Reach = observeReach(snapshot)
+  const reach: Reachability = observeReach(snapshot)
   for (const { name, agent } of listUnreached(silences, reach, snapshot))
     unreached.set(name, agent.or(false) ? gaps.ping : gaps.server)
   for (const vip of snapshot.layout.vips.map(reach.findVip))
     if (
       silences.has(vip.address) &&
       silences.get(vip.address)?.values?.answersArp !== true &&
-      isInner(vip, reach)
+      isInternalVip(vip, reach)
     )
       unreached.set(vip.address, gaps.vip)
   return unreached
@@ -88,7 +88,7 @@ function findOutOfReach(snapshot: Snapshot): Map<string, Gap> {
  * Returns the reports of a snapshot, with a gap for each host that is out of reach.
  * A check that has no path to its host proves nothing.
  */
-export function listResults(snapshot: Snapshot): readonly Report[] {
+export function replaceUnreachableReports(snapshot: Snapshot): readonly Report[] {
   const unreached: Map<string, Gap> = findOutOfReach(snapshot)
   if (unreached.size === 0) return snapshot.reports
   const index = new AddressIndex(snapshot.layout)
@@ -109,7 +109,7 @@ function isSilence({ rule }: SentProblem): boolean {
 /** Returns the real servers of the networks in which none answers ping, although the directors reach at least one. */
 function listUnreached(
   silences: ReadonlyMap<string, SentProblem>,
-  reach: Reach,
+  reach: Reachability,
   snapshot: Snapshot,
 ): RealServer[] {
   // A ping without a result, as on an overloaded host, says nothing about the network.
@@ -144,7 +144,7 @@ export function isUnanswered(failure: KnownValues['failure']): boolean {
 }
 
 /** Returns the names of the real servers that respond to the directors, even if only with an error. */
-function listReached({ directors, services, index }: Reach, { reports }: Snapshot): Set<string> {
+function listReached({ directors, services, index }: Reachability, { reports }: Snapshot): Set<string> {
   const tables = directors.flatMap(({ isActive, table }) => (isActive ? table.or([]) : []))
   const used = services.flatMap(({ key, servers, answers }) => {
     const rows = tables.flatMap(table => table.get(key)?.servers ?? [])
@@ -169,7 +169,7 @@ function listReached({ directors, services, index }: Reach, { reports }: Snapsho
  * True for a VIP without a service that is the gateway of real servers, or that moves together with a VIP which responds on
  * another interface.
  */
-function isInner({ address, holders }: Vip, reach: Reach): boolean {
+function isInternalVip({ address, holders }: Vip, reach: Reachability): boolean {
   const { services, directors, findVip } = reach
   const holder = directors.find(({ name }) => name === holders[0])
   if (services.some(({ vip }) => vip === address)) return false

@@ -3,18 +3,18 @@
 import { familyOf, uniqueBy } from '@lvs/checks/core'
 import type { TunnelDevice, TunnelTraffic } from '@lvs/checks/facts'
 import type { Finding } from '#rules/findings.ts'
-import type { View } from '#wire/answer.ts'
+import type { HostView } from '#wire/answer.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
-import type { Parts } from '../parts.ts'
+import type { ClusterParts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 
 /** For each real server: the tunnels through which the directors send to it, and what it decapsulates. */
 export type Tunnels = ReadonlyMap<
   string,
-  NonNullable<View['tunnelEnds']> & { readonly sent: readonly TunnelTraffic[] }
+  NonNullable<HostView['tunnelEnds']> & { readonly sent: readonly TunnelTraffic[] }
 >
 
-export function indexTunnels({ views }: Snapshot, { index }: Parts): Tunnels {
+export function indexTunnels({ views }: Snapshot, { index }: ClusterParts): Tunnels {
   const byHost = Map.groupBy(listSent(views), ({ rip = '' }) => index.nameOf(rip))
   return new Map(
     views.flatMap(({ host, tunnelEnds }) => {
@@ -47,7 +47,7 @@ export function dependsOnTunnelType(
 }
 
 /** Lists the tunnels to each real server without duplicates. Usually all directors send the same ones. */
-function listSent(views: readonly View[]): TunnelTraffic[] {
+function listSent(views: readonly HostView[]): TunnelTraffic[] {
   const tunnels = uniqueBy(
     views.flatMap(({ tunnels = [] }) => tunnels),
     each => JSON.stringify(each),

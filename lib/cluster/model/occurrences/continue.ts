@@ -3,10 +3,10 @@
 import { groupAlike, uniqueBy } from '@lvs/checks/core'
 import { shorten } from '@lvs/plugin/text'
 import { showsStatus } from '#balancers/traffic/judge.ts'
-import { mayBeOwn } from '#balancers/traffic/thresholds.ts'
+import { mayBeTestRequests } from '#balancers/traffic/thresholds.ts'
 import { clusterLimits } from '#core/limits.ts'
 import { identifyOccurrence, identifyReplica, isCurrent, isWaitingReplica } from '#wire/occurrence-times.ts'
-import type { Alarm, Occurrence, Seen } from '#wire/occurrences.ts'
+import type { Occurrence, OccurrenceData, TrafficAlarm } from '#wire/occurrences.ts'
 import { readOlderOccurrences } from '#wire/older-occurrences.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { listUnseenServices } from '../evaluate/lost-sources.ts'
@@ -17,16 +17,16 @@ import { isBrief, type Problem } from '../problem.ts'
 import { listActiveTrees } from '../traffic.ts'
 import { isOutageOf, listEarlierOccurrences, listPresentOutages } from './outages.ts'
 import { continueSources } from './sources.ts'
-import { findFamily, gracePeriods, identifyPage, identifyProblem, listTroubles } from './troubles.ts'
+import { findFamily, gracePeriods, identifyPage, identifyProblem, listIncidents } from './troubles.ts'
 
-interface Present extends Facts {
+interface CurrentRun extends Facts {
   readonly problems: readonly Problem[]
   readonly evaluated: readonly Problem[]
   readonly faults: readonly Fault[]
   readonly grace: number
 }
 
-export function continueOccurrences(snapshot: Snapshot, cluster: Present): Occurrence[] {
+export function continueOccurrences(snapshot: Snapshot, cluster: CurrentRun): Occurrence[] {
   const { sightings, began, ended: now } = snapshot
   if (sightings === undefined) return readOlderOccurrences(snapshot)
   const { run, list } = sightings
@@ -72,20 +72,20 @@ function withoutRepeats(all: readonly Occurrence[]): Occurrence[] {
   return [...all.filter(each => !isRepair(each)), ...newest]
 }
 
-function listSeen(snapshot: Snapshot, { problems, planned, findDirector }: Present): Seen[] {
+function listSeen(snapshot: Snapshot, { problems, planned, findDirector }: CurrentRun): OccurrenceData[] {
   const replicas = (snapshot.replicas ?? []).filter(isWaitingReplica)
   return [
-    ...planned.filter(findDirector).map((subject): Seen => ({ kind: 'downtime', subject })),
+    ...planned.filter(findDirector).map((subject): OccurrenceData => ({ kind: 'downtime', subject })),
     ...(snapshot.planned ?? [])
       .filter(each => !findDirector(each))
-      .map((subject): Seen => ({ kind: 'planned', subject })),
-    ...problems.flatMap(listTroubles),
-    ...problems.map((each): Seen => ({ kind: 'problem', subject: identifyProblem(each) })),
+      .map((subject): OccurrenceData => ({ kind: 'planned', subject })),
+    ...problems.flatMap(listIncidents),
+    ...problems.map((each): OccurrenceData => ({ kind: 'problem', subject: identifyProblem(each) })),
     ...problems
       .filter(({ isDoubted, place }) => isDoubted && place === 'service')
-      .map((each): Seen => ({ kind: 'unused page', subject: identifyPage(each) })),
+      .map((each): OccurrenceData => ({ kind: 'unused page', subject: identifyPage(each) })),
     ...listPresentOutages(snapshot),
-    ...replicas.map((each): Seen => ({ kind: 'replica', subject: identifyReplica(each) })),
+    ...replicas.map((each): OccurrenceData => ({ kind: 'replica', subject: identifyReplica(each) })),
   ].map(each => ({ ...each, subject: shorten(each.subject, 300) }))
 }
 
@@ -96,14 +96,14 @@ function listSeen(snapshot: Snapshot, { problems, planned, findDirector }: Prese
 function continueAlarms(facts: Facts, evaluated: readonly Problem[]): Occurrence[] {
   const { snapshot } = facts
   const { ended: now } = snapshot
-  const outages: Seen[] = listPresentOutages(snapshot)
+  const outages: OccurrenceData[] = listPresentOutages(snapshot)
   const down = new Set(outages.flatMap(({ subject, isOfPage }) => (isOfPage ? [] : subject)))
   const findings: TrafficFinding[] = evaluated.flatMap(
     each => (each.place === 'service' && !isBrief(each) && each.traffic) || [],
   )
   // Test requests show the end of an outage, so no real clients are needed for that.
   const isOfOutage = ({ services, pool, harm }: TrafficFinding): boolean =>
-    outages.some(each => isOutageOf(each, services, pool) && (!each.isOfPage || mayBeOwn(harm)))
+    outages.some(each => isOutageOf(each, services, pool) && (!each.isOfPage || mayBeTestRequests(harm)))
   const open = findings
     .filter(each => each.sighting !== undefined || (canProveRepair(each) && !isOfOutage(each)))
     .map(
@@ -136,10 +136,10 @@ function continueAlarms(facts: Facts, evaluated: readonly Problem[]): Occurrence
  * Agents up to 0.12.0 send no history, and some sources only exist during a fault.
  */
 function canProveRepair(finding: TrafficFinding): boolean {
-  return finding.hasPast && (showsStatus(finding) || !mayBeOwn(finding.harm))
+  return finding.hasPast && (showsStatus(finding) || !mayBeTestRequests(finding.harm))
 }
 
-function toAlarm(finding: TrafficFinding, now: number): Alarm {
+function toAlarm(finding: TrafficFinding, now: number): TrafficAlarm {
   const { kind, source, minMs, slowShare, isCritical, services, outliers } = finding
   const { lasted, lastSeen, proof, ...shown } = finding.harm
   return {

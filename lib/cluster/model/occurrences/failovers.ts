@@ -9,14 +9,14 @@ import type { Cluster } from '../cluster.ts'
 import { isClockSetBack } from '../evidence/failovers.ts'
 import type { Service } from '../parts.ts'
 import type { Problem } from '../problem.ts'
-import { sumHosts, sumSection } from '../settings/sums.ts'
+import { checksumHosts, checksumSection } from '../settings/sums.ts'
 
 /** How long after a failover a response still counts. A later response may follow a manual repair. */
 const maxDelayMs: number = 3 * 60_000
 /** The maximum age of the run before a failover. An older run does not show the settings with which the standby took over. */
 const maxPauseMs: number = 15 * 60_000
 /** The precision of a time in a log, which only shows whole seconds. */
-const logBlurMs: number = 1_000
+const logPrecisionMs: number = 1_000
 
 export function continueFailovers(snapshot: Snapshot, cluster: Cluster): Failovers | undefined {
   const { began, directors, vips } = cluster
@@ -26,7 +26,7 @@ export function continueFailovers(snapshot: Snapshot, cluster: Cluster): Failove
     host,
     vips: vips.flatMap(({ address }) => (findHolder(address, cluster) === host ? address : [])),
   }))
-  const present: Failovers['last'] = { time: began, holders, hosts: sumHosts(snapshot) }
+  const present: Failovers['last'] = { time: began, holders, hosts: checksumHosts(snapshot) }
   if (saved === undefined) return { last: present, list: [] }
   if (isClockSetBack(snapshot))
     return {
@@ -36,7 +36,7 @@ export function continueFailovers(snapshot: Snapshot, cluster: Cluster): Failove
   const { last } = saved
   // Two runs may end in the wrong order.
   if (began < last.time) return saved
-  const known: Failover[] = saved.list.map(each => observe(correctEvent(each, cluster), cluster, true))
+  const known: Failover[] = saved.list.map(each => updateFailover(correctEvent(each, cluster), cluster, true))
   const isMoving: boolean = last.holders.some(each => each.vips.some(vip => !findHolder(vip, cluster)))
   if (isMoving && began - last.time < maxDelayMs) return { last, list: known }
   return { last: present, list: dropOutdated([...listNew(last, present, cluster), ...known]) }
@@ -61,8 +61,8 @@ function listNew(last: Failovers['last'], present: Failovers['last'], cluster: C
       const time: number = isLogged ? Math.min(...logged) : last.time
       const hosts: readonly HostSums[] = time - last.time > maxPauseMs ? [] : last.hosts
       const failover: Failover = { from, to, time, vips, served: [], failed: [], hosts, isOpen: true }
-      const isSettled: boolean = isLogged && Math.max(...logged) + logBlurMs + error < cluster.began
-      return observe({ ...failover, event: findEvent(failover, cluster) }, cluster, isSettled)
+      const isSettled: boolean = isLogged && Math.max(...logged) + logPrecisionMs + error < cluster.began
+      return updateFailover({ ...failover, event: findEvent(failover, cluster) }, cluster, isSettled)
     }),
   )
 }
@@ -91,7 +91,7 @@ function correctEvent(failover: Failover, cluster: Cluster): Failover {
 function hasLoggedStop({ from, vips, time }: Failover, { findVip, began, ended }: Cluster): boolean {
   const { upsets = [] } = findVip(vips[0]).instances.get(from)?.past ?? {}
   // The agent has measured each age at some moment of this run.
-  const blur: number = ended - began + 5 * logBlurMs
+  const blur: number = ended - began + 5 * logPrecisionMs
   return upsets.some(({ kind, seconds }) => kind === 'stop' && Math.abs(ended - seconds * 1000 - time) < blur)
 }
 
@@ -100,7 +100,7 @@ function hasLoggedStop({ from, vips, time }: Failover, { findVip, began, ended }
  * `isSettled` is true if the VIPs had moved before this run began.
  * Otherwise the former director may have answered the test requests.
  */
-function observe(failover: Failover, cluster: Cluster, isSettled: boolean): Failover {
+function updateFailover(failover: Failover, cluster: Cluster, isSettled: boolean): Failover {
   const { to, time, isOpen } = failover
   if (!isOpen) return failover
   if (failover.vips.some(vip => findHolder(vip, cluster) !== to)) return { ...failover, isOpen: undefined }
@@ -143,7 +143,7 @@ function markDormant(sums: HostSums, { settings }: Cluster): HostSums {
     .sections.find(
       each =>
         (each.kind === 'keepalived' || each.kind === 'proxy') &&
-        sumSection(each, new Unpacker()) !== sums.sections.find(({ name }) => name === each.name)?.sum &&
+        checksumSection(each, new Unpacker()) !== sums.sections.find(({ name }) => name === each.name)?.sum &&
         (settings.read(each)?.some(isUnwatched) ?? true),
     )
   return dormant ? { ...sums, sections: [{ name: dormant.name }] } : sums

@@ -5,7 +5,7 @@
 
 import { hasServer, type Pool } from '@lvs/checks/balancers'
 import { isCurrent } from '#wire/occurrence-times.ts'
-import type { Occurrence, Seen } from '#wire/occurrences.ts'
+import type { Occurrence, OccurrenceData } from '#wire/occurrences.ts'
 import { readOlderOccurrences } from '#wire/older-occurrences.ts'
 import { listPools } from '#wire/older-trees.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
@@ -18,11 +18,15 @@ export function listEarlierOccurrences(snapshot: Snapshot, kind: Occurrence['kin
 }
 
 /** True if an outage concerns one of these services and this pool. `pool` is undefined for a website or a program. */
-export function isOutageOf(outage: Seen, services: readonly string[], pool: Pool | undefined): boolean {
+export function isOutageOf(
+  outage: OccurrenceData,
+  services: readonly string[],
+  pool: Pool | undefined,
+): boolean {
   return services.includes(outage.subject) && (pool === undefined || (outage.pool ?? pool.name) === pool.name)
 }
 
-export function listPresentOutages({ reports, views, websites, began }: Snapshot): Seen[] {
+export function listPresentOutages({ reports, views, websites, began }: Snapshot): OccurrenceData[] {
   const ofRequests = reports.flatMap(({ check, problems }) =>
     problems.flatMap(({ clients, about }) =>
       check === 'check_vip_service' && clients === 'all fail'

@@ -19,7 +19,7 @@ import { findOutliers } from '../traffic.ts'
 export const minMisses: number = 3
 
 /** A source that worked in an earlier run, but not in this one. */
-export interface Failing {
+export interface FailingSource {
   readonly source: HostSource
   /** The saved occurrence of the source. Its `misses` include this run. */
   readonly sighting: Occurrence
@@ -32,7 +32,7 @@ export interface Failing {
  * A monitoring service only trusts its own occurrences, because a person may have more permissions.
  * A person also sees what a service has lost.
  */
-export function listFailing(facts: Facts): Failing[] {
+export function listFailingSources(facts: Facts): FailingSource[] {
   const { snapshot, evidence, findings, planned } = facts
   const { sightings, observer, ended } = snapshot
   const reported = new Map(evidence.sources.map(each => [identifySource(each), each]))
@@ -104,7 +104,7 @@ export function continueSources(facts: Facts, faults: readonly Fault[]): Occurre
   const own = new Map(
     mine.filter(each => hosts.has(each.host ?? '') && isKept(each)).map(each => [identify(each), each]),
   )
-  for (const { sighting } of listFailing(facts))
+  for (const { sighting } of listFailingSources(facts))
     if (sighting.observer === observer) own.set(identify(sighting), sighting)
   const harms: Problem[] = unique(
     faults.flatMap(each => (each.isPlanned ? [] : each.harms.map(({ problem }) => problem))),

@@ -5,10 +5,10 @@
 
 import { checksum, sumOf } from '@lvs/checks/core'
 import { hasTrait } from '#rules/rule-index.ts'
-import type { Occurrence, Seen } from '#wire/occurrences.ts'
+import type { Occurrence, OccurrenceData } from '#wire/occurrences.ts'
 import { doClientsNotice, type Problem } from '../problem.ts'
 
-interface Past {
+interface OccurrenceHistory {
   readonly sightings: readonly Occurrence[]
   readonly hasNoStore?: true | undefined
   readonly grace: number
@@ -45,7 +45,7 @@ export function listPausedReplicas({ host, servers, values }: Problem): string[]
   return servers?.size ? [...servers] : [host]
 }
 
-export function listTroubles(problem: Problem): Seen[] {
+export function listIncidents(problem: Problem): OccurrenceData[] {
   const { rule, host, place, state } = problem
   const lost: string[] = [...listLostServers(problem), ...listPausedReplicas(problem)]
   if (lost.length > 0) return lost.map(subject => ({ kind: 'lost server', subject }))
@@ -66,12 +66,15 @@ export function identifyPage(problem: Problem): string {
   return `${identifyProblem(problem)} ${problem.values.status}`
 }
 
-export function findFamily({ subject }: Seen): string | undefined {
+export function findFamily({ subject }: OccurrenceData): string | undefined {
   return subject.split(' ', 1)[0]
 }
 
 /** True if a lost server is still within its grace period. False if it is unknown since when the server is lost. */
-export function isInGrace(server: string, { sightings, hasNoStore, grace, ended }: Past): boolean {
+export function isInGrace(
+  server: string,
+  { sightings, hasNoStore, grace, ended }: OccurrenceHistory,
+): boolean {
   if (hasNoStore) return false
   const oldest: number = ended - gracePeriods * grace * 1000
   const own: Occurrence[] = sightings.filter(
@@ -90,7 +93,7 @@ const slackMs: number = 30_000
 export function isExplained(
   host: string,
   secondsAgo: number,
-  { sightings, hasNoStore, ended }: Past,
+  { sightings, hasNoStore, ended }: OccurrenceHistory,
 ): boolean {
   if (hasNoStore) return false
   const time: number = ended - secondsAgo * 1000

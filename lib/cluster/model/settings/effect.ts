@@ -5,9 +5,9 @@
 import type { SectionDifference } from '#wire/settings/pack.ts'
 
 /** The part of the work of a host that a setting controls. */
-export type Area = 'packets' | 'election' | 'balancing' | 'requests' | 'process' | 'certificate'
+export type SettingArea = 'packets' | 'election' | 'balancing' | 'requests' | 'process' | 'certificate'
 
-export function findArea({ kind, name, within: [outer = name] }: SectionDifference): Area {
+export function findSettingArea({ kind, name, within: [outer = name] }: SectionDifference): SettingArea {
   switch (kind) {
     case 'keepalived':
       if (/^(?:static_|virtual_r(?:outes|ules)$|vrrp_strict$|(?:no_)?accept$)/.test(name)) return 'packets'
@@ -29,7 +29,7 @@ export function findArea({ kind, name, within: [outer = name] }: SectionDifferen
 }
 
 /** How much a change can do. `drastic` blocks traffic or sends it elsewhere. `mild` only tunes, or allows more. */
-export type Severity = 'drastic' | 'unknown' | 'mild'
+export type ChangeSeverity = 'drastic' | 'unknown' | 'mild'
 
 const ofTargets: RegExp =
   /^(?:(?:real|virtual)[_ ]server|lb_kind|lvs_method|forwarding method|protocol|virtual_ipaddress|interface|server|server_name|bind|listen|frontend|(?:default_|use_)?backend|upstream|location|root|alias|mode|deny|return|\w+_pass|ssl_certificate)$/
@@ -39,10 +39,11 @@ const ofDelivery: RegExp =
   /forward(?:ing)?$|rp_filter|arp_(?:ignore|filter)|(?:mcast|app)_solicit|port_range|default_ttl|nonlocal_bind|disable_ipv6|vs\.conntrack/
 const ofCapacity: RegExp = /max|limit|timeout|size|connections|threshold|mem$|lowat/
 
-export function findSeverity(difference: SectionDifference): Severity {
+export function findChangeSeverity(difference: SectionDifference): ChangeSeverity {
   const { kind, name, within, before, after } = difference
   const ratio: number = readAmount(after) / readAmount(before)
-  const ofAmount: Severity = ratio <= 0.01 ? 'drastic' : ratio > 1 && ratio < Infinity ? 'mild' : 'unknown'
+  const ofAmount: ChangeSeverity =
+    ratio <= 0.01 ? 'drastic' : ratio > 1 && ratio < Infinity ? 'mild' : 'unknown'
   switch (kind) {
     case 'filter':
       return judgeRule(difference)
@@ -92,7 +93,7 @@ export function findSeverity(difference: SectionDifference): Severity {
 }
 
 /** Rates a changed firewall rule. Adding a rule that blocks, or removing one that lets packets pass, is drastic. */
-function judgeRule({ name, before, after }: SectionDifference): Severity {
+function judgeRule({ name, before, after }: SectionDifference): ChangeSeverity {
   if (name.startsWith('position of ') || (before && after)) return 'unknown'
   const rule: string = after ?? before ?? ''
   if (/\b(?:drop|reject)\b/i.test(rule)) return after ? 'drastic' : 'mild'

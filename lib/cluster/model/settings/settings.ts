@@ -13,16 +13,16 @@ import type { Certificate } from '#wire/certificate.ts'
 import type { Occurrence } from '#wire/occurrences.ts'
 import { updateName } from '#wire/settings/names.ts'
 import { type Change, packSettings, type SectionDifference, Unpacker } from '#wire/settings/pack.ts'
-import type { GoodSnapshot, HostPast, Section } from '#wire/settings/schema.ts'
+import type { GoodSnapshot, HostSettingsHistory, SettingsSection } from '#wire/settings/schema.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { listInstanceVips } from '../filtered-adverts.ts'
 import { identifyProblem } from '../occurrences/troubles.ts'
-import type { Parts } from '../parts.ts'
+import type { ClusterParts } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 import { isRuleOfDocker, withoutDerived } from './derived.ts'
 
 /** The result of comparing the settings of two hosts, or of one host at two times. */
-export interface Comparison {
+export interface SettingsComparison {
   readonly differences: readonly SectionDifference[]
   /** The names of the sections that were compared. */
   readonly compared: readonly string[]
@@ -32,7 +32,7 @@ export interface Comparison {
 /** The settings of one host at one time. */
 export interface HostSections {
   readonly host: string
-  readonly sections: readonly Section[]
+  readonly sections: readonly SettingsSection[]
 }
 
 export interface OwnSubnet {
@@ -58,20 +58,20 @@ const maxSubnets: number = 50
 const ofOlderAgent: string = 'version 0.12.0 has read it, which hides more words than later versions'
 
 export class ClusterSettings {
-  readonly #sent: ReadonlyMap<string, readonly Section[]>
-  readonly #pasts: ReadonlyMap<string, HostPast>
+  readonly #sent: ReadonlyMap<string, readonly SettingsSection[]>
+  readonly #pasts: ReadonlyMap<string, HostSettingsHistory>
   readonly #goodLooks: ReadonlyMap<string, GoodSnapshot | undefined>
-  readonly #parts: Parts
+  readonly #parts: ClusterParts
   readonly #certificates: readonly Certificate[]
   readonly #unpacker = new Unpacker()
-  readonly #sections = new Map<string, readonly Section[]>()
+  readonly #sections = new Map<string, readonly SettingsSection[]>()
   readonly #journals = new Map<string, Journal | undefined>()
   /** The remaining budget for comparisons. In a saved snapshot, thousands of hosts may share the same huge texts. */
   #workLeft: number = 4 * clusterLimits.settingsOfLook
 
   constructor(
     { views, past }: Snapshot,
-    parts: Parts,
+    parts: ClusterParts,
     certificates: readonly Certificate[],
     occurrences: readonly Occurrence[],
   ) {
@@ -112,7 +112,7 @@ export class ClusterSettings {
   }
 
   /** Unpacks the settings that a section has in use. Returns undefined if they are unknown. */
-  read(section: Section | undefined): readonly Setting[] | undefined {
+  read(section: SettingsSection | undefined): readonly Setting[] | undefined {
     return section?.used === undefined ? undefined : this.#unpacker.readSettings(section.used)
   }
 
@@ -135,8 +135,8 @@ export class ClusterSettings {
   }
 
   /** Compares two hosts, or one host at two times. Omits what must differ, what follows the VIPs, and derived values. */
-  compare(before: HostSections, after: HostSections): Comparison {
-    const found: Comparison = this.compareForJournal(before, after)
+  compare(before: HostSections, after: HostSections): SettingsComparison {
+    const found: SettingsComparison = this.compareForJournal(before, after)
     return { ...found, differences: withoutDerived(found.differences, before.host !== after.host) }
   }
 
@@ -144,8 +144,8 @@ export class ClusterSettings {
    * Like `compare`, but keeps derived values.
    * Still omits the effects of failovers and containers, which would displace the real changes from a journal.
    */
-  compareForJournal(before: HostSections, after: HostSections): Comparison {
-    const found: Comparison =
+  compareForJournal(before: HostSections, after: HostSections): SettingsComparison {
+    const found: SettingsComparison =
       before.host === after.host
         ? this.compareAll(before, after)
         : this.compareAll(before, after, { before: this.#identify(before), after: this.#identify(after) })
@@ -153,7 +153,7 @@ export class ClusterSettings {
   }
 
   /** Compares all sections. With `hosts`, omits what must differ between them; without, omits nothing. */
-  compareAll(before: HostSections, after: HostSections, hosts?: Identities): Comparison {
+  compareAll(before: HostSections, after: HostSections, hosts?: Identities): SettingsComparison {
     const names =
       hosts && this.#workLeft > 0
         ? pairInterfaces(this.#readInterfaces(before), this.#readInterfaces(after))
@@ -162,7 +162,7 @@ export class ClusterSettings {
     const kinds = new Map(
       [...before.sections, ...after.sections].map(({ name, kind }) => [updateName(name), kind]),
     )
-    const all = [...kinds].map(([title, kind]): Comparison => {
+    const all = [...kinds].map(([title, kind]): SettingsComparison => {
       const [one, other] = [before, after].map(({ sections }) =>
         sections.find(({ name }) => updateName(name) === title),
       )
@@ -200,7 +200,7 @@ export class ClusterSettings {
   }
 
   /** Compares the settings that a host uses with those on its disk or in DNS. */
-  comparePending(host: string): Comparison {
+  comparePending(host: string): SettingsComparison {
     const sections = this.of(host).sections.filter(({ pending }) => pending !== undefined)
     return this.compare(
       { host, sections },
@@ -225,7 +225,7 @@ export class ClusterSettings {
   }
 
   /** The sections of a host whose changes after this time are unknown, although it has a journal. */
-  listUncovered(host: string, time: number): Section[] {
+  listUncovered(host: string, time: number): SettingsSection[] {
     const { later = [] } = this.#pasts.get(host) ?? {}
     return this.of(host).sections.filter(
       ({ name, used }) => used === undefined || later.some(each => each.name === name && each.since > time),
@@ -276,7 +276,7 @@ export class ClusterSettings {
   }
 
   /** Returns a section with the certificates of a host that the test requests of the monitoring host have seen. */
-  #describeCertificates(host: string): Section[] {
+  #describeCertificates(host: string): SettingsSection[] {
     const { index, findVip } = this.#parts
     const findHolder = (key: string): string | undefined => {
       const [service] = index.findServices(key)
@@ -323,7 +323,7 @@ function measureWork(all: readonly Setting[]): number {
   )
 }
 
-function explainGap(section: Section | undefined): string {
+function explainGap(section: SettingsSection | undefined): string {
   if (section === undefined) return 'its agent has not sent that'
   return (
     section.gap ??

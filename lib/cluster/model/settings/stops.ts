@@ -4,7 +4,7 @@
  */
 
 import type { Change, SectionDifference } from '#wire/settings/pack.ts'
-import type { Section } from '#wire/settings/schema.ts'
+import type { SettingsSection } from '#wire/settings/schema.ts'
 
 const prefix: string = 'process of '
 
@@ -13,8 +13,8 @@ const prefix: string = 'process of '
  * `others` are the other differences of this snapshot.
  */
 export function listStops(
-  old: readonly Section[],
-  present: readonly Section[],
+  old: readonly SettingsSection[],
+  present: readonly SettingsSection[],
   others: readonly SectionDifference[],
   readJournal: () => readonly Change[],
 ): SectionDifference[] {

@@ -1,23 +1,25 @@
 /** Computes checksums of the settings of each host. A reboot, a restart, a health check or a new comment changes none of them. */
 
 import { type Setting, type SettingKind, unique } from '@lvs/checks/core'
-import { ofHealth } from '#balancers/ipvs/settings.ts'
+import { healthCheckedSettings } from '#balancers/ipvs/settings.ts'
 import type { HostSums } from '#wire/failovers.ts'
 import { updateName } from '#wire/settings/names.ts'
 import { Unpacker } from '#wire/settings/pack.ts'
-import type { Section } from '#wire/settings/schema.ts'
+import type { SettingsSection } from '#wire/settings/schema.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 
 /** The settings that the checksums leave out. The first four follow the free memory at boot. Only root can read the last ones. */
 const unsteady: RegExp = /^max (?:processes|pending signals|locked memory)$|\.sync_qlen_max$|\.bpf_jit_/
 
 /** Returns the checksums of each host that has sent its settings. */
-export function sumHosts({ views, sightings, layout }: Snapshot): HostSums[] {
+export function checksumHosts({ views, sightings, layout }: Snapshot): HostSums[] {
   const known = new Map(sightings?.failovers?.last.hosts.map(each => [each.host, each]))
   const unpacker = new Unpacker()
   return views.flatMap(({ host, settings = [] }): HostSums | [] => {
     // The agent only sends the settings of a stopped proxy for an hour. Its files are a part of `scripts`.
-    const all: Section[] = settings.filter(({ kind, isStopped }) => kind !== 'certificate' && !isStopped)
+    const all: SettingsSection[] = settings.filter(
+      ({ kind, isStopped }) => kind !== 'certificate' && !isStopped,
+    )
     if (all.length === 0) return []
     const packed: number = sumUp(
       all.map(({ name, used, pending, scripts }) => [name, used, pending, scripts]),
@@ -25,7 +27,7 @@ export function sumHosts({ views, sightings, layout }: Snapshot): HostSums[] {
     const last: HostSums | undefined = known.get(host)
     if (last?.packed === packed) return last
     const sections: HostSums['sections'] = all.flatMap(each => [
-      { name: each.name, sum: sumSection(each, unpacker) },
+      { name: each.name, sum: checksumSection(each, unpacker) },
       ...(each.kind === 'keepalived' ? [{ name: 'scripts and their files', sum: each.scripts }] : []),
     ])
     if (layout.directors.some(({ name }) => name === host)) return { host, packed, sections }
@@ -40,20 +42,20 @@ export function sumHosts({ views, sightings, layout }: Snapshot): HostSums[] {
 }
 
 /** Returns the checksum of a section. It covers the pending settings too, because a notify script may load them. */
-export function sumSection(
-  { name, kind, used, pending = used }: Section,
+export function checksumSection(
+  { name, kind, used, pending = used }: SettingsSection,
   unpacker: Unpacker,
 ): number | undefined {
   if (used === undefined || pending === undefined || updateName(name) !== name) return undefined
   const both = [used, pending].map(each => unpacker.readSettings(each))
-  return both.includes(undefined) ? undefined : sumUp(both.map(each => sumBlock(each ?? [], kind)))
+  return both.includes(undefined) ? undefined : sumUp(both.map(each => checksumBlock(each ?? [], kind)))
 }
 
-function sumBlock(settings: readonly Setting[], kind: SettingKind): number {
+function checksumBlock(settings: readonly Setting[], kind: SettingKind): number {
   const isFile: boolean = kind === 'keepalived' || kind === 'proxy'
   const rows = settings.flatMap(({ name, value, block = [], isOwn, isOrdered }) => {
-    if (!isFile && (isOwn || unsteady.test(name) || name === ofHealth.weight)) return []
-    const text: string = `${name} ${name === ofHealth.server ? '' : value} ${block.length && sumBlock(block, kind)}`
+    if (!isFile && (isOwn || unsteady.test(name) || name === healthCheckedSettings.weight)) return []
+    const text: string = `${name} ${name === healthCheckedSettings.server ? '' : value} ${block.length && checksumBlock(block, kind)}`
     return { text, rank: isFile ? '' : isOrdered ? name : text }
   })
   const lines: string[] = rows

@@ -2,13 +2,13 @@
 
 import { unique } from '@lvs/checks/core'
 import type { Cluster } from '../cluster.ts'
-import { type Entry, isSuspicious } from '../evidence/evidence.ts'
-import type { Target } from '../fault.ts'
+import { type EvidenceEntry, isSuspicious } from '../evidence/evidence.ts'
+import type { ClientTarget } from '../fault.ts'
 import type { Service } from '../parts.ts'
-import { isLeftOver, listAsked } from '../services.ts'
+import { isLeftOver, listTestedServices } from '../services.ts'
 
 /** The most that any output may say while no alert is about clients. */
-export interface Claim {
+export interface HealthClaim {
   /** How much the evidence proves, from least to most. */
   readonly strength: 'not tested' | 'connections' | 'own requests' | 'served'
   /** True if something speaks against the OK result, or a part is not tested. */
@@ -20,18 +20,18 @@ export interface Claim {
 }
 
 /** Returns the strongest claim that the evidence supports. `untested` are the services and VIPs with a hop that lacks evidence. */
-export function findClaim(cluster: Cluster, untested: readonly Target[] = []): Claim {
+export function findClaim(cluster: Cluster, untested: readonly ClientTarget[] = []): HealthClaim {
   const { evidence, brief } = cluster
   const services: Service[] = cluster.services.filter(each => !isLeftOver(each))
-  const ofServices: Entry[] = services.flatMap(({ key }) => evidence.ofService(key))
-  const all: Entry[] = [...ofServices, ...[...evidence.websites.values()].flat()]
+  const ofServices: EvidenceEntry[] = services.flatMap(({ key }) => evidence.ofService(key))
+  const all: EvidenceEntry[] = [...ofServices, ...[...evidence.websites.values()].flat()]
   const inDowntime: string[] = listInDowntime(cluster)
   const uncheckedWebsites: string[] = [...evidence.websites].flatMap(([name, entries]) =>
     isUnchecked(entries) && !inDowntime.includes(name) ? name : [],
   )
   const hasDoubt: boolean = brief !== undefined || ofServices.some(isSuspicious)
-  const findStrength = (): Claim['strength'] => {
-    if (listAsked(cluster).length === 0) return 'not tested'
+  const findStrength = (): HealthClaim['strength'] => {
+    if (listTestedServices(cluster).length === 0) return 'not tested'
     if (!shows(all, 'our request', 'answer'))
       return shows(all, 'our request', 'connection') ? 'connections' : 'not tested'
     const isSeen: boolean =
@@ -39,12 +39,16 @@ export function findClaim(cluster: Cluster, untested: readonly Target[] = []): C
       services.every(each => onlyRedirects(each) || showsAllClients(evidence.ofService(each.key)))
     return isSeen && !hasDoubt && uncheckedWebsites.length === 0 ? 'served' : 'own requests'
   }
-  const strength: Claim['strength'] = findStrength()
+  const strength: HealthClaim['strength'] = findStrength()
   const isQualified: boolean = hasDoubt || strength === 'not tested' || untested.length > 0
   return { strength, isQualified, uncheckedWebsites, inDowntime }
 }
 
-function shows(entries: readonly Entry[], source: Entry['source'], layer: Entry['covers']['layer']): boolean {
+function shows(
+  entries: readonly EvidenceEntry[],
+  source: EvidenceEntry['source'],
+  layer: EvidenceEntry['covers']['layer'],
+): boolean {
   return entries.some(
     each =>
       each.source === source &&
@@ -54,7 +58,7 @@ function shows(entries: readonly Entry[], source: Entry['source'], layer: Entry[
   )
 }
 
-function showsAllClients(entries: readonly Entry[]): boolean {
+function showsAllClients(entries: readonly EvidenceEntry[]): boolean {
   return (
     shows(entries, 'real clients', 'answer') &&
     !entries.some(each => each.source === 'real clients' && each.reason === 'no result')
@@ -69,8 +73,8 @@ export function onlyRedirects({ websites, pools }: Service): boolean {
  * True if a website has no result of a test request or of real clients.
  * A website that is skipped on purpose does not count, because it has a remark of its own.
  */
-function isUnchecked(entries: readonly Entry[]): boolean {
-  const isMissing = ({ source, result, reason, covers }: Entry): boolean =>
+function isUnchecked(entries: readonly EvidenceEntry[]): boolean {
+  const isMissing = ({ source, result, reason, covers }: EvidenceEntry): boolean =>
     source === 'our request' && covers.path === 'VIP' && result === 'unknown' && reason !== 'not asked'
   return entries.some(isMissing) && !shows(entries, 'real clients', 'answer')
 }

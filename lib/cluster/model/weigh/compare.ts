@@ -7,16 +7,16 @@ import type { EvidenceBasis } from '@lvs/checks/rules'
 import { hasTrait, isMisreading } from '#rules/rule-index.ts'
 import { isCurrent } from '#wire/occurrence-times.ts'
 import type { Occurrence } from '#wire/occurrences.ts'
-import type { Visit } from '#wire/websites.ts'
-import type { Entry } from '../evidence/evidence.ts'
+import type { WebsiteRequest } from '#wire/websites.ts'
+import type { EvidenceEntry } from '../evidence/evidence.ts'
 import type { Facts } from '../facts.ts'
-import type { Target } from '../fault.ts'
+import type { ClientTarget } from '../fault.ts'
 import { identifyPage, identifyProblem } from '../occurrences/troubles.ts'
-import type { Director, Parts, Service, Vip } from '../parts.ts'
+import type { ClusterParts, Director, Service, Vip } from '../parts.ts'
 import { findBasis, isOfWebsite, type Problem } from '../problem.ts'
 
 /** How the evidence relates to the claim of a problem. */
-export type Support =
+export type EvidenceSupport =
   | 'agrees' // one of its services fails
   | 'none' // no evidence covers its claim
   | 'contradicts' // its services work, but other clients may take another path
@@ -24,20 +24,24 @@ export type Support =
   | 'notLoaded' // they work, because the keepalived with the clients does not use this file
   | 'noClients' // nobody uses its services
 
-export interface Comparison {
-  readonly support: Support
+export interface EvidenceComparison {
+  readonly support: EvidenceSupport
   /** The services and VIPs for which the claim of the problem may hold. */
-  readonly targets: readonly Target[]
+  readonly targets: readonly ClientTarget[]
   /** The best evidence against the problem. */
-  readonly against?: Entry | undefined
+  readonly against?: EvidenceEntry | undefined
 }
 
-export function compareWithEvidence(problem: Problem, basis: EvidenceBasis, facts: Facts): Comparison {
+export function compareWithEvidence(
+  problem: Problem,
+  basis: EvidenceBasis,
+  facts: Facts,
+): EvidenceComparison {
   const unused: Service[] = listUnused(problem, facts)
   if (unused.length > 0) return { support: 'noClients', targets: unused }
   if (problem.place === 'service') {
-    const against: Entry | undefined = findServedClients(problem, facts)
-    const targets: Target[] = problem.services?.size ? [...problem.services] : [problem.host]
+    const against: EvidenceEntry | undefined = findServedClients(problem, facts)
+    const targets: ClientTarget[] = problem.services?.size ? [...problem.services] : [problem.host]
     return { support: against ? 'contradicts' : 'agrees', against, targets }
   }
   return hasClaim(problem, basis, facts)
@@ -49,16 +53,20 @@ export function compareWithEvidence(problem: Problem, basis: EvidenceBasis, fact
  * True if a problem claims something about the present.
  * Most risks and configuration mistakes do not, and a large cluster could not compare each with all its services.
  */
-function hasClaim({ host, place, values }: Problem, basis: EvidenceBasis, { findDirector }: Parts): boolean {
+function hasClaim(
+  { host, place, values }: Problem,
+  basis: EvidenceBasis,
+  { findDirector }: ClusterParts,
+): boolean {
   if (basis === 'observed' || basis === 'inferred' || place === 'VIP') return true
   return values.role === 'standby' || !hasLoadedFile(findDirector(host))
 }
 
-function compareClaim(problem: Problem, basis: EvidenceBasis, facts: Facts): Comparison {
-  const all: readonly Target[] = listClaimed(problem, facts)
+function compareClaim(problem: Problem, basis: EvidenceBasis, facts: Facts): EvidenceComparison {
+  const all: readonly ClientTarget[] = listClaimed(problem, facts)
   const entries = new Map(all.map(target => [target, findDecisive(target, problem, facts)]))
   const { works = [], fails = [] } = Object.groupBy(all, each => entries.get(each)?.result ?? 'unknown')
-  const against: Entry | undefined = entries.get(works[0] ?? '')
+  const against: EvidenceEntry | undefined = entries.get(works[0] ?? '')
   if (isDisprovedOnStandby(problem, facts)) return { support: 'disproves', targets: all, against }
   // Only test requests and pings can confirm an assumption.
   if (
@@ -67,33 +75,34 @@ function compareClaim(problem: Problem, basis: EvidenceBasis, facts: Facts): Com
     all.every(each => typeof each === 'string' || each.test === 'none')
   )
     return { support: 'contradicts', targets: all, against }
-  const support: Support = fails.length > 0 ? 'agrees' : against ? rateAnswers(problem, basis, facts) : 'none'
+  const support: EvidenceSupport =
+    fails.length > 0 ? 'agrees' : against ? rateAnswers(problem, basis, facts) : 'none'
   if (problem.services === undefined && !problem.vips?.size) {
     // The evidence shows which services a problem of a whole host reaches.
-    const failing: Target[] = all.filter(each => hasFailure(each, facts))
+    const failing: ClientTarget[] = all.filter(each => hasFailure(each, facts))
     return { support, against, targets: failing.length > 0 ? failing : all }
   }
   if (support === 'none') return { support, targets: all }
-  const others: Target[] = all.filter(each => entries.get(each)?.result !== 'works')
+  const others: ClientTarget[] = all.filter(each => entries.get(each)?.result !== 'works')
   if (support === 'agrees') return { support, targets: problem.clients === 'all fail' ? others : all }
   // One response covers a claim about its whole VIP, but not one about another service.
   const answered = new Set(problem.services?.size ? [] : works.map(vipOf))
-  const open: Target[] = others.filter(each => !answered.has(vipOf(each)))
+  const open: ClientTarget[] = others.filter(each => !answered.has(vipOf(each)))
   return open.length > 0 ? { support: 'none', targets: open } : { support, against, targets: all }
 }
 
-function vipOf(target: Target): string | undefined {
+function vipOf(target: ClientTarget): string | undefined {
   return typeof target === 'string' ? target : target.vip
 }
 
-function hasFailure(target: Target, { evidence }: Facts): boolean {
-  const record: readonly Entry[] =
+function hasFailure(target: ClientTarget, { evidence }: Facts): boolean {
+  const record: readonly EvidenceEntry[] =
     typeof target === 'string' ? evidence.ofVip(target) : evidence.ofService(target.key)
   return record.some(({ result, covers }) => result === 'fails' && covers.path === 'VIP')
 }
 
 /** Decides what working services mean for a problem of a host or a VIP. */
-function rateAnswers(problem: Problem, basis: EvidenceBasis, facts: Facts): Support {
+function rateAnswers(problem: Problem, basis: EvidenceBasis, facts: Facts): EvidenceSupport {
   const { rule, check, state, clients, values, isAssumed } = problem
   if (state === 'UNKNOWN' || basis === 'observed') return 'none'
   if (check === 'check_keepalived_config') return rateMistake(problem, basis, facts)
@@ -104,7 +113,7 @@ function rateAnswers(problem: Problem, basis: EvidenceBasis, facts: Facts): Supp
   return clients === 'all fail' && isOnPath(problem, facts) ? 'contradicts' : 'none'
 }
 
-function rateMistake(problem: Problem, basis: EvidenceBasis, facts: Facts): Support {
+function rateMistake(problem: Problem, basis: EvidenceBasis, facts: Facts): EvidenceSupport {
   const { host, check, rule, state, variant, peer } = problem
   if (variant === nextStart || peer !== undefined) return 'none'
   const isLoaded: boolean = hasLoadedFile(facts.findDirector(host))
@@ -131,7 +140,7 @@ function isOnPath({ place, host, vips }: Problem, facts: Facts): boolean {
  * Returns the targets that a problem concerns.
  * If it names no service, these are all services of its VIPs, and each VIP that has none.
  */
-function listClaimed({ services, vips }: Problem, parts: Parts): readonly Target[] {
+function listClaimed({ services, vips }: Problem, parts: ClusterParts): readonly ClientTarget[] {
   if (services?.size) return [...services]
   const isNamed = (vip: string = ''): boolean => !vips?.size || vips.has(vip)
   const used = new Set(parts.services.map(({ vip }) => vip))
@@ -142,14 +151,14 @@ function listClaimed({ services, vips }: Problem, parts: Parts): readonly Target
 }
 
 /** Returns the entry that shows best whether clients reach this target. */
-function findDecisive(target: Target, problem: Problem, facts: Facts): Entry | undefined {
+function findDecisive(target: ClientTarget, problem: Problem, facts: Facts): EvidenceEntry | undefined {
   if (typeof target === 'string') return findForVip(target, problem, facts)
   const { evidence } = facts
-  const known: Entry[] = evidence.ofService(target.key).filter(({ result }) => result !== 'unknown')
+  const known: EvidenceEntry[] = evidence.ofService(target.key).filter(({ result }) => result !== 'unknown')
   // A tracked script may test more than a connection.
-  const isDeepEnough = ({ result, covers }: Entry): boolean =>
+  const isDeepEnough = ({ result, covers }: EvidenceEntry): boolean =>
     result === 'fails' || covers.layer === 'answer' || problem.shows !== 'tracker'
-  const own: Entry[] = known.filter(
+  const own: EvidenceEntry[] = known.filter(
     each => each.source === 'our request' && each.covers.path === 'VIP' && isDeepEnough(each),
   )
   return (
@@ -164,7 +173,7 @@ function findDecisive(target: Target, problem: Problem, facts: Facts): Entry | u
 }
 
 /** True if most real clients get no connection. That outweighs one test request. */
-function losesMostClients({ source, result, covers, counts }: Entry): boolean {
+function losesMostClients({ source, result, covers, counts }: EvidenceEntry): boolean {
   return (
     source === 'real clients' &&
     result === 'fails' &&
@@ -178,7 +187,7 @@ function losesMostClients({ source, result, covers, counts }: Entry): boolean {
  * Returns the entry that shows whether a VIP works. A ping shows that keepalived has set it up.
  * Only the services with NAT show that it works as their gateway.
  */
-function findForVip(vip: string, problem: Problem, facts: Facts): Entry | undefined {
+function findForVip(vip: string, problem: Problem, facts: Facts): EvidenceEntry | undefined {
   const [ping] = facts.evidence.ofVip(vip)
   if (ping?.result === 'fails' || problem.check === 'check_keepalived_config') return ping
   const entries = [...facts.gateways]
@@ -202,7 +211,7 @@ function isDisprovedOnStandby({ host, services, values }: Problem, facts: Facts)
     const { support } = compareWithEvidence({ ...same, services: new Set([service]) }, findBasis(same), facts)
     return support === 'contradicts' || support === 'disproves'
   }
-  const isOwnAnswer = ({ source, result, covers }: Entry): boolean =>
+  const isOwnAnswer = ({ source, result, covers }: EvidenceEntry): boolean =>
     source === 'our request' && result === 'works' && covers.director === host
   const isHidden = ({ key }: Service): boolean =>
     facts.directors.some(({ sockets }) => sockets.some(each => each.key === key && each.socket === 'hidden'))
@@ -218,7 +227,7 @@ function isDisprovedOnStandby({ host, services, values }: Problem, facts: Facts)
  * The checks request the start page, but an API may never have had one.
  * Many real clients outweigh the test request, but only if their log would show the same error.
  */
-function findServedClients(problem: Problem, facts: Facts): Entry | undefined {
+function findServedClients(problem: Problem, facts: Facts): EvidenceEntry | undefined {
   const {
     rule,
     servers,
@@ -227,10 +236,10 @@ function findServedClients(problem: Problem, facts: Facts): Entry | undefined {
   // With 502 to 504, the application has not answered.
   const isOfApplication: boolean = hasTrait(reason, 'error answer') && status >= 400 && status < 502
   if (!isOfApplication || servers !== undefined) return undefined
-  const records: Entry[][] = listRecords(problem, facts).map(all =>
+  const records: EvidenceEntry[][] = listRecords(problem, facts).map(all =>
     all.filter(({ source, covers }) => source === 'real clients' && covers.layer === 'answer'),
   )
-  const entries: Entry[] = records.flat()
+  const entries: EvidenceEntry[] = records.flat()
   if (entries.some(({ result, reason }) => result === 'fails' || reason === 'some fail')) return undefined
   const served = records.map(own => own.find(({ result }) => result === 'works'))
   // The test request may have reached a server whose log is not read.
@@ -278,27 +287,27 @@ function hasWorkedBefore(problem: Problem, facts: Facts): boolean {
 function listRecords(
   { about, services = new Set() }: Problem,
   { evidence, snapshot }: Facts,
-): (readonly Entry[])[] {
+): (readonly EvidenceEntry[])[] {
   if (about.websites === undefined) {
     const isStartPage = ({ request, pools, websites }: Service): boolean =>
       request?.path === '/' && pools.length <= 1 && websites.length <= 1
     return services.values().every(isStartPage) ? [...services].map(({ key }) => evidence.ofService(key)) : []
   }
   const names = new Set(about.websites)
-  const matters = ({ name, kind, answer }: Visit): boolean =>
+  const matters = ({ name, kind, answer }: WebsiteRequest): boolean =>
     names.has(name) && (kind === 'listed' || (answer?.hasWorked === true && Number(answer.status) >= 500))
   return snapshot.websites?.visits.some(matters) ? [] : about.websites.map(evidence.ofWebsite)
 }
 
 /** Returns the unused services of a problem, if it affects nothing else. Somebody may have left them in the IPVS table long ago. */
-function listUnused(problem: Problem, parts: Parts): Service[] {
+function listUnused(problem: Problem, parts: ClusterParts): Service[] {
   if (!parts.services.some(({ isUnused }) => isUnused)) return []
   const affected: Service[] = listAffected(problem, parts)
   return affected.every(({ isUnused }) => isUnused) ? affected : []
 }
 
 /** Returns the services that a problem affects. Empty if it may also affect something else, such as a director or a VIP of VRRP. */
-function listAffected({ services, servers, vips, place, breaks }: Problem, parts: Parts): Service[] {
+function listAffected({ services, servers, vips, place, breaks }: Problem, parts: ClusterParts): Service[] {
   const { directors, index } = parts
   if (services?.size) return [...services]
   // A real server that answers ARP takes the VIP away from all its services.

@@ -9,16 +9,21 @@ import type { EvidenceBasis } from '@lvs/checks/rules'
 import type { State } from '@lvs/plugin'
 import { formatCount, joinWords, type Phrase, plural, say } from '@lvs/plugin/text'
 import { hasTrait } from '#rules/rule-index.ts'
-import type { Entry } from '../evidence/evidence.ts'
+import type { EvidenceEntry } from '../evidence/evidence.ts'
 import type { Facts } from '../facts.ts'
 import type { Harm } from '../fault.ts'
-import type { Parts } from '../parts.ts'
+import type { ClusterParts } from '../parts.ts'
 import { findBasis, type Problem } from '../problem.ts'
-import { type Comparison, compareWithEvidence, hasLoadedFile, type Support } from './compare.ts'
+import {
+  compareWithEvidence,
+  type EvidenceComparison,
+  type EvidenceSupport,
+  hasLoadedFile,
+} from './compare.ts'
 
 // biome-ignore format: it is a table
 /** What to do with a problem, by its basis (row) and by what the evidence says (column). */
-const table: Readonly<Record<EvidenceBasis | 'assumed', Readonly<Record<Support, Treatment>>>> = {
+const table: Readonly<Record<EvidenceBasis | 'assumed', Readonly<Record<EvidenceSupport, Treatment>>>> = {
   observed: { agrees: 'keep', none: 'keep',    contradicts: 'doubt',   disproves: 'doubt',   notLoaded: 'keep',     noClients: 'retire' },
   inferred: { agrees: 'keep', none: 'keep',    contradicts: 'doubt',   disproves: 'dismiss', notLoaded: 'postpone', noClients: 'retire' },
   assumed:  { agrees: 'keep', none: 'keep',    contradicts: 'dismiss', disproves: 'dismiss', notLoaded: 'dismiss',  noClients: 'retire' },
@@ -39,7 +44,7 @@ export function weigh(
     const chosen: State | undefined = findChosenState(problem, states)
     if (chosen === 'OK') return []
     const basis: EvidenceBasis = findBasis(problem)
-    const comparison: Comparison = compareWithEvidence(problem, basis, facts)
+    const comparison: EvidenceComparison = compareWithEvidence(problem, basis, facts)
     const treatment: Treatment = table[problem.isAssumed ? 'assumed' : basis][comparison.support]
     const treated: Problem = treatments[treatment](problem, comparison, facts)
     if (treated.state === 'OK') return treated
@@ -77,7 +82,7 @@ export function findChosenState(
 /** What happens to a problem after the comparison with the evidence: a cell of `table`. */
 type Treatment = 'keep' | 'doubt' | 'dismiss' | 'postpone' | 'retire'
 
-type Treat = (problem: Problem, comparison: Comparison, parts: Parts) => Problem
+type Treat = (problem: Problem, comparison: EvidenceComparison, parts: ClusterParts) => Problem
 
 const treatments: Readonly<Record<Treatment, Treat>> = {
   keep: problem => problem,
@@ -88,7 +93,7 @@ const treatments: Readonly<Record<Treatment, Treat>> = {
 }
 
 /** Lowers a problem to WARNING, shows both its claim and the evidence against it, and removes the commands that change a host. */
-function doubt(problem: Problem, { against }: Comparison): Problem {
+function doubt(problem: Problem, { against }: EvidenceComparison): Problem {
   const { rule, check, place, text } = problem
   const { look: looks = [], fix: fixes = [] } = Object.groupBy(problem.actions, ({ kind }) => kind)
   const edits: Action[] = fixes.filter(({ command }) => command === undefined)
@@ -118,7 +123,7 @@ function doubt(problem: Problem, { against }: Comparison): Problem {
 }
 
 /** Sets a problem to OK. Only `status -v` still shows it. */
-function dismiss(problem: Problem, { against }: Comparison): Problem {
+function dismiss(problem: Problem, { against }: EvidenceComparison): Problem {
   return {
     ...problem,
     state: 'OK',
@@ -128,11 +133,11 @@ function dismiss(problem: Problem, { against }: Comparison): Problem {
   }
 }
 
-function showBoth(claim: Phrase, against: Entry | undefined): Phrase {
+function showBoth(claim: Phrase, against: EvidenceEntry | undefined): Phrase {
   return say`${describeEntry(against)}, although ${withoutForecast(claim)}`
 }
 
-function describeEntry(entry: Entry | undefined): string {
+function describeEntry(entry: EvidenceEntry | undefined): string {
   if (entry === undefined) return 'no request fails'
   const { source, counts } = entry
   if (source === 'our request') return 'the test request succeeds'
@@ -142,7 +147,7 @@ function describeEntry(entry: Entry | undefined): string {
 }
 
 /** Marks a mistake as affecting no client until keepalived loads the file. The problem keeps its state. */
-function postpone(problem: Problem, _: Comparison, { findDirector }: Parts): Problem {
+function postpone(problem: Problem, _: EvidenceComparison, { findDirector }: ClusterParts): Problem {
   const { host, text } = problem
   return hasLoadedFile(findDirector(host))
     ? { ...problem, clients: 'nothing yet', text: describeRisk(text, 'failover') }
@@ -150,7 +155,7 @@ function postpone(problem: Problem, _: Comparison, { findDirector }: Parts): Pro
 }
 
 /** Lowers a problem of unused services to WARNING at most. It affects no client, so the first step is to remove these services. */
-function retire(problem: Problem, { targets }: Comparison): Problem {
+function retire(problem: Problem, { targets }: EvidenceComparison): Problem {
   const { state, actions } = problem
   const names: string[] = targets.map(each => (typeof each === 'string' ? each : shortenKey(each.key)))
   const it: string = plural(names.length, 'it', 'them')

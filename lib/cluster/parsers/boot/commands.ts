@@ -3,7 +3,7 @@
 import { parseAddress } from '@lvs/checks/core'
 
 /** Something that a command or a setting does to a host. */
-export interface Change {
+export interface BootChange {
   /** `lease`: an interface uses DHCP. `mention`: a word in a text that the agent cannot interpret. */
   readonly kind:
     | 'address'
@@ -26,7 +26,7 @@ export interface Change {
 }
 
 /** The command forms that were tested with a real boot, and those that undo them. */
-const forms: readonly (readonly [RegExp, (...parts: string[]) => Change[]])[] = [
+const forms: readonly (readonly [RegExp, (...parts: string[]) => BootChange[]])[] = [
   [
     /^ip (?:-[46] )?a(?:dd?r?|ddress)? (?:a|add|replace) (?:dev (\S+) )?(\S+)((?: (?:dev \S+|label \S+|(?:brd|broadcast) [\d.+]+|scope (?:host|global)|nodad|noprefixroute|preferred_lft \d+))*)$/,
     (first, address, rest) => {
@@ -60,7 +60,7 @@ const forms: readonly (readonly [RegExp, (...parts: string[]) => Change[]])[] = 
 ]
 
 /** Returns what a command changes. Empty for a form that the agent does not know. */
-export function listChanges(command: string): Change[] {
+export function parseBootCommand(command: string): BootChange[] {
   for (const [pattern, read] of command.length > 500 ? [] : forms) {
     const parts = pattern.exec(command)
     if (parts !== null) return read(...parts.slice(1).map(each => each ?? ''))
@@ -69,44 +69,44 @@ export function listChanges(command: string): Change[] {
 }
 
 /** Returns the change that adds an address to a device, or none if it is invalid. `text` may have a prefix length. */
-export function addAddress(text: string, device: string): Change[] {
+export function addAddress(text: string, device: string): BootChange[] {
   const [, bare = '', length = '0'] = /^([^/]+)(?:\/(\d{1,3}))?$/.exec(text) ?? []
   const address = parseAddress(bare)
   const isValid: boolean = device !== '' && Number(length) <= (address?.family === 4 ? 32 : 128)
   return address !== undefined && isValid ? [{ kind: 'address', name: address.text, value: device }] : []
 }
 
-function removeAddress(text: string, device?: string): Change {
+function removeAddress(text: string, device?: string): BootChange {
   const kind = text === 'default' ? 'gateway' : 'address'
   return { kind, name: parseAddress(text)?.text ?? '*', value: device, isUndone: true }
 }
 
-export function addGateway(text: string): Change[] {
+export function addGateway(text: string): BootChange[] {
   const address = parseAddress(text)
   return address === undefined ? [] : [{ kind: 'gateway', name: address.text }]
 }
 
 /** Adds a gateway as uncertain, because the command fails if it runs before the interface has its address. */
-function tryGateway(text: string): Change[] {
+function tryGateway(text: string): BootChange[] {
   return addGateway(text).map(each => ({ ...each, isUnsure: true }))
 }
 
-export function loadModule(name: string): Change {
+export function loadModule(name: string): BootChange {
   return { kind: 'module', name: name.replaceAll('-', '_') }
 }
 
 /** The tunnel devices that the kernel creates when a program names them. */
-export const ownTunnels: readonly string[] = ['tunl0', 'ip6tnl0']
+export const automaticTunnels: readonly string[] = ['tunl0', 'ip6tnl0']
 
 /**
  * Returns the change that creates an interface.
  * It is uncertain, because the interface is of no use until something brings it up.
  */
-export function makeInterface(name: string): Change {
+export function makeInterface(name: string): BootChange {
   return { kind: 'interface', name, isUnsure: true }
 }
 
-export function raiseInterface(label: string): Change {
+export function raiseInterface(label: string): BootChange {
   const [name = ''] = label.split(':')
   return { kind: 'interface', name, value: name }
 }

@@ -23,14 +23,14 @@ export function listLines(text: string, path: string): Line[] {
 }
 
 /** A `key=value` line in a file of systemd. */
-export interface Entry {
+export interface SystemdEntry {
   /** The key with its section, such as `Service.ExecStart`. */
   readonly key: string
   readonly value: string
   readonly place: string
 }
 
-export function listEntries(lines: readonly Line[]): Entry[] {
+export function listEntries(lines: readonly Line[]): SystemdEntry[] {
   let section = ''
   return lines.flatMap(({ text, place }) => {
     section = /^\[(.*)\]$/.exec(text)?.[1] ?? section
@@ -40,12 +40,12 @@ export function listEntries(lines: readonly Line[]): Entry[] {
 }
 
 /** Returns the entries of a key that are in effect. An empty value removes the earlier ones. */
-export function selectEntries(entries: readonly Entry[], key: string): Entry[] {
-  const all: Entry[] = entries.filter(each => each.key === key)
+export function selectEntries(entries: readonly SystemdEntry[], key: string): SystemdEntry[] {
+  const all: SystemdEntry[] = entries.filter(each => each.key === key)
   return all.slice(all.findLastIndex(({ value }) => value === '') + 1)
 }
 
-export function findValue(entries: readonly Entry[], key: string): string | undefined {
+export function findValue(entries: readonly SystemdEntry[], key: string): string | undefined {
   return selectEntries(entries, key).at(-1)?.value
 }
 

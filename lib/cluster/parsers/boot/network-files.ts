@@ -1,7 +1,7 @@
 /** Parses the persistent network configuration of ifupdown, NetworkManager and systemd-networkd. */
 
 import { parseAddress } from '@lvs/checks/core'
-import { addAddress, addGateway, type Change } from './commands.ts'
+import { addAddress, addGateway, type BootChange } from './commands.ts'
 import type { Line } from './lines.ts'
 
 /** The settings of one interface for ifupdown. */
@@ -44,7 +44,7 @@ export function listStanzas(lines: readonly Line[]): Stanza[] | undefined {
 /** The fields of `nmcli -t connection show` that parseConnections() needs. */
 export const connectionFields = 'UUID,AUTOCONNECT,DEVICE,FILENAME'
 
-export interface Profile {
+export interface NetworkManagerProfile {
   readonly uuid: string
   readonly isAutomatic: boolean
   /** Empty if the profile is not active. */
@@ -53,7 +53,7 @@ export interface Profile {
 }
 
 /** Parses the profiles of NetworkManager that outlast a reboot. netplan writes its own into /run at each boot. */
-export function parseConnections(text: string): Profile[] {
+export function parseConnections(text: string): NetworkManagerProfile[] {
   return text.split('\n').flatMap(line => {
     const [, uuid, automatic, device = '', file = ''] =
       /^([\da-f-]{36}):(yes|no):([^:]*):(\/.{1,500})$/.exec(line) ?? []
@@ -66,7 +66,7 @@ export function parseConnections(text: string): Profile[] {
  * Parses `networkctl --json=short list` into what systemd-networkd has taken from its files.
  * Returns undefined for any other text.
  */
-export function parseNetworkd(text: string): Change[] | undefined {
+export function parseNetworkd(text: string): BootChange[] | undefined {
   interface NetworkdEntry {
     readonly ConfigSource?: string
     readonly Address?: number[]
@@ -80,7 +80,7 @@ export function parseNetworkd(text: string): Change[] | undefined {
       Addresses?: NetworkdEntry[]
       Routes?: NetworkdEntry[]
     }[] = JSON.parse(text).Interfaces
-    return links.flatMap(({ Name, NetworkFile, Addresses = [], Routes = [] }): Change[] => {
+    return links.flatMap(({ Name, NetworkFile, Addresses = [], Routes = [] }): BootChange[] => {
       if (typeof NetworkFile !== 'string' || !NetworkFile.includes('-netplan-')) return []
       const isStatic = ({ ConfigSource }: NetworkdEntry): boolean => ConfigSource === 'static'
       const defaults: NetworkdEntry[] = Routes.filter(

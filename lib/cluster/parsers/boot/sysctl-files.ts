@@ -1,5 +1,5 @@
 /** A line of a file in sysctl.d. */
-export interface Assignment {
+export interface SysctlAssignment {
   /** The key as a path below /proc/sys. It may be a pattern. */
   readonly key: string
   /** The value. undefined for `-KEY`, which only excludes this key from the patterns. */
@@ -9,8 +9,8 @@ export interface Assignment {
 }
 
 /** Reads a file as systemd-sysctl does (sysctl.d(5)). A `#` after a value belongs to this value. */
-export function parseSysctlFile(text: string, path: string): Assignment[] {
-  return text.split(/\r\n|\r|\n/).flatMap((raw, at): Assignment[] => {
+export function parseSysctlFile(text: string, path: string): SysctlAssignment[] {
+  return text.split(/\r\n|\r|\n/).flatMap((raw, at): SysctlAssignment[] => {
     const line: string = raw.trim()
     const equals: number = line.indexOf('=')
     if (/^[#;]/.test(line) || line.length > 1_000 || (equals < 0 && !line.startsWith('-'))) return []
@@ -39,18 +39,18 @@ export function swapSeparators(name: string): string {
  */
 export function findAssignment(
   key: string,
-  all: readonly Assignment[],
+  all: readonly SysctlAssignment[],
   matches: (pattern: string, name: string) => boolean,
-): Assignment | undefined {
+): SysctlAssignment | undefined {
   const own = all.findLast(each => each.key === key)
   if (own !== undefined) return own.value === undefined ? undefined : own
   const names: string[] = key.split('/')
-  const fits = ({ key: pattern }: Assignment): boolean => {
+  const fits = ({ key: pattern }: SysctlAssignment): boolean => {
     const parts: string[] = pattern.split('/')
     return parts.length === names.length && parts.every((part, at) => matches(part, names[at] ?? ''))
   }
   // A pattern that is repeated with the same value keeps its first position.
-  const patterns = new Map<string, Assignment>()
+  const patterns = new Map<string, SysctlAssignment>()
   for (const each of all.filter(one => /[*?[]/.test(one.key) && fits(one))) {
     if (patterns.get(each.key)?.value !== each.value) patterns.delete(each.key)
     patterns.set(each.key, each)

@@ -1,8 +1,8 @@
-import { type Entry, findValue, isYes, selectEntries } from './lines.ts'
+import { findValue, isYes, type SystemdEntry, selectEntries } from './lines.ts'
 
 /** What a unit of systemd does when it starts. */
 export interface UnitFile {
-  readonly entries: readonly Entry[]
+  readonly entries: readonly SystemdEntry[]
   /** The units that start with this one, or that its socket starts on demand. */
   readonly starts: readonly string[]
   /** The units without which this one does not start. */
@@ -21,7 +21,7 @@ const plainSettings =
   /^Service\.(?:Type|RemainAfterExit|Exec(?:Start|Stop|Reload)\w*|Environment(?:File)?|Timeout\w+|Restart\w*|Standard\w+|Syslog\w+|Kill\w+|GuessMainPID|PIDFile|IgnoreSIGPIPE|SuccessExitStatus|Nice|Limit\w+|TasksMax|WorkingDirectory|ProtectSystem|ProtectHome|PrivateTmp)=|^Service\.(?:User|Group)=root$|^(?!Service\.|Unit\.StopWhenUnneeded)/
 
 /** Interprets a unit. `written` has the entries of the unit file, followed by those of its drop-in files. */
-export function makeUnitFile(written: readonly Entry[], name: string): UnitFile {
+export function makeUnitFile(written: readonly SystemdEntry[], name: string): UnitFile {
   const [, stem = '', type] = /^(.*)\.(\w+)$/.exec(name) ?? []
   const instance: string = stem.split('@')[1] ?? ''
   const entries = written.map(each => ({ ...each, value: each.value.replace(/%i/gi, () => instance) }))

@@ -12,7 +12,7 @@ import {
 } from '@lvs/checks/parsers'
 
 /** A TCP connection without the address of its client. */
-export interface Print {
+export interface ConnectionFingerprint {
   /** The virtual server, such as `192.0.2.10:80`. */
   readonly virtual: string
   /** The address of its real server. */
@@ -25,7 +25,7 @@ export interface Print {
 
 export interface ConnectionSample {
   /** The connections. Absent if there are too many. */
-  readonly prints?: readonly Print[]
+  readonly prints?: readonly ConnectionFingerprint[]
   readonly idleShare: number
   /** The number of connections that ended on this director some seconds ago. */
   readonly ended: number
@@ -38,10 +38,10 @@ export interface ConnectionSample {
  * The seconds after which a connection must have reached the other director.
  * A copy waits up to 3 s for its sync packet to fill. The rest allows for agents that start at different moments.
  */
-const settling = 6
+const settlingSeconds = 6
 /** How many seconds later than another agent an agent may read its list. */
-const lateness = 15
-const maxPrints = 1_000
+const maxReadLagSeconds = 15
+const maxFingerprints = 1_000
 
 /** Returns what is needed to compare the connections of two directors, from the text of `/proc/net/ip_vs_conn_sync`. */
 export function summarizeConnections(
@@ -55,11 +55,11 @@ export function summarizeConnections(
   const { established = [], closed = [] } = Object.groupBy(all, ({ state }) =>
     state === 'ESTABLISHED' ? 'established' : closing.has(state) ? 'closed' : 'other',
   )
-  const isIdle = (each: Connection) => silenceOf(each) >= settling
-  const recent = closed.filter(each => silenceOf(each) < lateness)
+  const isIdle = (each: Connection) => silenceOf(each) >= settlingSeconds
+  const recent = closed.filter(each => silenceOf(each) < maxReadLagSeconds)
   // The copy of an entry that ends soon may be gone when the other agent reads its list.
-  const hasEnded = (each: Connection) => closing.has(each.state) && each.left > lateness
-  const print = (each: Connection, kind: Print['kind']): Print => ({
+  const hasEnded = (each: Connection) => closing.has(each.state) && each.left > maxReadLagSeconds
+  const print = (each: Connection, kind: ConnectionFingerprint['kind']): ConnectionFingerprint => ({
     virtual: formatHexEndpoint(each.virtual),
     server: formatHexEndpoint(each.server),
     kind,
@@ -67,7 +67,7 @@ export function summarizeConnections(
   })
   return {
     prints:
-      established.length + recent.length > maxPrints
+      established.length + recent.length > maxFingerprints
         ? undefined
         : [
             ...established.map(each => print(each, isIdle(each) ? 'idle' : 'busy')),

@@ -14,7 +14,8 @@ import {
 import { overlaps } from '../span.ts'
 
 /** Matches the names of the interfaces that come and go with a container, a virtual machine or a dial-in. */
-export const fleetingLink: RegExp = /^(?:(?:veth|cali|lxc|br-)[\da-f]{7,}|(?:vnet|tap|ppp)\d.*|kube-ipvs0)$/
+export const transientInterface: RegExp =
+  /^(?:(?:veth|cali|lxc|br-)[\da-f]{7,}|(?:vnet|tap|ppp)\d.*|kube-ipvs0)$/
 
 /** The keys of a VLAN, a bond or a tunnel that are settings. The other keys of ip include timers and states. */
 const details: readonly string[] = [
@@ -96,7 +97,7 @@ export function parseRouteSettings(text: string, networks: readonly string[]): S
     const [, dropped] = /^(?:blackhole|unreachable|prohibit) ([\da-f.:]+)(?: |$)/.exec(line) ?? []
     const isBan: boolean =
       dropped !== undefined && !near.some(each => overlaps(each, parseAddressRange(dropped)))
-    if (followsAddress || isBan || ofDaemon.test(line) || isOfFleetingLink(line)) return []
+    if (followsAddress || isBan || ofDaemon.test(line) || isOfTransientInterface(line)) return []
     const steady: string = line.replace(
       / (?:expires \S+|linkdown|dead|pref medium|rt_\w+|proto \w+|nhid \d+)/g,
       '',
@@ -115,7 +116,9 @@ export function parseRuleSettings(text: string, name: string): Setting[] {
 export function parseNeighbourSettings(text: string): Setting[] {
   return splitLines(text).flatMap(line => {
     const [address, ...rest] = line.replace(' PERMANENT', '').split(' ')
-    return isOfFleetingLink(line) ? [] : { name: `permanent neighbour ${address}`, value: rest.join(' ') }
+    return isOfTransientInterface(line)
+      ? []
+      : { name: `permanent neighbour ${address}`, value: rest.join(' ') }
   })
 }
 
@@ -123,8 +126,8 @@ function splitLines(text: string): string[] {
   return text.split('\n').flatMap(line => line.slice(0, 500).trim().replace(/\s+/g, ' ') || [])
 }
 
-function isOfFleetingLink(line: string): boolean {
-  return fleetingLink.test(/ dev (\S+)/.exec(line)?.[1] ?? '')
+function isOfTransientInterface(line: string): boolean {
+  return transientInterface.test(/ dev (\S+)/.exec(line)?.[1] ?? '')
 }
 
 /** The first port that the kernel assigns at random. */

@@ -6,9 +6,9 @@ import { count, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
-import { nameKind } from '#model/trees.ts'
+import { chooseServerNoun } from '#model/trees.ts'
 import { predictFailures } from '../failures.ts'
-import { formatLongestGap, hasMoved, nameHolders } from '../moves.ts'
+import { formatLongestOutage, hasMoved, nameHolders } from '../moves.ts'
 import { type Prediction, stateOf } from '../prediction.ts'
 
 const maxNames = 3
@@ -45,7 +45,7 @@ function groupRepeated(predictions: readonly Prediction[]): Forecast[] {
 
 function groupForecasts(predictions: readonly Prediction[], cluster: Cluster): Forecast[] {
   const directors = new Set(namesOf(cluster.situation.directors))
-  const kind: string = `${nameKind(cluster.trees)}s`
+  const kind: string = `${chooseServerNoun(cluster.trees)}s`
   const isOfServer = ({ question: { host } }: Prediction): boolean => !directors.has(host)
   const identify = (each: Prediction): string => {
     const state = stateOf(each)
@@ -86,7 +86,7 @@ function describeDirectorResult(prediction: Prediction): string {
   if (stateOf(prediction) !== 'OK') return concerns[0]?.text ?? ''
   const holders = new Set(vips.filter(hasMoved).flatMap(each => nameHolders(each) ?? []))
   if (holders.size === 0) return prediction.outcome
-  const gap = formatLongestGap(vips)
+  const gap = formatLongestOutage(vips)
   return `${withVerb([...holders], 'takes', 'take', maxNames)} over${gap === undefined ? '' : ` within ${gap}`}`
 }
 

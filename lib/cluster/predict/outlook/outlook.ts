@@ -10,7 +10,7 @@ import type { Concern } from '#model/problem.ts'
 import type { ReasonId } from '#rules/concerns.ts'
 import type { FailoverRule } from '#rules/failover.ts'
 import { predictFailures } from '../failures.ts'
-import { findGap } from '../moves.ts'
+import { findOutageSeconds } from '../moves.ts'
 import { listUnseen, type Prediction } from '../prediction.ts'
 import { findCause, unpredictable } from '../words.ts'
 
@@ -26,7 +26,7 @@ const ofTracker: readonly (ReasonId | undefined)[] = [
   'finds itself',
 ]
 
-interface Occurrence {
+interface PredictedConcern {
   readonly concern: Concern
   readonly prediction: Prediction
   readonly isPlanned: boolean
@@ -36,7 +36,7 @@ interface Occurrence {
 export function makeOutlook(
   predictions: readonly Prediction[],
   isPlanned: (concern: Concern) => boolean = () => false,
-): Outlook {
+): FailoverOutlook {
   const occurrences = predictions.flatMap(prediction =>
     prediction.concerns.map(concern => ({ concern, prediction, isPlanned: isPlanned(concern) })),
   )
@@ -47,7 +47,7 @@ export function makeOutlook(
       each.concerns.some(one => states.includes(one.state) && !one.isByDesign && !isPlanned(one)),
     ).length
   const gaps = predictions.flatMap(({ vips }) =>
-    vips.flatMap(each => (each.doubt ? [] : (findGap(each)?.most ?? []))),
+    vips.flatMap(each => (each.doubt ? [] : (findOutageSeconds(each)?.most ?? []))),
   )
   const worstFirst = occurrences.toSorted(orderBy(each => severity(each.concern.state)))
   return {
@@ -70,7 +70,7 @@ export function keyOf({ rule, about, values = {} }: Concern): string {
  * Returns the key by which concerns merge into one failover risk.
  * A dead standby makes several failures unsafe, each in another way.
  */
-function identify({ concern, isPlanned }: Occurrence): string {
+function identify({ concern, isPlanned }: PredictedConcern): string {
   const { state, isByDesign, values: { director, reason, outcome, quorum } = {} } = concern
   const kind = state === 'OK' || isByDesign ? 'advice' : state === 'UNKNOWN' ? 'doubt' : 'problem'
   const isOfDirector = director !== undefined && !ofTracker.includes(reason)
@@ -81,7 +81,7 @@ function identify({ concern, isPlanned }: Occurrence): string {
   ])
 }
 
-function join(occurrences: NonEmpty<Occurrence>): Weakness {
+function join(occurrences: NonEmpty<PredictedConcern>): Weakness {
   const [first] = occurrences
   const conditions = unique(occurrences.map(({ prediction }) => prediction.condition))
   const about = joinAbout(unique(occurrences.map(({ concern }) => concern.about)))
@@ -98,7 +98,7 @@ function join(occurrences: NonEmpty<Occurrence>): Weakness {
 }
 
 /** What all single failures would do to a cluster. */
-export interface Outlook {
+export interface FailoverOutlook {
   /** The number of simulated failures. */
   readonly failures: number
   /** The number of failures that have a problem. `unknown` counts those whose result is unknown. */
@@ -139,7 +139,7 @@ const allDown: Weakness = {
  * Simulates every single failure from the present state.
  * During maintenance, the configuration decides what is a problem: a failover risk neither begins nor ends with a downtime.
  */
-export function playFailures(cluster: Cluster): Outlook {
+export function simulateFailures(cluster: Cluster): FailoverOutlook {
   if (cluster.situation.directors.every(({ keepalived }) => keepalived === 'host down'))
     return { ...makeOutlook([]), weaknesses: [allDown] }
   const present = predictFailures(cluster)

@@ -10,26 +10,31 @@ import { describeProblem } from '#model/names.ts'
 import type { Director, Service } from '#model/parts.ts'
 import { findTableScript } from '#model/table-scripts.ts'
 import type { ReasonId } from '#rules/concerns.ts'
-import type { Outcome, ServiceCourse } from '#simulation/ipvs/course.ts'
+import type { Outcome, PredictedServiceImpact } from '#simulation/ipvs/course.ts'
 import { gatewaysOf } from '#simulation/ipvs/gateways.ts'
-import { serve } from '#simulation/ipvs/outcome.ts'
-import { hasHealthCheck, isServing, type Member, poolsOf } from '#simulation/ipvs/pool.ts'
+import { predictOutcome } from '#simulation/ipvs/outcome.ts'
+import { hasHealthCheck, isServing, poolsOf, type SimulatedServer } from '#simulation/ipvs/pool.ts'
 import { translateKey } from '#simulation/ipvs/twins.ts'
 import { findBrokenCheck } from '../broken.ts'
 import { describeSilence } from '../doubts.ts'
 import { findProxyGap } from '../gaps.ts'
 import { findSimulated } from '../moves.ts'
 import { adviseUpgrade, checkDrift, describeUnknownHolder, fitToHost } from '../words.ts'
-import { type Hop, type HopReason, type Visit, yes } from './hop.ts'
+import { type Hop, type HopContext, type HopReason, yes } from './hop.ts'
 
 /** Returns a hop whose result is unknown, with its reason. */
-export function doubt(host: string, id: ReasonId, because: string, more: Partial<HopReason> = {}): Hop {
+export function makeUnknownHop(
+  host: string,
+  id: ReasonId,
+  because: string,
+  more: Partial<HopReason> = {},
+): Hop {
   const describe = (names: string): string => `it is unknown whether ${host} serves ${names}`
   return { is: 'unknown', reason: { id, host, because, actions: [], describe, ...more } }
 }
 
 function cannotTest(host: string, id: ReasonId, because: string, ...actions: readonly Action[]): Hop {
-  return doubt(host, id, because, { actions, isUntestable: true })
+  return makeUnknownHop(host, id, because, { actions, isUntestable: true })
 }
 
 /** Checks that the loaded configuration of each running keepalived is known, because each takes part in the election. */
@@ -41,12 +46,12 @@ export function checkFiles(cluster: Cluster, after: SimulatedCluster): Hop {
       const source: string = copy === undefined ? 'Its last description' : `The copy ${copy}`
       const update = adviseUpgrade(name)
       const because: string = `${describeSilence(name, silence)}. ${source} may be outdated`
-      return doubt(name, 'outdated', because, { ...ofVip, actions: silence.hint ?? [update] })
+      return makeUnknownHop(name, 'outdated', because, { ...ofVip, actions: silence.hint ?? [update] })
     }
     if (description?.loaded === 'unknown' && findSimulated(after, name)?.model === model) {
       const reload = fitToHost(cluster, name, fix(`Reload keepalived on ${name}`, daemon.reload))
       const because: string = `no log shows that keepalived on ${name} has loaded its present files`
-      return doubt(name, 'load unseen', because, { ...ofVip, actions: [reload] })
+      return makeUnknownHop(name, 'load unseen', because, { ...ofVip, actions: [reload] })
     }
   }
   return yes
@@ -60,7 +65,7 @@ const ofHost: ReadonlySet<string> = new Set(['check_lvs_director', 'check_lvs_re
 const knownHosts = new WeakMap<Director, Readonly<Record<'address' | 'filter', Hop>>>()
 
 /** Checks that the agent has read and understood its sources. One that it has not may contain the reason why clients fail. */
-export function checkSources(hop: 'address' | 'filter', { cluster, director, isProven }: Visit): Hop {
+export function checkSources(hop: 'address' | 'filter', { cluster, director, isProven }: HopContext): Hop {
   return isProven ? yes : knownHosts.getOrInsertComputed(director, () => readSources(director, cluster))[hop]
 }
 
@@ -72,7 +77,8 @@ function readSources({ name, filterGrant }: Director, cluster: Cluster): Record<
   const findUnread = (isFilter: boolean): Hop | undefined => {
     const first = unread.find(({ rule }) => (rule === 'firewall-unreadable') === isFilter)
     return (
-      first && doubt(name, first.rule, describeProblem(first, cluster, 'short'), { actions: first.actions })
+      first &&
+      makeUnknownHop(name, first.rule, describeProblem(first, cluster, 'short'), { actions: first.actions })
     )
   }
   const gap = cluster.gaps.find(({ host, kind }) => host === name && kind === firewallKind)
@@ -93,7 +99,7 @@ function hasAnswered(service: Service, host: string): boolean {
 }
 
 /** Checks the firewall of the director, apart from the rule that keepalived adds. */
-export function checkFilter(visit: Visit): Hop {
+export function checkFilter(visit: HopContext): Hop {
   const { service, director } = visit
   return service === undefined || hasAnswered(service, director.name) ? yes : checkSources('filter', visit)
 }
@@ -106,7 +112,7 @@ const withoutSocket: Readonly<Record<string, string>> = {
 }
 
 /** Checks that the director has the service: a socket for the VIP, or an entry in the IPVS table. */
-export function checkService(visit: Visit, course: ServiceCourse | undefined): Hop {
+export function checkService(visit: HopContext, course: PredictedServiceImpact | undefined): Hop {
   const { cluster, service, director, after, isProven } = visit
   const { name, sockets, whyNoServices } = director
   if (service === undefined) return yes
@@ -145,7 +151,7 @@ export function checkService(visit: Visit, course: ServiceCourse | undefined): H
     isUnread &&
     (service.origin !== undefined || findSimulated(cluster.situation, name)?.keepalived === 'running')
   )
-    return doubt(name, 'table unseen', `the agent of ${name} has not sent its IPVS table`, {
+    return makeUnknownHop(name, 'table unseen', `the agent of ${name} has not sent its IPVS table`, {
       rule: 'table-unknown',
       actions: [checkDrift(name)],
       describe: names => `the real servers of ${names} on ${name} are unknown`,
@@ -156,7 +162,7 @@ export function checkService(visit: Visit, course: ServiceCourse | undefined): H
 }
 
 /** Checks that a server responds: a real server whose health checks pass, or a program that does not fail the request. */
-export function checkServer(visit: Visit, course: ServiceCourse | undefined): Hop {
+export function checkServer(visit: HopContext, course: PredictedServiceImpact | undefined): Hop {
   const { cluster, service, director, after, isProven } = visit
   const { name } = director
   if (service === undefined || isProven) return yes
@@ -183,12 +189,12 @@ export function checkServer(visit: Visit, course: ServiceCourse | undefined): Ho
     return cannotTest(name, 'SNAT unseen', because)
   }
   if (service.answers.or(false)) return yes
-  const isSeen = (member: Member): boolean =>
+  const isSeen = (member: SimulatedServer): boolean =>
     (hasHealthCheck(member) && !findBrokenCheck(cluster, name, service.key, member)) ||
     [...cluster.realServers, ...cluster.directors].some(
       ({ addresses, listens }) => addresses.includes(member.address) && listens.or(false),
     )
-  const serving: readonly Member[] = poolsOf(after).get(service.key)?.members.filter(isServing) ?? []
+  const serving: readonly SimulatedServer[] = poolsOf(after).get(service.key)?.members.filter(isServing) ?? []
   if (serving.length === 0 || serving.some(isSeen)) return yes
   const because = 'no health check, request or agent shows that a real server answers'
   return cannotTest(name, 'servers unseen', because, fix('Add a health check to each real_server'))
@@ -198,7 +204,7 @@ export function checkServer(visit: Visit, course: ServiceCourse | undefined): Ho
  * Checks that each pool of the proxy has a working server.
  * A request only shows one pool, so for the others the tree of the director must show one.
  */
-function checkPools({ cluster, director: { name, programs }, from }: Visit, service: Service): Hop {
+function checkPools({ cluster, director: { name, programs }, from }: HopContext, service: Service): Hop {
   if (from.includes(name) || cluster.isFilesOnly) return yes
   const pools: readonly Pool[] = service.branches.find(({ director }) => director === name)?.pools ?? []
   const open: string[] = pools.flatMap(each =>
@@ -214,7 +220,7 @@ function checkPools({ cluster, director: { name, programs }, from }: Visit, serv
     ? `${unread.name} on ${name} has not shown all its pools`
     : `no check on ${name} shows a working server of ${joinWords(open, 3)}`
   const gap = findProxyGap(name, cluster)
-  return doubt(name, 'pools unseen', because, {
+  return makeUnknownHop(name, 'pools unseen', because, {
     actions: gap?.actions.slice(0, 1) ?? [],
     isUntestable: true,
     isByDesign: true,
@@ -225,7 +231,7 @@ function checkPools({ cluster, director: { name, programs }, from }: Visit, serv
  * True if a service uses NAT, but no VIP can be the gateway of its real servers.
  * A gateway is in their network, or is a VIP without a service. SNAT needs none, but no check sees that.
  */
-function lacksGateway({ cluster, director, after, from }: Visit, { key, servers }: Service): boolean {
+function lacksGateway({ cluster, director, after, from }: HopContext, { key, servers }: Service): boolean {
   if (from.includes(director.name) || servers.every(({ method }) => method !== 'NAT')) return false
   const hasSpareVip = (): boolean =>
     new Set(cluster.services.flatMap(({ vip }) => vip ?? [])).size < cluster.vips.length
@@ -233,7 +239,7 @@ function lacksGateway({ cluster, director, after, from }: Visit, { key, servers 
 }
 
 /** True if a VIP is in the network of the real servers, but their agents show that they do not use it as their gateway. */
-function mayNeedSnat({ cluster, director, after, from }: Visit, service: Service): boolean {
+function mayNeedSnat({ cluster, director, after, from }: HopContext, service: Service): boolean {
   if (from.includes(director.name) || !gatewaysOf(after.model).has(service.key)) return false
   const names: string[] = cluster.index.serversOf(service)
   return cluster.realServers.some(each => names.includes(each.name) && !each.usesGatewayVip.or(true))
@@ -243,11 +249,15 @@ function mayNeedSnat({ cluster, director, after, from }: Visit, service: Service
  * Returns the IPVS table after the event.
  * A stop, a start or a reload of keepalived leaves the entries of other programs as they are.
  */
-function findTable(director: Director, after: Visit['after'], { origin }: Service): Visit['after']['table'] {
+function findTable(
+  director: Director,
+  after: HopContext['after'],
+  { origin }: Service,
+): HopContext['after']['table'] {
   return origin === undefined ? after.table : director.table.or(undefined)?.values().toArray()
 }
 
-function hasEntry(table: Visit['after']['table'], { key }: Service): boolean {
+function hasEntry(table: HopContext['after']['table'], { key }: Service): boolean {
   return table?.some(row => row.key === key) === true
 }
 
@@ -256,22 +266,22 @@ function hasEntry(table: Visit['after']['table'], { key }: Service): boolean {
  * If the director loads another file, the prediction of the reload judges that.
  */
 function findOutcome(
-  { cluster, director, after }: Visit,
+  { cluster, director, after }: HopContext,
   service: Service,
-  course: ServiceCourse | undefined,
+  course: PredictedServiceImpact | undefined,
 ): Outcome {
   if (after.model !== director.model && service.origin === undefined) return 'served'
   const key: string = translateKey(service.key, after, cluster.situation)
   const pool = poolsOf(after).get(key)
   if (course !== undefined) return course.outcome
-  if (pool !== undefined) return serve(pool).outcome
+  if (pool !== undefined) return predictOutcome(pool).outcome
   // The kernel also serves a virtual server that the file lacks.
   const row = findTable(director, after, service)?.find(each => each.key === key)
   if (row === undefined) return 'missing'
   return row.servers.some(([, , , weight]) => weight > 0) ? 'served' : 'no server'
 }
 
-function refuse({ cluster, director: { name: host } }: Visit, why: string): Hop {
+function refuse({ cluster, director: { name: host } }: HopContext, why: string): Hop {
   const actions = [cluster.isFilesOnly ? elsewhere(fix(`Correct the file of ${host}`)) : checkDrift(host)]
   const describe = (names: string): string => `${host} cannot serve ${names}`
   return { is: 'no', reason: { id: 'table', host, because: why, actions, describe } }

@@ -7,16 +7,16 @@ import { joinWords } from '@lvs/plugin/text'
 import { type Cluster, hasConfiguration } from '#model/cluster.ts'
 import type { Service } from '#model/parts.ts'
 import type { Concern, Problem } from '#model/problem.ts'
-import type { ServiceCourse } from '#simulation/ipvs/course.ts'
+import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
 import { gatewaysOf } from '#simulation/ipvs/gateways.ts'
 import { judgeVips } from '../judge-vips.ts'
 import { findSimulated, hasMoved, type Move } from '../moves.ts'
-import { listHurting } from '../present.ts'
+import { listClientProblems } from '../present.ts'
 import { judgeServices } from '../services/judge.ts'
 import { judgeTakeover } from '../services/takeover.ts'
 import { cannotPredict, describeUnknownHolder, formatPlace } from '../words.ts'
 import { checkFiles, checkFilter, checkServer, checkService, checkSources } from './evidence.ts'
-import { type Hop, type HopName, hopNames, type Visit, yes } from './hop.ts'
+import { type Hop, type HopContext, type HopName, hopNames, yes } from './hop.ts'
 import { applyPastFailover, indexHandovers } from './past-failovers.ts'
 import { checkMethod, checkNetwork } from './standby.ts'
 import { judgeFixedGateways, judgeNotifyScripts, judgeStandbyFaults } from './standby-faults.ts'
@@ -26,7 +26,7 @@ export interface StateAfterEvent {
   readonly events: readonly Event[]
   readonly after: SimulatedCluster
   readonly vips: readonly Move[]
-  readonly services: readonly ServiceCourse[]
+  readonly services: readonly PredictedServiceImpact[]
   readonly isPlanned: boolean
 }
 
@@ -47,7 +47,7 @@ export interface ServicePaths {
 const unknown: Hop = { is: 'unknown' }
 const no: Hop = { is: 'no' }
 /** The hop of a problem that already affects clients. It may be mild, so it must not hide a doubt about the event. */
-const stillHurt: Hop = { is: 'no' }
+const alreadyFailing: Hop = { is: 'no' }
 /** The hops of a path that a request through the VIP has passed. */
 const open: ServicePath['hops'] = { holder: yes, address: yes, filter: yes, service: yes, server: yes }
 /** The hops behind a VIP owner that is unknown or absent, about which nothing is known. */
@@ -73,7 +73,7 @@ export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): S
 
   const follow = (service: Service | undefined, vip: string | undefined): ServicePath['hops'] => {
     const [move, seen] = [moveOf.get(vip), cluster.findVip(vip)]
-    const isHurt: boolean = feelsHarm(cluster, service, vip)
+    const isHurt: boolean = hasAffectedClients(cluster, service, vip)
     const isAnswered: boolean = !isHurt && service?.answers.or(undefined) !== undefined
     if (afterEvent === undefined && (isAnswered || (service?.answers ?? seen.answersPing).or(false)))
       return open
@@ -93,7 +93,15 @@ export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): S
     const from = move?.before ?? (course?.from ? [course.from] : holders)
     const isPresent: boolean =
       seen.instances.size > 0 ? seen.holders.includes(director.name) : director.isActive
-    const visit: Visit = { cluster, service, vip, director, after, from, isProven: isAnswered && isPresent }
+    const visit: HopContext = {
+      cluster,
+      service,
+      vip,
+      director,
+      after,
+      from,
+      isProven: isAnswered && isPresent,
+    }
     // `judgePresent` reports the problems that already affect clients.
     const isStillHurt: boolean = isHurt && from.includes(director.name)
     // A check that has found the same setting has the better advice.
@@ -110,7 +118,7 @@ export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): S
       address: decide('address', address, isStillHurt ? yes : checkSources('address', visit)),
       filter: decide('filter', checkDrop(visit), isStillHurt ? yes : checkFilter(visit), network),
       service: decide('service', isStillHurt ? yes : checkService(visit, course)),
-      server: decide('server', checkMethod(visit), isStillHurt ? stillHurt : checkServer(visit, course)),
+      server: decide('server', checkMethod(visit), isStillHurt ? alreadyFailing : checkServer(visit, course)),
     }
   }
 
@@ -128,7 +136,7 @@ export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): S
 
 /** Returns the hop at which a path ends: the first no, or else the first unknown. Returns undefined if each is a yes. */
 export function findEnd({ hops }: ServicePath): HopName | undefined {
-  const isFinal = (hop: Hop): boolean => hop.is === 'no' && hop !== stillHurt
+  const isFinal = (hop: Hop): boolean => hop.is === 'no' && hop !== alreadyFailing
   return hopNames.find(each => isFinal(hops[each])) ?? hopNames.find(each => hops[each].is !== 'yes')
 }
 
@@ -219,12 +227,16 @@ function vouch(hop: Hop, { isVouched }: Cluster, service: Service | undefined, v
  */
 const knownHurt = new WeakMap<Cluster['problems'], ReadonlySet<Service | string | undefined>>()
 
-function feelsHarm(cluster: Cluster, service: Service | undefined, vip: string | undefined): boolean {
+function hasAffectedClients(
+  cluster: Cluster,
+  service: Service | undefined,
+  vip: string | undefined,
+): boolean {
   const listTargets = ({ services, vips }: Problem): (Service | string)[] =>
     services?.size ? [...services] : vips?.size ? [...vips] : ['all']
   const hurt = knownHurt.getOrInsertComputed(
     cluster.problems,
-    () => new Set(listHurting(cluster).flatMap(listTargets)),
+    () => new Set(listClientProblems(cluster).flatMap(listTargets)),
   )
   return hurt.has('all') || hurt.has(service) || hurt.has(vip)
 }
@@ -254,7 +266,7 @@ function dropsOf(model: DescribedModel): ReadonlyMap<string, Drop> {
 }
 
 /** Checks the drop rule that keepalived adds to the firewall. */
-function checkDrop({ cluster, service, vip = '', director, after, from, isProven }: Visit): Hop {
+function checkDrop({ cluster, service, vip = '', director, after, from, isProven }: HopContext): Hop {
   const drop = dropsOf(after.model).get(vip)
   if (drop === undefined) return yes
   const { name: host } = director

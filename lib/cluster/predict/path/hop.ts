@@ -39,7 +39,7 @@ export interface HopReason extends Pick<Concern, 'actions' | 'location' | 'isByD
 export const yes: Hop = { is: 'yes' }
 
 /** The clients of one service at the director that has their VIP: the input for the check of each hop. */
-export interface Visit {
+export interface HopContext {
   readonly cluster: Cluster
   /** The service. undefined for a VIP without a known service. */
   readonly service: Service | undefined

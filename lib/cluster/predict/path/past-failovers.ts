@@ -5,12 +5,12 @@ import { type Event, keyOf } from '@lvs/checks/simulation'
 import { joinWords } from '@lvs/plugin/text'
 import { formatDay } from '#core/time.ts'
 import type { Cluster } from '#model/cluster.ts'
-import type { Handover, PastFailover } from '#model/evidence/evidence.ts'
+import type { PastFailover, PossibleFailover } from '#model/evidence/evidence.ts'
 import { nameService } from '#model/names.ts'
 import type { Service } from '#model/parts.ts'
 import type { ReasonId } from '#rules/concerns.ts'
 import type { Move } from '../moves.ts'
-import { type Hop, type Visit, yes } from './hop.ts'
+import { type Hop, type HopContext, yes } from './hop.ts'
 
 /**
  * The doubts that a past failover does not settle.
@@ -26,7 +26,7 @@ const ofProgram: readonly ReasonId[] = ['untested', 'own address']
 export function indexHandovers(
   events: readonly Event[] = [],
   moves: readonly Move[] = [],
-): Map<string | undefined, Handover> {
+): Map<string | undefined, PossibleFailover> {
   const [only, other] = events.filter(({ kind }) => kind !== 'recovers')
   const event: string | undefined = only && nameEvent(only)
   if (only === undefined || other !== undefined || event === undefined) return new Map()
@@ -36,7 +36,7 @@ export function indexHandovers(
   )
   return new Map(
     [...Map.groupBy(moved, ({ after }) => `${after}`)].flatMap(([to, own]) => {
-      const handover: Handover = { from, to, event, vips: new Set(own.flatMap(({ vips }) => vips)) }
+      const handover: PossibleFailover = { from, to, event, vips: new Set(own.flatMap(({ vips }) => vips)) }
       return [...handover.vips].map(vip => [vip, handover] as const)
     }),
   )
@@ -53,8 +53,8 @@ function nameEvent(event: Event): string | undefined {
  */
 export function applyPastFailover(
   hop: Hop,
-  { cluster, service, vip = '' }: Visit,
-  handover: Handover | undefined,
+  { cluster, service, vip = '' }: HopContext,
+  handover: PossibleFailover | undefined,
 ): Hop {
   const { is, reason } = hop
   if (is !== 'unknown' || !reason?.isUntestable || uncovered.includes(reason.id) || !handover) return hop
@@ -77,17 +77,21 @@ export function applyPastFailover(
 }
 
 /** A past failover that supports a prediction. */
-export interface Proven {
+export interface ProvenFailover {
   /** `lvs2 served all 3 services on 14 March, and its settings have not changed since` */
   readonly text: string
   readonly host: string
 }
 
-export function listProven(events: readonly Event[], moves: readonly Move[], cluster: Cluster): Proven[] {
+export function listProvenFailovers(
+  events: readonly Event[],
+  moves: readonly Move[],
+  cluster: Cluster,
+): ProvenFailover[] {
   const handovers = indexHandovers(events, moves)
   if (handovers.size === 0) return []
   const served = cluster.services.flatMap(service => {
-    const handover: Handover | undefined = handovers.get(service.vip)
+    const handover: PossibleFailover | undefined = handovers.get(service.vip)
     const found: PastFailover | undefined = handover && cluster.evidence.ofFailover(service, handover)
     return handover && found && !found.flaw ? { service, host: handover.to, day: formatDay(found.time) } : []
   })

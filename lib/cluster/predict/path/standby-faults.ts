@@ -10,10 +10,10 @@ import { describeProblem, nameService } from '#model/names.ts'
 import type { Director, Service } from '#model/parts.ts'
 import { type Concern, lacksPool, type Problem } from '#model/problem.ts'
 import { findRule, hasTrait } from '#rules/rule-index.ts'
-import { blame, findBrokenScript } from '../broken.ts'
+import { explainByProblem, findBrokenScript } from '../broken.ts'
 import { findSimulated, hasMoved, listNames, type Move } from '../moves.ts'
 import { addHost, joinServices, makeGap, serviceFails, unpredictable } from '../words.ts'
-import type { Proven } from './past-failovers.ts'
+import type { ProvenFailover } from './past-failovers.ts'
 
 /** The parts of a director that the packets of clients need. */
 const onThePath: ReadonlySet<ClusterComponent> = new Set(['arrival', 'forwarding', 'NAT', 'way', 'holder'])
@@ -139,7 +139,7 @@ export function judgeFixedGateways(moves: readonly Move[], cluster: Cluster): Co
         ...serviceFails,
         text: `${host} takes over, but clients of ${joinServices(services)} get no answer from ${problem.host}`,
         about: { host, vips: [...arrived], services: services.map(({ key }) => key) },
-        ...blame(problem, cluster),
+        ...explainByProblem(problem, cluster),
       }
     }),
   )
@@ -175,7 +175,7 @@ export function judgeNotifyScripts(
       ...unpredictable,
       text: `it is unknown whether ${host} serves ${names} without its ${keyword} script`,
       about: { host, vips: same.flatMap(({ move }) => move.vips) },
-      ...blame(problem, cluster),
+      ...explainByProblem(problem, cluster),
     }
   })
 }
@@ -187,7 +187,7 @@ export function judgeNotifyScripts(
 export function* listScripts(
   moves: readonly Move[],
   cluster: Cluster,
-  proven: readonly Proven[],
+  proven: readonly ProvenFailover[],
 ): Generator<Gap> {
   for (const [host, vips] of groupArrivals(moves)) {
     const { instances = [] } = findSimulated(cluster.situation, host)?.model ?? {}

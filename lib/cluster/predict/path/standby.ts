@@ -8,17 +8,17 @@ import { findScript, parseAddressRange } from '@lvs/checks/parsers'
 import { findDevice } from '@lvs/checks/simulation'
 import type { Cluster } from '#model/cluster.ts'
 import type { Service } from '#model/parts.ts'
-import { findSeverity } from '#model/settings/effect.ts'
+import { findChangeSeverity } from '#model/settings/effect.ts'
 import type { ClusterSettings } from '#model/settings/settings.ts'
 import { describeDifference } from '#model/settings/words.ts'
 import { overlaps } from '#parsers/span.ts'
-import { isServing, type Member, poolsOf } from '#simulation/ipvs/pool.ts'
+import { isServing, poolsOf, type SimulatedServer } from '#simulation/ipvs/pool.ts'
 import { translateKey } from '#simulation/ipvs/twins.ts'
 import { writeCommandLine } from '#site/options/command-line.ts'
 import type { SectionDifference } from '#wire/settings/pack.ts'
 import { findSimulated } from '../moves.ts'
-import { doubt } from './evidence.ts'
-import { type Hop, type Visit, yes } from './hop.ts'
+import { makeUnknownHop } from './evidence.ts'
+import { type Hop, type HopContext, yes } from './hop.ts'
 
 const ofNetwork: readonly SettingKind[] = ['link', 'address', 'route', 'sysctl', 'filter']
 
@@ -38,7 +38,7 @@ export function compareNetworks(
     )
 }
 
-export function checkNetwork(visit: Visit): Hop {
+export function checkNetwork(visit: HopContext): Hop {
   const { cluster, service, director, from } = visit
   const { name: host } = director
   const [holder = host] = from
@@ -49,7 +49,7 @@ export function checkNetwork(visit: Visit): Hop {
   if (![holder, host].every(each => cluster.settings.hasSent(each))) return yes
   const differences: readonly SectionDifference[] = compareNetworks(cluster, holder, host)
   if (differences.length === 0) return yes
-  const path: Path = describePath(visit, service, vip)
+  const path: PathRequirements = describePath(visit, service, vip)
   const found = differences.flatMap(difference => {
     const effect: Effect | undefined = findEffect(difference, path)
     return effect === undefined ? [] : { difference, effect }
@@ -83,7 +83,7 @@ export function checkNetwork(visit: Visit): Hop {
  * Returns a doubt if the standby uses another forwarding method than the VIP owner.
  * A health check goes to the own address of a real server, so it passes with any method.
  */
-export function checkMethod({ cluster, service, director, after, from, isProven }: Visit): Hop {
+export function checkMethod({ cluster, service, director, after, from, isProven }: HopContext): Hop {
   const { name: host } = director
   const holder = findSimulated(cluster.situation, from[0] ?? '')
   // The prediction of a reload queries the real servers about a new method.
@@ -96,16 +96,22 @@ export function checkMethod({ cluster, service, director, after, from, isProven 
       .get(service.key)
       ?.members.map(({ address, real }) => [address, real?.method]),
   )
-  const other: Member | undefined = poolsOf(after)
+  const other: SimulatedServer | undefined = poolsOf(after)
     .get(translateKey(service.key, after, cluster.situation))
     ?.members.filter(isServing)
     .find(({ address, real }) => real && real.method !== (proven.get(address) ?? real.method))
   if (other === undefined) return yes
   const because: string = `${host} forwards to ${other.address} with ${other.real?.method}, but ${holder.name} with ${proven.get(other.address)}. No health check tests that`
-  return doubt(host, 'method differs', because, { actions: [fix('Use the same lb_kind on all directors')] })
+  return makeUnknownHop(host, 'method differs', because, {
+    actions: [fix('Use the same lb_kind on all directors')],
+  })
 }
 
-function describePath({ cluster: { settings }, director }: Visit, service: Service, vip: string): Path {
+function describePath(
+  { cluster: { settings }, director }: HopContext,
+  service: Service,
+  vip: string,
+): PathRequirements {
   const { name: host, model, addresses } = director
   const servers: string[] = service.servers.map(({ address }) => address)
   const methods = new Set(service.servers.map(({ method }) => method))
@@ -138,7 +144,7 @@ function describePath({ cluster: { settings }, director }: Visit, service: Servi
 }
 
 /** What the packets of one service need from a director. */
-interface Path {
+interface PathRequirements {
   readonly vip: string
   readonly servers: readonly string[]
   /** The ports of the service and of its servers. An empty list stands for all. */
@@ -168,7 +174,7 @@ const stopsAll: Effect = { is: 'stops', whom: 'the clients of' }
  * Returns the effect of a differing setting, or undefined if it is not on the path of the clients.
  * `before` is the value of the VIP owner, and `after` that of the standby.
  */
-function findEffect(difference: SectionDifference, path: Path): Effect | undefined {
+function findEffect(difference: SectionDifference, path: PathRequirements): Effect | undefined {
   switch (difference.kind) {
     case 'link':
       return judgeLink(difference, path)
@@ -177,7 +183,7 @@ function findEffect(difference: SectionDifference, path: Path): Effect | undefin
     case 'sysctl':
       return judgeSysctl(difference, path)
     case 'filter':
-      return findSeverity(difference) !== 'mild' && mayMatch(difference, path) ? mayStop : undefined
+      return findChangeSeverity(difference) !== 'mild' && mayMatch(difference, path) ? mayStop : undefined
     default:
       return undefined
   }
@@ -185,7 +191,10 @@ function findEffect(difference: SectionDifference, path: Path): Effect | undefin
 
 const usualMtu: number = 1500
 
-function judgeLink({ name, within, before, after }: SectionDifference, path: Path): Effect | undefined {
+function judgeLink(
+  { name, within, before, after }: SectionDifference,
+  path: PathRequirements,
+): Effect | undefined {
   if (!path.devices.includes(within[0] ?? '')) return undefined
   if (name === 'ARP' && after === 'off') return stopsAll
   // A program announces its own MTU to each client. Behind IPVS, the real server announces another one.
@@ -200,7 +209,7 @@ function withoutTuning(route: string | undefined): string | undefined {
   return route?.replace(/ (?:(?:metric|src|init[cr]wnd) \S+|onlink)/g, '')
 }
 
-function judgeRoute(difference: SectionDifference, path: Path): Effect | undefined {
+function judgeRoute(difference: SectionDifference, path: PathRequirements): Effect | undefined {
   const { name, before, after } = difference
   const route: string = `${name} ${(after ?? before ?? '').replace(/^\d+: |lladdr \S+/, '')}`
   if (withoutTuning(before) === withoutTuning(after) || /:|IPv6/.test(route) !== (familyOf(path.vip) === 6))
@@ -225,7 +234,7 @@ function judgeRoute(difference: SectionDifference, path: Path): Effect | undefin
   return mayStop
 }
 
-function judgeSysctl(difference: SectionDifference, path: Path): Effect | undefined {
+function judgeSysctl(difference: SectionDifference, path: PathRequirements): Effect | undefined {
   const { name, after } = difference
   const [, device = 'all'] = /\.(?:conf|neigh)\.(.+)\.\w+$/.exec(name) ?? []
   const isOtherFamily: boolean =
@@ -242,14 +251,17 @@ function judgeSysctl(difference: SectionDifference, path: Path): Effect | undefi
     !path.isServer
   )
     return undefined
-  return findSeverity(difference) === 'drastic' && !name.endsWith('nonlocal_bind') ? mayStop : undefined
+  return findChangeSeverity(difference) === 'drastic' && !name.endsWith('nonlocal_bind') ? mayStop : undefined
 }
 
 /**
  * True if a differing firewall rule may apply to the service. The agent traces only one packet through the firewall, so a
  * rule may still stop other clients, other sizes, or the responses.
  */
-function mayMatch({ name, before, after }: SectionDifference, { vip, ports, kind, isMarked }: Path): boolean {
+function mayMatch(
+  { name, before, after }: SectionDifference,
+  { vip, ports, kind, isMarked }: PathRequirements,
+): boolean {
   if (name.startsWith(familyOf(vip) === 4 ? 'ip6tables' : 'iptables')) return false
   if (/ forward /i.test(name) && kind !== 'NAT') return false
   return [before, after].some(rule => {

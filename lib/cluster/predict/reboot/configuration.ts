@@ -7,13 +7,13 @@ import type { Concern, Problem } from '#model/problem.ts'
 import { findRule } from '#rules/rule-index.ts'
 import type { BootAnswer } from '#wire/boot.ts'
 import type { Description, Mistake } from '#wire/description/description.ts'
-import type { Change } from '../prediction.ts'
+import type { PredictedChange } from '../prediction.ts'
 import { findTestFailure, preventsStart } from '../reload/pending.ts'
 import { aboutServices, nameServices } from '../words.ts'
 
 interface Judged {
   readonly concerns: Concern[]
-  readonly changes: Change[]
+  readonly changes: PredictedChange[]
   /** True if keepalived does not start with this file. */
   readonly isFatal?: true
 }
@@ -89,7 +89,7 @@ function judgeOthers(
     own.find(({ rule }) => rule === 'rules-file-error') ??
     (file ? own.find(({ rule }) => rule === 'config-error') : undefined)
   if (mistake !== undefined) return judgeRulesMistake(mistake, getsClients)
-  const restored: Change[] = file
+  const restored: PredictedChange[] = file
     ? [{ effect: 'restored', subject: 'the IPVS table', detail: `by ${file}` }]
     : []
   const unknown = services.filter(({ origin, isUnused }) => origin === 'table' && !isUnused)

@@ -8,24 +8,28 @@ import type { Gap } from '@lvs/plugin'
 import { count, explainLookalike, joinWords, plural } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
-import type { BootAnswer, BootFact, HeardBoot, Need } from '#wire/boot.ts'
-import { playAll } from '../moves.ts'
-import { type Change, sortConcerns } from '../prediction.ts'
+import type { BootAnswer, BootFact, BootRequirement, ParsedBootAnswer } from '#wire/boot.ts'
+import { simulateEvents } from '../moves.ts'
+import { type PredictedChange, sortConcerns } from '../prediction.ts'
 import { findServerOn } from '../services/places.ts'
 import { makePermanent } from './actions.ts'
 import { judgeConfiguration, judgeTable } from './configuration.ts'
 
 /** What a host is like after a reboot. The text of each concern follows "if you reboot HOST,". */
-export interface Return {
+export interface RebootOutcome {
   readonly concerns: Concern[]
-  readonly changes: Change[]
+  readonly changes: PredictedChange[]
   readonly unseen: Gap[]
   /** Only false if keepalived certainly does not start. */
   readonly startsKeepalived: boolean
 }
 
 /** Judges whether a host comes back as it is. `host` is its name in the layout. */
-export function judgeReturn(cluster: Cluster, host: string, heard: Outcome<HeardBoot>): Return {
+export function judgeRebootOutcome(
+  cluster: Cluster,
+  host: string,
+  heard: Outcome<ParsedBootAnswer>,
+): RebootOutcome {
   const answer = heard.ok ? heard.value : undefined
   const facts: BootFact[] = (answer?.facts ?? []).filter(each => isRelevant(each, cluster, host))
   const file = judgeConfiguration(cluster, host, answer?.strict)
@@ -56,12 +60,12 @@ function isRelevant({ kind, name }: BootFact, { findDirector, realServers }: Clu
   return realServers.some(each => each.name === host && each.addresses.includes(name))
 }
 
-function toChange(fact: BootFact): Change {
-  const detail = fact.effect === 'restored' ? fact.place && `by ${fact.place}` : explainFate(fact)
+function toChange(fact: BootFact): PredictedChange {
+  const detail = fact.effect === 'restored' ? fact.place && `by ${fact.place}` : explainBootLoss(fact)
   return { effect: fact.effect, subject: nameFact(fact), ...(detail && { detail }) }
 }
 
-function judgeSilence(heard: Outcome<HeardBoot>, host: string): Concern[] {
+function judgeSilence(heard: Outcome<ParsedBootAnswer>, host: string): Concern[] {
   const text = 'nothing shows whether it comes back as it is'
   const concern = { rule: 'boot-unknown', state: 'UNKNOWN', text, about: { host } } as const
   if (!heard.ok) {
@@ -115,7 +119,7 @@ function judgeGroup(
   const noStart = `keepalived ${mayWaitForInterfaces(model) ? 'may' : 'does'} not start`
   const result = harm ?? (facts.some(each => isNeededForStart(each, model)) ? noStart : undefined)
   const cause: string =
-    explainFate(first) ??
+    explainBootLoss(first) ??
     `no file or script was found that restores ${plural(facts.length, 'it', 'them')} at boot`
   const actions: Action[] = makePermanent(facts, answer.hasSystemd)
   const namesOf = (kind: BootFact['kind']): string[] =>
@@ -191,7 +195,7 @@ function makeHarmFinder(all: readonly BootFact[], rebooted: Rebooted, startsKeep
 /** True if a director is MASTER again after its start. */
 function getsVips({ cluster, host }: Rebooted): boolean {
   const events = (['dies', 'starts'] as const).map(kind => ({ kind, director: host }))
-  return playAll(cluster, events).vips.some(({ after }) => after.includes(host))
+  return simulateEvents(cluster, events).vips.some(({ after }) => after.includes(host))
 }
 
 /** True if the file has, or may have, dynamic_interfaces. An agent before 0.11.0 does not report that. */
@@ -224,9 +228,9 @@ function isNeededForStart({ kind, name }: BootFact, model: Rebooted['model']): b
 }
 
 /** Names a fact, such as `the VIP 192.0.2.10 on lo`. */
-function nameFact({ kind, name, value, device }: Need): string {
+function nameFact({ kind, name, value, device }: BootRequirement): string {
   const on: string = device === undefined ? '' : ` on ${device}`
-  const names: Readonly<Record<Need['kind'], string>> = {
+  const names: Readonly<Record<BootRequirement['kind'], string>> = {
     keepalived: 'keepalived',
     service: `the service on ${name.replace(' ', ' port ')}`,
     setting: `${name} = ${value}`,
@@ -252,7 +256,7 @@ function describeLoss(facts: readonly BootFact[]): string {
 }
 
 /** Explains why a boot does not restore something. Returns undefined if the agent has found no trace of it. */
-export function explainFate({ obstacle, place }: BootFact): string | undefined {
+export function explainBootLoss({ obstacle, place }: BootFact): string | undefined {
   if (obstacle === undefined) return undefined
   const { reason, name, detail } = obstacle
   switch (reason) {

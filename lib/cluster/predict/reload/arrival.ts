@@ -13,14 +13,17 @@ import type { Outline } from '#simulation/reload/outline.ts'
 import { judgeIdle } from '../assess.ts'
 import { listGeneralGaps } from '../gaps.ts'
 import { findSimulated } from '../moves.ts'
-import { makePrediction, type Prediction, type Question } from '../prediction.ts'
+import { makePrediction, type Prediction, type WhatIfQuestion } from '../prediction.ts'
 import { judgePresent } from '../present.ts'
 import { aboutServices, checkDrift, makeGap, nameServices } from '../words.ts'
 import { listDoubts, listGaps } from './gaps.ts'
-import { isStopped, type Pending } from './pending.ts'
+import { isStopped, type PendingReload } from './pending.ts'
 
 /** True if keepalived has already loaded the new file. */
-export function hasArrived({ plan, mistakes, loaded, source, host }: Pending, cluster: Cluster): boolean {
+export function isAlreadyLoaded(
+  { plan, mistakes, loaded, source, host }: PendingReload,
+  cluster: Cluster,
+): boolean {
   const hasNewMistake =
     loaded.mistakes !== undefined && mistakes.some(({ rule }) => rule !== 'include-not-seen')
   return (
@@ -32,7 +35,7 @@ export function hasArrived({ plan, mistakes, loaded, source, host }: Pending, cl
   )
 }
 
-export function confirmArrival(pending: Pending, cluster: Cluster): Prediction {
+export function confirmAlreadyLoaded(pending: PendingReload, cluster: Cluster): Prediction {
   const { host, file, plan, source, loaded, waiting } = pending
   const { table } = findSimulated(cluster.situation, host) ?? {}
   const isLive = !cluster.isFilesOnly
@@ -50,7 +53,7 @@ export function confirmArrival(pending: Pending, cluster: Cluster): Prediction {
     unseen.push(makeGap(`the IPVS table of ${host}`, 'its agent has not read it', check))
   if (source.description !== undefined && file !== undefined && hasChecksum(loaded.outline?.entries ?? []))
     unseen.push(makeGap('passwords and arguments of scripts', 'only short checksums of them are compared'))
-  const question: Question = { kind: 'reload', host }
+  const question: WhatIfQuestion = { kind: 'reload', host }
   return makePrediction(question, {
     condition: `you reload ${host}${isLive ? ' again' : ''}`,
     outcome: `nothing changes: ${outcome}`,
@@ -72,7 +75,7 @@ function hasChecksum(entries: Outline): boolean {
   return entries.some(([, , checksum, block = []]) => checksum !== '' || hasChecksum(block))
 }
 
-function* judgeTable({ host, plan, loaded }: Pending, table: readonly TableRow[]): Generator<Concern> {
+function* judgeTable({ host, plan, loaded }: PendingReload, table: readonly TableRow[]): Generator<Concern> {
   const pools = plan.services.flatMap(({ before }) => before ?? [])
   const configured = new Set(pools.map(({ key }) => key))
   // With nftables_ipvs, keepalived makes services of its own.

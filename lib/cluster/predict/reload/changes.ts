@@ -3,13 +3,13 @@ import { orderBy } from '@lvs/checks/core'
 import { hidden } from '@lvs/checks/parsers'
 import { joinWords, shorten } from '@lvs/plugin/text'
 import { effects } from '#simulation/reload/effects.ts'
-import type { Entry } from '#simulation/reload/outline.ts'
+import type { OutlineEntry } from '#simulation/reload/outline.ts'
 import type { Edit } from '#simulation/reload/plan.ts'
-import type { Change } from '../prediction.ts'
-import type { Pending } from './pending.ts'
+import type { PredictedChange } from '../prediction.ts'
+import type { PendingReload } from './pending.ts'
 
 /** Lists the changes that a reload makes, worst first. */
-export function listChanges({ plan, mistakes, testFailure }: Pending): Change[] {
+export function listReloadChanges({ plan, mistakes, testFailure }: PendingReload): PredictedChange[] {
   const causes =
     plan.result === 'strict' || plan.result === 'test fails'
       ? [testFailure ?? []].flat()
@@ -19,7 +19,7 @@ export function listChanges({ plan, mistakes, testFailure }: Pending): Change[] 
   return [...causes.map(({ text }) => ({ effect, subject: text })), ...edits.map(describeEdit)]
 }
 
-export function describeEdit({ effect, within, before, after }: Edit): Change {
+export function describeEdit({ effect, within, before, after }: Edit): PredictedChange {
   const blocks = within.map(formatEntry).toReversed()
   const [line] = [...after, ...before]
   if (line === undefined) return { effect, subject: blocks.join(' of ') }
@@ -41,8 +41,12 @@ export function describeEdit({ effect, within, before, after }: Edit): Change {
 }
 
 /** Describes changed lines, such as `weight 1 becomes 0`. */
-function describeLines(keyword: string, before: readonly Entry[], after: readonly Entry[]): string {
-  const list = (lines: readonly Entry[]) => joinWords(lines.map(formatEntry), 3)
+function describeLines(
+  keyword: string,
+  before: readonly OutlineEntry[],
+  after: readonly OutlineEntry[],
+): string {
+  const list = (lines: readonly OutlineEntry[]) => joinWords(lines.map(formatEntry), 3)
   if (before.length === 0) return `${list(after)} is new`
   if (after.length === 0) return `${list(before)} is gone`
   const [old, current] = [before, after].map(lines => joinWords(lines.map(formatValue), 3))
@@ -51,10 +55,10 @@ function describeLines(keyword: string, before: readonly Entry[], after: readonl
   return old === '' ? `${list(before)} becomes ${list(after)}` : `${keyword} ${old} becomes ${current}`
 }
 
-function formatEntry(entry: Entry): string {
+function formatEntry(entry: OutlineEntry): string {
   return `${entry[0]} ${formatValue(entry)}`.trim()
 }
 
-function formatValue([, shown, checksum]: Entry): string {
+function formatValue([, shown, checksum]: OutlineEntry): string {
   return `${shorten(shown, 100)}${checksum === '' ? '' : ` ${hidden}`}`.trim()
 }

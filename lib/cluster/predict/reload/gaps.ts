@@ -9,13 +9,18 @@ import { hasTrait } from '#rules/rule-index.ts'
 import type { Edit } from '#simulation/reload/plan.ts'
 import { isReplacedBySorry } from '#simulation/reload/services.ts'
 import { adviseUpgrade, cannotPredict, checkLogAccess, makeGap, nameServices } from '../words.ts'
-import { hasKeyword, type Pending } from './pending.ts'
+import { hasKeyword, type PendingReload } from './pending.ts'
 
 const script =
   /^(?:vrrp_script|script|misc_path|MISC_CHECK|notify(?:_(?:master|backup|fault|stop|up|down)\w*)?|quorum_(?:up|down))$/
 
 /** Returns the unknowns that could change the verdict. */
-export function* listDoubts({ host, plan, source: { description }, file }: Pending): Generator<Concern> {
+export function* listDoubts({
+  host,
+  plan,
+  source: { description },
+  file,
+}: PendingReload): Generator<Concern> {
   const about = { host }
   if (plan.compared === 'only the model') {
     const text = 'other keywords may change too, and keepalived may refuse them'
@@ -33,7 +38,7 @@ export function* listDoubts({ host, plan, source: { description }, file }: Pendi
   }
 }
 
-export function* listGaps({ host, plan, loaded, next, waiting, source }: Pending): Generator<Gap> {
+export function* listGaps({ host, plan, loaded, next, waiting, source }: PendingReload): Generator<Gap> {
   const checkThere = fix(`Copy the file to ${host}, and run there`, 'check_keepalived_config -f FILE')
   const used = new Set((loaded.whole?.interfaces ?? []).map(({ name }) => name))
   const areKnown = (source.description?.edited ?? source.description)?.interfaces !== undefined
@@ -70,7 +75,7 @@ export function* listGaps({ host, plan, loaded, next, waiting, source }: Pending
 }
 
 /** Reports new scripts that cannot run. The agent checks the files on its disk, so it knows their scripts before the reload. */
-export function judgeScripts({ host, plan, waiting }: Pending, { problems }: Cluster): Concern[] {
+export function judgeScripts({ host, plan, waiting }: PendingReload, { problems }: Cluster): Concern[] {
   if (waiting === undefined || !hasNew(plan.edits, script)) return []
   return problems
     .filter(each => each.host === host && each.check === 'check_keepalived_config')

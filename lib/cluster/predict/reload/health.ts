@@ -7,7 +7,7 @@ import { formatPhrase, joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import { type KnownChecker, makeEdition } from '#parsers/keepalived/without-secrets.ts'
 import { makeGap } from '../words.ts'
-import type { Pending } from './pending.ts'
+import type { PendingReload } from './pending.ts'
 import type { Readiness } from './readiness.ts'
 
 interface CheckFailure {
@@ -17,7 +17,7 @@ interface CheckFailure {
   readonly isFromDirector: boolean
 }
 
-export interface Health {
+export interface NewCheckResults {
   /** The real servers of the new model whose checks fail. */
   readonly failures: ReadonlyMap<DescribedRealServer, CheckFailure>
   /** The addresses of the real servers that pass all their new checks, run on the director. */
@@ -25,8 +25,8 @@ export interface Health {
   readonly gaps: readonly Gap[]
 }
 
-export interface Reload extends Pending {
-  readonly health: Health
+export interface Reload extends PendingReload {
+  readonly health: NewCheckResults
   readonly newServers: readonly Readiness[]
 }
 
@@ -36,12 +36,12 @@ export type TrialResult =
   | { readonly kind: 'unknown'; readonly text: string }
 
 /** A new health check of one real server, to be tried before the reload. */
-export interface Trial {
+export interface HealthCheckTrial {
   readonly real: DescribedRealServer
   readonly checker: KnownChecker
 }
 
-export function listTrials(pending: Pending): Trial[] {
+export function listTrials(pending: PendingReload): HealthCheckTrial[] {
   const servers = new Map(
     pending.plan.services.flatMap(each => each.servers.map(({ real, untried }) => [real, untried] as const)),
   )
@@ -52,9 +52,9 @@ export function listTrials(pending: Pending): Trial[] {
 }
 
 export function summarizeTrials(
-  trials: readonly (Trial & { readonly result: TrialResult })[],
-  { host, file }: Pending,
-): Health {
+  trials: readonly (HealthCheckTrial & { readonly result: TrialResult })[],
+  { host, file }: PendingReload,
+): NewCheckResults {
   const failures = new Map<DescribedRealServer, CheckFailure>()
   const [passed, doubts] = [new Set<string>(), new Map<string, Set<string>>()]
   for (const [real, tried] of Map.groupBy(trials, each => each.real)) {
@@ -86,7 +86,9 @@ export function summarizeTrials(
  * Returns a function that restores the request of a health check, which the plan lacks.
  * From a description, that only works if the check has nothing but its page and a usual status.
  */
-function completeCheckers({ next: { model, whole } }: Pending): (checker: KnownChecker) => KnownChecker {
+function completeCheckers({
+  next: { model, whole },
+}: PendingReload): (checker: KnownChecker) => KnownChecker {
   const list = ({ virtualServers }: typeof model) =>
     virtualServers.flatMap(each => each.realServers.flatMap(({ checkers }) => checkers))
   const originals = whole === undefined ? [] : list(whole)
@@ -120,7 +122,7 @@ function splitPages(checker: KnownChecker): KnownChecker[] {
  */
 export function findOwnResult(
   address: string,
-  { host, waiting }: Pending,
+  { host, waiting }: PendingReload,
   { problems }: Cluster,
 ): TrialResult | undefined {
   const found = problems

@@ -9,7 +9,7 @@ import { findConfigRule } from '#rules/rule-index.ts'
 import { type DefectName, defects, keywordOf } from '#simulation/reload/defects.ts'
 import type { Mistake } from '#wire/description/description.ts'
 import { describeEdit } from './changes.ts'
-import { type Pending, placeOf } from './pending.ts'
+import { type PendingReload, placeOf } from './pending.ts'
 
 /** Reports a mistake at which keepalived exits. `held` are the VIPs that the director has. */
 export function reportFatal(mistake: Mistake, host: string, held: readonly string[] = []): Concern {
@@ -24,7 +24,7 @@ function explain({ rule, text, actions, place }: Mistake, host: string) {
 
 /** Explains why keepalived does not run with the new file after the reload. */
 export function judgeRejection(
-  { host, plan, mistakes, testFailure }: Pending,
+  { host, plan, mistakes, testFailure }: PendingReload,
   held: readonly string[],
 ): Concern[] {
   const fatal = mistakes.filter(({ isFatal }) => isFatal)
@@ -56,7 +56,7 @@ export function judgeRejection(
   return [{ ...refusal, ...explain(cause, host), text: `${text}. Its next start may fail too`, because }]
 }
 
-export function judgeMistakes({ host, loaded, mistakes }: Pending): Concern[] {
+export function judgeMistakes({ host, loaded, mistakes }: PendingReload): Concern[] {
   return mistakes.flatMap((each): Concern | [] => {
     const rule = findConfigRule(each.rule)
     if (each.isFatal || rule?.state === 'OK' || rule?.state === 'advice' || each.rule === 'include-not-seen')
@@ -73,11 +73,11 @@ function isRuinous({ clients, leavesBlock, breaks }: ConfigRule): boolean {
 }
 
 /** Judges the edits of a file that keepalived does load. */
-export function judgeEdits(pending: Pending): Concern[] {
+export function judgeEdits(pending: PendingReload): Concern[] {
   return [...judgeMovedVips(pending), ...judgeDefects(pending), ...judgeIgnored(pending)]
 }
 
-function* judgeMovedVips(pending: Pending): Generator<Concern> {
+function* judgeMovedVips(pending: PendingReload): Generator<Concern> {
   const { movedVips } = pending.plan
   const [first] = movedVips
   if (first === undefined) return
@@ -103,7 +103,7 @@ const defectWords: Readonly<Record<DefectName, string>> = {
   'checker crashes': 'the process of the health checks may crash, because a sorry server is gone',
 }
 
-function judgeDefects({ host, plan, loaded }: Pending): Concern[] {
+function judgeDefects({ host, plan, loaded }: PendingReload): Concern[] {
   return plan.defects.map(name => ({
     rule: 'keepalived-defect',
     state: 'WARNING',
@@ -123,7 +123,7 @@ function judgeDefects({ host, plan, loaded }: Pending): Concern[] {
  * Reports the edits that keepalived ignores until a restart.
  * `state` is left out: it only names the first role, and nobody expects more of it.
  */
-function* judgeIgnored({ host, plan }: Pending): Generator<Concern> {
+function* judgeIgnored({ host, plan }: PendingReload): Generator<Concern> {
   const edits = plan.edits.filter(
     each => each.effect === 'ignored until a restart' && keywordOf(each) !== 'state',
   )

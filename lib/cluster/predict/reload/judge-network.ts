@@ -8,13 +8,13 @@ import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { aboutServices, makeGap, nameServices, serviceFails, setOnDirectors } from '../words.ts'
-import type { Setting } from './judge-services.ts'
+import type { ReloadContext } from './judge-services.ts'
 import type { NewServer } from './new-servers.ts'
 import type { Readiness } from './readiness.ts'
 
 /** Reports a new virtual server whose VIP the director lacks. IPVS only gets the packets for an address of its host. */
 export function judgeNewAddresses(
-  { host, plan, next, isActive }: Setting,
+  { host, plan, next, isActive }: ReloadContext,
   { settings, vips }: Cluster,
 ): Concern[] {
   const { instances } = next.model
@@ -46,7 +46,7 @@ export function judgeNewAddresses(
  */
 export function judgeNewMethods(
   all: readonly Readiness[],
-  { host, isActive }: Pick<Setting, 'host' | 'isActive'>,
+  { host, isActive }: Pick<ReloadContext, 'host' | 'isActive'>,
   cluster: Cluster,
 ): Concern[] {
   const found = all.flatMap(({ server }) => {
@@ -159,7 +159,7 @@ function listDivertedVips(
 
 /** Returns a gap if the firewall may drop the packets of new services. The agent only traces those of the loaded services. */
 export function listUntriedPorts(
-  { host, plan }: Pick<Setting, 'host' | 'plan'>,
+  { host, plan }: Pick<ReloadContext, 'host' | 'plan'>,
   { settings }: Cluster,
 ): Gap[] {
   const added = plan.services.filter(({ before }) => before === undefined)

@@ -9,24 +9,24 @@ import { isServing } from '#simulation/ipvs/pool.ts'
 import type { SentProblem } from '#wire/answer.ts'
 import type { Prediction } from '../prediction.ts'
 import { aboutServices, lowerFirst, makeGap, nameServices } from '../words.ts'
-import type { Health } from './health.ts'
+import type { NewCheckResults } from './health.ts'
 import type { NewServer } from './new-servers.ts'
 import type { Readiness } from './readiness.ts'
 import { listServerCalls, writeServerCall } from './server-calls.ts'
 
 /** The director that loads the file. */
-interface Loader {
+interface ReloadingDirector {
   readonly host: string
   isActive(service: NewServer['service']): boolean
   /** The results of the new health checks. Absent if none was run. */
-  readonly health: Health | undefined
+  readonly health: NewCheckResults | undefined
 }
 
 type Group = readonly [Readiness, ...Readiness[]]
 
 export function judgeNewServers(
   all: readonly Readiness[],
-  loader: Loader,
+  loader: ReloadingDirector,
   { isFilesOnly }: Cluster,
 ): Pick<Prediction, 'concerns' | 'notes' | 'unseen'> {
   const failing = new Set(all.filter(({ problems }) => problems.some(isHarmful)).map(({ name }) => name))
@@ -44,7 +44,7 @@ function isHarmful({ state, clients }: SentProblem): boolean {
   return state === 'CRITICAL' || clients === 'some fail' || clients === 'all fail'
 }
 
-function judgeProblems(all: readonly Readiness[], loader: Loader): Concern[] {
+function judgeProblems(all: readonly Readiness[], loader: ReloadingDirector): Concern[] {
   const found = all.flatMap(({ server, name, problems }) =>
     problems.map(problem => ({ server, name, problem, delay: findDelay(server, loader) })),
   )
@@ -70,7 +70,7 @@ function judgeProblems(all: readonly Readiness[], loader: Loader): Concern[] {
 }
 
 /** Returns the words for what must happen before clients go to a new server. Empty if they go there at once. */
-function findDelay({ service, member }: NewServer, { host, isActive, health }: Loader): string {
+function findDelay({ service, member }: NewServer, { host, isActive, health }: ReloadingDirector): string {
   const { real, isSorry } = member
   if (!isActive(service)) return `after a failover to ${host}, `
   if (isSorry) return isServing(member) ? '' : 'when the real servers fail, '
@@ -104,7 +104,7 @@ function moveTo(name: string, action: Action): Action {
     : elsewhere({ ...action, text: `On ${name}, ${lowerFirst(action.text)}` })
 }
 
-function reportDoubt(group: Group, { host }: Loader): Concern {
+function reportDoubt(group: Group, { host }: ReloadingDirector): Concern {
   const [{ name, doubt }] = group
   const servers: NewServer[] = group.map(({ server }) => server)
   const addresses: string[] = unique(servers.map(({ address }) => address))

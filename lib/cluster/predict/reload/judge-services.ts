@@ -4,17 +4,17 @@ import { fix, groupAlike, type LineMark, sumOf } from '@lvs/checks/core'
 import { count, joinWords, plural } from '@lvs/plugin/text'
 import { ownConnections } from '#balancers/ipvs/counts.ts'
 import type { Concern } from '#model/problem.ts'
-import type { ServiceCourse } from '#simulation/ipvs/course.ts'
-import { countEntries, failChecks, serve } from '#simulation/ipvs/outcome.ts'
+import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
+import { countEntries, failChecks, predictOutcome } from '#simulation/ipvs/outcome.ts'
 import {
   addressesOf,
   countOpen,
   hasAlpha,
   hasFlows,
-  isForNames,
+  isDnsServiceKey,
   isServing,
-  type Member,
   type SimulatedPool,
+  type SimulatedServer,
 } from '#simulation/ipvs/pool.ts'
 import { timeToAdmit, timeToNotice } from '#simulation/ipvs/timing.ts'
 import type { ServerPlan } from '#simulation/reload/servers.ts'
@@ -25,7 +25,7 @@ import type { Reload } from './health.ts'
 import { placeOf } from './pending.ts'
 
 /** A director at the moment of its reload. */
-export interface Setting extends Reload {
+export interface ReloadContext extends Reload {
   /** True if the IPVS table of the director was read. */
   readonly isLive: boolean
   /** True if the director has the clients of this service. */
@@ -36,7 +36,7 @@ export interface Setting extends Reload {
 interface SharedConcern extends Pick<Concern, 'rule' | 'state'> {
   /** Distinguishes findings with the same rule. */
   readonly kind?: unknown
-  readonly members?: readonly Member[]
+  readonly members?: readonly SimulatedServer[]
   readonly mark?: LineMark
   describe(group: Group): Pick<Concern, 'text' | 'because' | 'actions'>
 }
@@ -45,13 +45,13 @@ interface SharedConcern extends Pick<Concern, 'rule' | 'state'> {
 interface Group {
   readonly plans: readonly ServicePlan[]
   readonly services: string
-  readonly members: readonly Member[]
+  readonly members: readonly SimulatedServer[]
   readonly servers: string
 }
 
 type SharedConcerns = Generator<SharedConcern>
 
-export function judgeServices(setting: Setting): Concern[] {
+export function judgeServices(setting: ReloadContext): Concern[] {
   const judges = [
     judgeRemoval,
     judgeOutcome,
@@ -59,7 +59,7 @@ export function judgeServices(setting: Setting): Concern[] {
     judgeDeparture,
     judgeReturn,
     judgeHealth,
-    judgeHandwork,
+    judgeManualChanges,
   ]
   const findings = setting.plan.services.flatMap(service =>
     judges.flatMap(judge => [...judge(service, setting)].map(each => ({ ...each, service }))),
@@ -76,12 +76,14 @@ export function judgeServices(setting: Setting): Concern[] {
 }
 
 /** Returns the services whose real servers change, on the director that has their clients. */
-export function listCourses(setting: Setting): ServiceCourse[] {
-  return setting.plan.services.flatMap((service): ServiceCourse | [] => {
+export function listCourses(setting: ReloadContext): PredictedServiceImpact[] {
+  return setting.plan.services.flatMap((service): PredictedServiceImpact | [] => {
     const { key, vip, before, after } = service
-    const old = before && serve(before)
+    const old = before && predictOutcome(before)
     const result =
-      after === undefined ? ({ after: [], outcome: 'missing' } as const) : serve(settle(after, setting).pool)
+      after === undefined
+        ? ({ after: [], outcome: 'missing' } as const)
+        : predictOutcome(applyFailingChecks(after, setting).pool)
     const leaving = listLeaving(service)
     const isSame =
       old?.outcome === result.outcome && `${old.after.toSorted()}` === `${result.after.toSorted()}`
@@ -93,24 +95,24 @@ export function listCourses(setting: Setting): ServiceCourse[] {
 }
 
 /** Returns a pool as it is once the health checks that are known to fail on the director have run. */
-export function settle(
+export function applyFailingChecks(
   pool: SimulatedPool,
-  { health }: Pick<Setting, 'health'>,
+  { health }: Pick<ReloadContext, 'health'>,
 ): ReturnType<typeof failChecks> {
-  const isFailing = ({ real }: Member) =>
+  const isFailing = ({ real }: SimulatedServer) =>
     real !== undefined && health.failures.get(real)?.isFromDirector === true
   return pool.members.some(isFailing) ? failChecks(pool, isFailing) : { pool }
 }
 
-function listLeaving({ before, after, removed }: ServicePlan): readonly Member[] {
+function listLeaving({ before, after, removed }: ServicePlan): readonly SimulatedServer[] {
   return after === undefined ? (before?.members ?? []) : removed
 }
 
-function countUse(members: readonly Member[]): number {
+function countUse(members: readonly SimulatedServer[]): number {
   return countOpen(members) ?? sumOf(members, ({ entries }) => entries)
 }
 
-function describeUse(members: readonly Member[]): string {
+function describeUse(members: readonly SimulatedServer[]): string {
   const [open, number] = [countOpen(members), countUse(members)]
   return number === 0
     ? 'connections that have just ended'
@@ -127,7 +129,7 @@ export function hasClients(pool: SimulatedPool): boolean {
   return countUse(pool.members) > 0 || countEntries(pool) > ofChecks
 }
 
-function* judgeRemoval(service: ServicePlan, { isActive, isLive, host }: Setting): SharedConcerns {
+function* judgeRemoval(service: ServicePlan, { isActive, isLive, host }: ReloadContext): SharedConcerns {
   const { before, after } = service
   if (before === undefined || after !== undefined) return
   if (!isActive(service) || (isLive && countEntries(before) === 0)) return
@@ -141,13 +143,13 @@ function* judgeRemoval(service: ServicePlan, { isActive, isLive, host }: Setting
   yield { rule: 'service-would-be-removed', state: isUsed ? 'CRITICAL' : 'WARNING', describe }
 }
 
-function* judgeOutcome(service: ServicePlan, setting: Setting): SharedConcerns {
+function* judgeOutcome(service: ServicePlan, setting: ReloadContext): SharedConcerns {
   const { before, after } = service
   if (after === undefined) return
-  const { pool, quorum: later } = settle(after, setting)
+  const { pool, quorum: later } = applyFailingChecks(after, setting)
   const quorum = service.quorum ?? later
-  const { outcome } = serve(pool)
-  const isNew = before === undefined || serve(before).outcome !== outcome || outcome === 'unknown'
+  const { outcome } = predictOutcome(pool)
+  const isNew = before === undefined || predictOutcome(before).outcome !== outcome || outcome === 'unknown'
   const harm = isNew && outcome in harms ? harms[outcome as keyof typeof harms] : undefined
   if (harm === undefined && (quorum === undefined || outcome !== 'served')) return
   const cause =
@@ -173,7 +175,7 @@ function* judgeOutcome(service: ServicePlan, setting: Setting): SharedConcerns {
  * `cause` is a scheduler that refuses clients, or a quorum that the remaining weights miss.
  */
 function explainHarm(
-  cause: string | ServiceCourse['quorum'],
+  cause: string | PredictedServiceImpact['quorum'],
   isCertain: boolean,
 ): [because: string, action: string] {
   if (typeof cause === 'string')
@@ -189,12 +191,12 @@ function explainHarm(
 const usualGap = 5
 
 /** Reports the outage if all real servers are new and have alpha. They wait for their first check, but the old ones go at once. */
-function* judgeAdmission(service: ServicePlan, { isActive }: Setting): SharedConcerns {
+function* judgeAdmission(service: ServicePlan, { isActive }: ReloadContext): SharedConcerns {
   const { before, after, servers } = service
   const members = servers.filter(isServing)
   const isWaiting = (server: ServerPlan) => server.isNew && hasAlpha(server)
   if (before === undefined || members.length === 0 || !members.every(isWaiting)) return
-  if (!isActive(service) || serve(before).outcome !== 'served') return
+  if (!isActive(service) || predictOutcome(before).outcome !== 'served') return
   const { most = Number.POSITIVE_INFINITY } = timeToAdmit(members, 'warmup') ?? {}
   const seconds = Number.isFinite(most) ? formatSeconds(most) : undefined
   const describe = ({ services }: Group) => ({
@@ -207,9 +209,9 @@ function* judgeAdmission(service: ServicePlan, { isActive }: Setting): SharedCon
   yield { rule: 'servers-would-wait', state, kind: seconds, members, mark: after?.block.mark, describe }
 }
 
-function* judgeDeparture(service: ServicePlan, { isActive, isLive }: Setting): SharedConcerns {
+function* judgeDeparture(service: ServicePlan, { isActive, isLive }: ReloadContext): SharedConcerns {
   // A UDP flow is never established.
-  const isUdp = service.before !== undefined && hasFlows(service.before) && !isForNames(service.key)
+  const isUdp = service.before !== undefined && hasFlows(service.before) && !isDnsServiceKey(service.key)
   const removed = isUdp ? service.removed.map(each => ({ ...each, open: undefined })) : service.removed
   const members = removed.filter(each => (isLive ? (each.open ?? each.entries) > 0 : isServing(each)))
   if (members.length === 0 || !isActive(service)) return
@@ -221,7 +223,7 @@ function* judgeDeparture(service: ServicePlan, { isActive, isLive }: Setting): S
   yield { rule: 'connections-would-break', state: 'WARNING', members, describe }
 }
 
-function describeWait(members: readonly Member[]): string {
+function describeWait(members: readonly SimulatedServer[]): string {
   const { most } = timeToNotice(members, 'warmup') ?? {}
   return most === undefined ? 'until a health check notices' : `for up to ${formatSeconds(most)}`
 }
@@ -232,7 +234,7 @@ const addAlpha = fix('Add alpha to the virtual server, so that a real server mus
  * Warns if a changed health check brings back a server that is down.
  * Servers that pass the new check are left out: it may only have been too strict.
  */
-function* judgeReturn(service: ServicePlan, { isActive, health }: Setting): SharedConcerns {
+function* judgeReturn(service: ServicePlan, { isActive, health }: ReloadContext): SharedConcerns {
   const isDoubtful = ({ returns, real }: ServerPlan) =>
     returns !== undefined && !health.passed.includes(real.address) && !health.failures.has(real)
   const members = service.servers.filter(isDoubtful)
@@ -247,7 +249,7 @@ function* judgeReturn(service: ServicePlan, { isActive, health }: Setting): Shar
   yield { rule: 'dead-server-would-return', state: 'WARNING', kind: isCertain, members, mark, describe }
 }
 
-function* judgeHealth(service: ServicePlan, { isActive, health, host }: Setting): SharedConcerns {
+function* judgeHealth(service: ServicePlan, { isActive, health, host }: ReloadContext): SharedConcerns {
   for (const member of service.servers) {
     const { real, isNew, returns, untried } = member
     const failure = health.failures.get(real)
@@ -273,7 +275,10 @@ function* judgeHealth(service: ServicePlan, { isActive, health, host }: Setting)
  * Reports changes that were made with ipvsadm.
  * A reload compares two files, so it neither knows nor repairs what differs in the kernel.
  */
-function* judgeHandwork({ after, servers, strangers }: ServicePlan, { host }: Setting): SharedConcerns {
+function* judgeManualChanges(
+  { after, servers, strangers }: ServicePlan,
+  { host }: ReloadContext,
+): SharedConcerns {
   const undone = servers.filter(({ byHand }) => byHand === 'undone')
   const kept = [...servers.filter(({ byHand }) => byHand === 'kept'), ...strangers]
   if (undone.length > 0) {

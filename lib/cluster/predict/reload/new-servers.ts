@@ -19,12 +19,12 @@ import type { DescribedModel, DescribedRealServer } from '@lvs/checks/parsers'
 import type { Director } from '@lvs/checks/simulation'
 import type { Cluster } from '#model/cluster.ts'
 import { gatewaysOf, usualPrefix } from '#simulation/ipvs/gateways.ts'
-import { isServing, type Member, poolsOf, type SimulatedPool } from '#simulation/ipvs/pool.ts'
+import { isServing, poolsOf, type SimulatedPool, type SimulatedServer } from '#simulation/ipvs/pool.ts'
 import type { ServicePlan } from '#simulation/reload/services.ts'
 import { toSiteKey } from '#site/file/service-key.ts'
 import type { Site } from '#site/file/site.ts'
 import { listVipAddresses } from '../moves.ts'
-import { hasKeyword, listHeld, type Pending } from './pending.ts'
+import { hasKeyword, listHeld, type PendingReload } from './pending.ts'
 
 /** A real server or a sorry server, as the file has it. */
 type Entry = Pick<DescribedRealServer, 'address' | 'port' | 'method'>
@@ -32,7 +32,7 @@ type Entry = Pick<DescribedRealServer, 'address' | 'port' | 'method'>
 /** A server that gets new clients in one service. */
 export interface NewServer extends Entry {
   readonly service: Pick<ServicePlan, 'key' | 'vip'>
-  readonly member: Member
+  readonly member: SimulatedServer
   /** The VIP of the service. For a firewall mark: all VIPs that it may stand for. */
   readonly vips: readonly string[]
   readonly ports: readonly ServicePort[]
@@ -56,7 +56,7 @@ interface UsedServer {
 
 /** Lists the servers that get new clients after a reload. `named` are the services of the site file. */
 export function listNewServers(
-  pending: Pending,
+  pending: PendingReload,
   cluster: Cluster,
   named: Site['services'] = {},
 ): NewServer[] {
@@ -64,7 +64,7 @@ export function listNewServers(
   const used = Map.groupBy(listUsedServers(cluster), ({ address, method }) => `${method} ${address}`)
   const own: string[] = listAddresses(source)
   return plan.services.flatMap(({ key, vip, before, after }) => {
-    const members: Member[] = after === undefined ? [] : listNewMembers(after, before, pending)
+    const members: SimulatedServer[] = after === undefined ? [] : listNewMembers(after, before, pending)
     if (after === undefined || members.length === 0) return []
     const known = vip === undefined ? cluster.services.find(each => each.key === key) : undefined
     const { address = known?.vip, port = known?.port } = named[toSiteKey(key)] ?? {}
@@ -95,13 +95,17 @@ export function listNewServers(
   })
 }
 
-function listNewMembers(after: SimulatedPool, before: SimulatedPool | undefined, pending: Pending): Member[] {
-  const identify = (member: Member, pool: SimulatedPool): string => {
+function listNewMembers(
+  after: SimulatedPool,
+  before: SimulatedPool | undefined,
+  pending: PendingReload,
+): SimulatedServer[] {
+  const identify = (member: SimulatedServer, pool: SimulatedPool): string => {
     const { method, port } = findEntry(member, pool) ?? {}
     return `${member.address} ${method} ${method === 'NAT' && port} ${member.isSorry}`
   }
   // With weight 0 in the table, somebody has drained it with ipvsadm.
-  const hadClients = (member: Member): boolean =>
+  const hadClients = (member: SimulatedServer): boolean =>
     mayGetClients(member) && !(member.weight === 0 && member.real?.inhibitOnFailure === false)
   const old = new Set(before?.members.filter(hadClients).map(each => identify(each, before)))
   const drained = new Set(before?.members.flatMap(each => (each.weight === 0 ? each.address : [])))
@@ -113,16 +117,20 @@ function listNewMembers(after: SimulatedPool, before: SimulatedPool | undefined,
   })
 }
 
-function mayGetClients({ real, isSorry }: Member): boolean {
+function mayGetClients({ real, isSorry }: SimulatedServer): boolean {
   return isSorry ?? (real !== undefined && real.weight > 0)
 }
 
-function findEntry({ real, isSorry }: Member, { block }: SimulatedPool): Entry | undefined {
+function findEntry({ real, isSorry }: SimulatedServer, { block }: SimulatedPool): Entry | undefined {
   return isSorry ? block.sorryServer : real
 }
 
 /** True if an edit changes the tunnel of a server. A description lacks the type of a tunnel, so only the edited line shows that. */
-function changesTunnel({ address, method }: Entry, { block }: SimulatedPool, { plan }: Pending): boolean {
+function changesTunnel(
+  { address, method }: Entry,
+  { block }: SimulatedPool,
+  { plan }: PendingReload,
+): boolean {
   if (method !== 'TUN') return false
   return plan.edits.some(
     ({ within: [service, server], before, after }) =>
@@ -135,7 +143,11 @@ function changesTunnel({ address, method }: Entry, { block }: SimulatedPool, { p
   )
 }
 
-function findTunnel({ real }: Member, { block }: SimulatedPool, { next }: Pending): Tunnel | undefined {
+function findTunnel(
+  { real }: SimulatedServer,
+  { block }: SimulatedPool,
+  { next }: PendingReload,
+): Tunnel | undefined {
   const whole = next.whole?.virtualServers[next.model.virtualServers.indexOf(block)]
   const server = real === undefined ? whole?.sorryServer : whole?.realServers[block.realServers.indexOf(real)]
   return server && (server.tunnel ?? { type: 'ipip' })
@@ -172,7 +184,7 @@ function listGateways(key: string, server: string, model: DescribedModel, cluste
   return unique(gatewaysOf(model).get(key) ?? near)
 }
 
-function listAddresses({ addresses, description }: Pending['source']): string[] {
+function listAddresses({ addresses, description }: PendingReload['source']): string[] {
   return [...addresses, ...(description?.addresses ?? [])]
 }
 

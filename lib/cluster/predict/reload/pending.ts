@@ -14,14 +14,14 @@ import { describeSilence } from '../doubts.ts'
 import { findSimulated } from '../moves.ts'
 import { cannotPredict, findCause } from '../words.ts'
 
-export interface Request {
+export interface ReloadRequest {
   readonly host: string
   /** The new file, on this host. If absent, the files on the director are the new ones. */
   readonly file?: string
 }
 
 /** One side of a reload: the loaded or the new configuration. */
-export interface Side extends Configuration {
+export interface ReloadSide extends Configuration {
   /** The mistakes in the configuration. Absent if they are unknown. */
   readonly mistakes?: readonly Mistake[] | undefined
   /** The model with its secrets, if it was read on this host. */
@@ -29,10 +29,10 @@ export interface Side extends Configuration {
 }
 
 /** A reload that can be predicted. */
-export interface Pending extends Request {
+export interface PendingReload extends ReloadRequest {
   readonly source: Director
-  readonly loaded: Side
-  readonly next: Side
+  readonly loaded: ReloadSide
+  readonly next: ReloadSide
   readonly plan: ReloadPlan
   /** The mistakes of the new file that the loaded one does not have, and all fatal ones. */
   readonly mistakes: readonly Mistake[]
@@ -43,7 +43,7 @@ export interface Pending extends Request {
 }
 
 /** A reload that cannot be predicted, because one side is unknown. */
-export interface Obscure extends Request {
+export interface UnpredictableReload extends ReloadRequest {
   readonly concern: Concern
   /** The mistakes of the new file, if that side is known. */
   readonly mistakes?: readonly Mistake[]
@@ -52,20 +52,25 @@ export interface Obscure extends Request {
 /** The files of this host, as the director would read them. */
 export interface Files {
   /** The file of the request. */
-  readonly given: Side | undefined
+  readonly given: ReloadSide | undefined
   /** The copy of the loaded file. Only for a director without a description. */
-  readonly copy: Side | undefined
+  readonly copy: ReloadSide | undefined
 }
 
 export function findPending(
-  request: Request,
+  request: ReloadRequest,
   source: Director,
   { given, copy }: Files,
   cluster: Cluster,
-): Pending | Obscure {
+): PendingReload | UnpredictableReload {
   const { host } = request
   const { description, silence } = source
-  const obscure = (because: string, actions: readonly Action[], next?: Side, location?: string): Obscure => ({
+  const obscure = (
+    because: string,
+    actions: readonly Action[],
+    next?: ReloadSide,
+    location?: string,
+  ): UnpredictableReload => ({
     ...request,
     mistakes: next?.mistakes,
     concern: cannotPredict(because, actions, { location, about: { host } }),
@@ -91,7 +96,7 @@ export function findPending(
   return { ...request, source, ...compared, waiting: isWaiting ? edited : undefined }
 }
 
-function listStepsToLoad({ host, file = 'NEW.conf' }: Request, { directors }: Cluster): Action[] {
+function listStepsToLoad({ host, file = 'NEW.conf' }: ReloadRequest, { directors }: Cluster): Action[] {
   const files = directors.map(({ name }) => `${name}=${name}.conf`).join(' ')
   return [
     fix(
@@ -103,10 +108,10 @@ function listStepsToLoad({ host, file = 'NEW.conf' }: Request, { directors }: Cl
 }
 
 function compareSides(
-  loaded: Side,
-  next: Side,
+  loaded: ReloadSide,
+  next: ReloadSide,
   state: Parameters<typeof planReload>[2] = {},
-): Omit<Pending, 'host' | 'source'> {
+): Omit<PendingReload, 'host' | 'source'> {
   const all = next.mistakes ?? []
   // A description has nothing but the sentence to tell two mistakes with the same rule apart: each edit moves their lines.
   const identify = ({ rule, text }: Mistake) => `${rule} ${text}`
@@ -117,7 +122,7 @@ function compareSides(
   return { loaded, next, plan: planReload(loaded, { ...next, ...verdicts }, state), mistakes, testFailure }
 }
 
-function toSide({ model, outline, mistakes }: Description, host: string): Side {
+function toSide({ model, outline, mistakes }: Description, host: string): ReloadSide {
   return {
     model,
     outline: outline === undefined ? undefined : unpackOutline(outline),
@@ -129,7 +134,7 @@ function toSide({ model, outline, mistakes }: Description, host: string): Side {
  * True if a mistake means that a part of the new file is unknown.
  * An include pattern without a match is harmless if the loaded file has it too.
  */
-function isHole({ rule }: Mistake, loaded: Side): boolean {
+function isHole({ rule }: Mistake, loaded: ReloadSide): boolean {
   if (rule !== 'include-not-seen') return findConfigRule(rule)?.state === 'UNKNOWN'
   return !loaded.mistakes?.some(each => each.rule === rule || each.rule === 'include-no-match')
 }
@@ -165,7 +170,7 @@ export function hasKeyword(entries: Outline, pattern: RegExp): boolean {
 }
 
 /** Formats the place of a line in the new file. A file on this host needs no host name. */
-export function placeOf({ file, line }: LineMark, { host, next }: Pending): string {
+export function placeOf({ file, line }: LineMark, { host, next }: PendingReload): string {
   return `${next.whole === undefined ? `${host}:` : ''}${file}:${line}`
 }
 

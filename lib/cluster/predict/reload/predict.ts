@@ -8,39 +8,42 @@ import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { assess } from '../assess.ts'
 import { predictFailures } from '../failures.ts'
-import { formatLongestGap, hasMoved } from '../moves.ts'
+import { formatLongestOutage, hasMoved } from '../moves.ts'
 import { keyOf } from '../outlook/outlook.ts'
 import { scheduleDowntime } from '../planned-work.ts'
 import {
   isAllowed,
   makePrediction,
-  type Played,
   type Prediction,
+  type SimulatedPrediction,
   type Step,
   sortConcerns,
   stateOf,
 } from '../prediction.ts'
 import { fitToHost } from '../words.ts'
-import { confirmArrival } from './arrival.ts'
+import { confirmAlreadyLoaded } from './arrival.ts'
 import type { Reload } from './health.ts'
 import { reportFatal } from './judge-file.ts'
-import { isStopped, listHeld, type Obscure, type Pending } from './pending.ts'
-import { playReload } from './step.ts'
+import { isStopped, listHeld, type PendingReload, type UnpredictableReload } from './pending.ts'
+import { simulateReload } from './step.ts'
 
-export interface Requested {
-  readonly obscure: readonly Obscure[]
+export interface RequestedReloads {
+  readonly obscure: readonly UnpredictableReload[]
   /** The requests whose files keepalived has already loaded. */
-  readonly arrived: readonly Pending[]
+  readonly arrived: readonly PendingReload[]
   readonly reloads: readonly Reload[]
 }
 
 /** Returns one prediction for each request: first those whose files are already loaded, then the others in their best order. */
-export function predictReloads(cluster: Cluster, { obscure, arrived, reloads }: Requested): Prediction[] {
+export function predictReloads(
+  cluster: Cluster,
+  { obscure, arrived, reloads }: RequestedReloads,
+): Prediction[] {
   const hosts: string[] = [...obscure, ...arrived, ...reloads].map(({ host }) => host)
   const others = cluster.directors.flatMap(({ name }) => (hosts.includes(name) ? [] : name))
   return [
-    ...obscure.map(reportObscure),
-    ...arrived.map(each => confirmArrival(each, cluster)),
+    ...obscure.map(reportUnpredictable),
+    ...arrived.map(each => confirmAlreadyLoaded(each, cluster)),
     ...predictSequence(reloads, { ...cluster, ownFiles: new Set(reloads.flatMap(listOwnFiles)) }, others),
   ]
 }
@@ -54,7 +57,7 @@ function listOwnFiles({ host, file, next: { whole, model } }: Reload): string[] 
  * Returns the prediction for a reload with an unknown side.
  * A fatal mistake is still reported, because it is fatal whatever is loaded.
  */
-function reportObscure({ host, concern, mistakes = [] }: Obscure): Prediction {
+function reportUnpredictable({ host, concern, mistakes = [] }: UnpredictableReload): Prediction {
   const fatal = mistakes.flatMap(each => (each.isFatal ? reportFatal(each, host) : []))
   return makePrediction({ kind: 'reload', host }, { outcome: concern.text, concerns: [...fatal, concern] })
 }
@@ -153,7 +156,7 @@ function judgeLaterFailures(cluster: Cluster, after: SimulatedCluster, isPartial
 /** An order in which several directors load their files, with its predictions. */
 interface Sequence {
   readonly reloads: readonly Reload[]
-  readonly played: readonly Played[]
+  readonly played: readonly SimulatedPrediction[]
   /** The concerns of all steps. */
   readonly concerns: readonly Concern[]
 }
@@ -178,11 +181,11 @@ function permute<Item>(items: readonly Item[]): Item[][] {
 }
 
 function playOrder(reloads: readonly Reload[], cluster: Cluster): Sequence {
-  const played: Played[] = []
+  const played: SimulatedPrediction[] = []
   for (const each of reloads) {
     const situation = played.at(-1)?.after ?? cluster.situation
     const earlier = played.map(({ question }) => question.host)
-    played.push(playReload(each, { ...cluster, situation }, earlier))
+    played.push(simulateReload(each, { ...cluster, situation }, earlier))
   }
   return { reloads, played, concerns: played.flatMap(({ concerns }) => concerns) }
 }
@@ -200,7 +203,7 @@ function compare(one: Sequence, other: Sequence): number {
 function findDetour(
   { reloads, played }: Sequence,
   cluster: Cluster,
-): { readonly action: Action; readonly steps: Step[]; readonly last?: Played } | undefined {
+): { readonly action: Action; readonly steps: Step[]; readonly last?: SimulatedPrediction } | undefined {
   const isSplit = played
     .slice(0, -1)
     .some(({ concerns }) =>
@@ -216,7 +219,7 @@ function findDetour(
   const steps = [
     ...standbys.map(each => ({ action: command('stop', each, cluster) })),
     ...rest.reloads.map((each, at) => {
-      const gap = formatLongestGap(rest.played[at]?.vips ?? [])
+      const gap = formatLongestOutage(rest.played[at]?.vips ?? [])
       const detail = gap && `clients get no answer for up to ${gap}`
       return { action: command(at === 0 ? 'reload' : 'start', each, cluster), detail }
     }),

@@ -23,7 +23,7 @@ export interface CheckResult {
 }
 
 /** Everything that is known about the host of a new server. */
-export interface Evidence {
+export interface NewServerEvidence {
   readonly name: string
   readonly results: readonly CheckResult[]
   readonly tunnelEnds?: TunnelEnds | undefined
@@ -56,7 +56,7 @@ export interface Readiness {
 /** Decides whether a new server is ready. `working` are the results of the servers behind NAT whose clients get responses. */
 export function findReadiness(
   server: NewServer,
-  evidence: Evidence,
+  evidence: NewServerEvidence,
   working: readonly CheckResult[],
 ): Readiness {
   const { name, isConfirmed } = evidence
@@ -82,7 +82,7 @@ export function findReadiness(
   return unseen === undefined && !server.isLocal ? { ...known, proof: 'agent' } : known
 }
 
-function holdsVip({ method, vips }: NewServer, { held }: Evidence): boolean {
+function holdsVip({ method, vips }: NewServer, { held }: NewServerEvidence): boolean {
   return method !== 'NAT' && vips.some(vip => held.includes(vip))
 }
 
@@ -110,7 +110,11 @@ function isAbout(server: NewServer, problem: SentProblem, result: CheckResult): 
 }
 
 /** Judges the tunnel again with its real type and address, which the options of the check do not name. */
-function correctTunnel(problems: SentProblem[], server: NewServer, { tunnelEnds }: Evidence): SentProblem[] {
+function correctTunnel(
+  problems: SentProblem[],
+  server: NewServer,
+  { tunnelEnds }: NewServerEvidence,
+): SentProblem[] {
   const { method, tunnel, vips, address: rip, isLocal } = server
   if (method !== 'TUN' || isLocal || tunnelEnds === undefined) return problems
   const { devices, ports } = tunnelEnds
@@ -135,7 +139,7 @@ function doubtGuessedVip(problem: SentProblem, { vips, service, method }: NewSer
 function findUnchecked(
   server: NewServer,
   results: readonly CheckResult[],
-  evidence: Evidence,
+  evidence: NewServerEvidence,
 ): string | undefined {
   const { name, silence, isComplete } = evidence
   const { method, vips, service } = server
@@ -152,19 +156,22 @@ function findUnchecked(
   return isOnlyOfMaster ? `${name} has the VIP as MASTER, but not on lo` : undefined
 }
 
-function doubtPorts(server: NewServer, evidence: Evidence): string | undefined {
+function doubtPorts(server: NewServer, evidence: NewServerEvidence): string | undefined {
   const closed: ServicePort[] = listClosedPorts(server, evidence)
   return closed.length === 0 ? undefined : `its agent has not found a program on ${namePorts(closed)}`
 }
 
-function listClosedPorts({ ports, isLocal }: NewServer, { results, isComplete }: Evidence): ServicePort[] {
+function listClosedPorts(
+  { ports, isLocal }: NewServer,
+  { results, isComplete }: NewServerEvidence,
+): ServicePort[] {
   if (!isComplete || isLocal) return []
   const checked = new Set(results.flatMap(each => each.observed?.checked ?? []).flatMap(each => each.ports))
   return ports.filter(port => listPorts([port]).some(each => !checked.has(each)))
 }
 
 /** Reports the VIPs and ports that the host lacks. An agent that chooses its own calls does not check those. */
-function judgeAbsence(server: NewServer, evidence: Evidence): SentProblem[] {
+function judgeAbsence(server: NewServer, evidence: NewServerEvidence): SentProblem[] {
   const { accepted } = evidence
   if (accepted === undefined || server.isLocal) return []
   const isMissing = (vip: string): boolean =>

@@ -10,12 +10,18 @@ import type { ReloadPlan } from '#simulation/reload/plan.ts'
 import { applyServices } from '#simulation/reload/services.ts'
 import { assess, assessStart, changeDirector } from '../assess.ts'
 import { listGeneralGaps } from '../gaps.ts'
-import { findLeaders, findSimulated, playAll } from '../moves.ts'
-import { countBroken, makePrediction, type Played, type Question, sortConcerns } from '../prediction.ts'
+import { findLeaders, findSimulated, simulateEvents } from '../moves.ts'
+import {
+  countBroken,
+  makePrediction,
+  type SimulatedPrediction,
+  sortConcerns,
+  type WhatIfQuestion,
+} from '../prediction.ts'
 import { listPrograms } from '../services/places.ts'
 import { listUntriedSchedulers } from '../services/schedulers.ts'
 import { joinServices, unpredictable } from '../words.ts'
-import { listChanges } from './changes.ts'
+import { listReloadChanges } from './changes.ts'
 import { judgeScripts, listDoubts, listGaps } from './gaps.ts'
 import type { Reload } from './health.ts'
 import { judgeEdits, judgeMistakes, judgeRejection } from './judge-file.ts'
@@ -27,11 +33,21 @@ import {
   listUntriedVirtualMacs,
 } from './judge-network.ts'
 import { judgeNewServers } from './judge-new-servers.ts'
-import { hasClients, judgeServices, listCourses, type Setting, settle } from './judge-services.ts'
+import {
+  applyFailingChecks,
+  hasClients,
+  judgeServices,
+  listCourses,
+  type ReloadContext,
+} from './judge-services.ts'
 import { isStopped, listHeld } from './pending.ts'
 
 /** Simulates the reload of one director. `earlier` are the directors that were reloaded before it. */
-export function playReload(reload: Reload, cluster: Cluster, earlier: readonly string[]): Played {
+export function simulateReload(
+  reload: Reload,
+  cluster: Cluster,
+  earlier: readonly string[],
+): SimulatedPrediction {
   const { host, plan, health } = reload
   const isStart = isStopped(cluster, host)
   const action = isStart ? `start keepalived on ${host}` : `reload ${host}`
@@ -50,7 +66,7 @@ export function playReload(reload: Reload, cluster: Cluster, earlier: readonly s
       ...(result === 'loaded' ? mistakes : []),
       ...listDoubts(reload),
     ]),
-    changes: listChanges(known),
+    changes: listReloadChanges(known),
     notes: [...describeState(reload), ...played.notes],
     unseen: [
       ...health.gaps,
@@ -74,7 +90,7 @@ function* describeState({ host, waiting, health: { passed } }: Reload): Generato
   if (passed.length > 0) yield `${withVerb(passed, 'passes', 'pass', 3)} the new health checks from ${host}`
 }
 
-function playLoad(reload: Reload, cluster: Cluster): Played {
+function playLoad(reload: Reload, cluster: Cluster): SimulatedPrediction {
   const { host, plan, next } = reload
   // The models of all directors must be comparable: descriptions have checksums instead of passwords.
   const model = (cluster.isFilesOnly && next.whole) || next.model
@@ -83,14 +99,16 @@ function playLoad(reload: Reload, cluster: Cluster): Played {
   const played = assess(cluster, { kind: 'reload', host }, [{ kind: 'reloads', director: host, model }])
   const director = findSimulated(cluster.situation, host)
   const isActive = findActive(played.vips, host, cluster)
-  const setting: Setting = { ...reload, isLive: director?.table !== undefined, isActive }
+  const setting: ReloadContext = { ...reload, isLive: director?.table !== undefined, isActive }
   const courses = listCourses(setting)
-  const pools = plan.services.flatMap(({ after }) => (after === undefined ? [] : settle(after, reload).pool))
+  const pools = plan.services.flatMap(({ after }) =>
+    after === undefined ? [] : applyFailingChecks(after, reload).pool,
+  )
   const own = new Set(courses.map(({ key }) => key))
   const { present = [], caused = [] } = Object.groupBy(played.concerns, ({ values }) =>
     values?.isPresent ? 'present' : 'caused',
   )
-  const loaded: Played = {
+  const loaded: SimulatedPrediction = {
     ...played,
     outcome: `keepalived applies ${count(plan.edits.length, 'change')}; ${played.outcome}`,
     concerns: [
@@ -115,10 +133,10 @@ function playLoad(reload: Reload, cluster: Cluster): Played {
 
 /** Adds what is known about the servers that get clients for the first time. */
 export function addNewServers(
-  played: Played,
+  played: SimulatedPrediction,
   { newServers, health }: Pick<Reload, 'newServers'> & Partial<Pick<Reload, 'health'>>,
   cluster: Cluster,
-): Played {
+): SimulatedPrediction {
   const { host } = played.question
   const isActive = findActive(played.vips, host, cluster)
   const { concerns, notes, unseen } = judgeNewServers(newServers, { host, isActive, health }, cluster)
@@ -138,7 +156,7 @@ function findActive(
   courses: readonly VipFailoverResult[],
   host: string,
   cluster: Cluster,
-): Setting['isActive'] {
+): ReloadContext['isActive'] {
   const leaders = findLeaders(cluster)
   const isHeld = ({ before, after }: VipFailoverResult) =>
     after.includes(host) || (after.length === 0 && before.includes(host))
@@ -153,7 +171,7 @@ function findActive(
  * Turns a present outage into a doubt.
  * It may be the reason for the edit, and the model does not know every cause, so it cannot predict whether the outage lasts.
  */
-function judgeRepair(concern: Concern, { plan, isActive }: Setting, { services }: Cluster): Concern {
+function judgeRepair(concern: Concern, { plan, isActive }: ReloadContext, { services }: Cluster): Concern {
   const { services: keys = [] } = concern.about
   const failing = services.filter(({ key }) => keys.includes(key))
   if (plan.edits.length === 0 || !failing.every(isActive)) return concern
@@ -168,7 +186,7 @@ function judgeRepair(concern: Concern, { plan, isActive }: Setting, { services }
 function judgeIntended(
   concern: Concern,
   { loaded, next, plan }: Reload,
-  { vips: courses }: Played,
+  { vips: courses }: SimulatedPrediction,
   cluster: Cluster,
 ): Concern {
   const { vips = [] } = concern.about
@@ -203,9 +221,9 @@ function judgeIntended(
   }
 }
 
-function playRejection(reload: Reload, cluster: Cluster): Played {
+function playRejection(reload: Reload, cluster: Cluster): SimulatedPrediction {
   const { host, plan, mistakes } = reload
-  const question: Question = { kind: 'reload', host }
+  const question: WhatIfQuestion = { kind: 'reload', host }
   const concerns = judgeRejection(reload, listHeld(cluster, host))
   const unseen = listGeneralGaps(cluster)
   const base = makePrediction(question, { outcome: 'nothing changes', concerns, unseen })
@@ -214,7 +232,7 @@ function playRejection(reload: Reload, cluster: Cluster): Played {
     const notes = hasOthers ? ['none of these changes has an effect until keepalived accepts the file'] : []
     return { ...base, notes, after: cluster.situation }
   }
-  const { vips, after } = playAll(cluster, [{ kind: 'stops', director: host }])
+  const { vips, after } = simulateEvents(cluster, [{ kind: 'stops', director: host }])
   // The VRRP process ends without removing its VIPs. Only if another process ends first does it remove them.
   const isCertain =
     plan.result === 'fatal' &&

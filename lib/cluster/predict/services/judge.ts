@@ -4,18 +4,18 @@ import { joinWords, plural, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { findTableScript } from '#model/table-scripts.ts'
-import type { OutcomeReason, ServiceCourse } from '#simulation/ipvs/course.ts'
+import type { OutcomeReason, PredictedServiceImpact } from '#simulation/ipvs/course.ts'
 import { findSimulated } from '../moves.ts'
 import { aboutServices, checkDrift, formatPlace, formatSeconds, listWrong, nameServices } from '../words.ts'
 import { findTreePool } from './lose.ts'
 import { judgeLosses } from './losses.ts'
-import { aboutCourses, findLongestNotice, type Group, judgeGroups, judgeOutcomes } from './outcomes.ts'
+import { aboutCourses, type CourseGroup, findLongestNotice, judgeGroups, judgeOutcomes } from './outcomes.ts'
 import { findPool, nameServers } from './places.ts'
 
 /** Judges what gets worse for the clients of virtual servers that move to another director. */
 export function judgeServices(
   cluster: Cluster,
-  courses: readonly ServiceCourse[],
+  courses: readonly PredictedServiceImpact[],
   { isPlanned }: { readonly isPlanned: boolean },
 ): Concern[] {
   if (courses.length === 0) return []
@@ -23,7 +23,7 @@ export function judgeServices(
   const judgeServed = (judge: typeof judgeDrained, keyOf: Parameters<typeof judgeGroups>[1]) =>
     judgeGroups(served, keyOf, group => judge(group, cluster))
   // checkService() reports that these depend on a script.
-  const awaitsScript = ({ outcome, director }: ServiceCourse): boolean =>
+  const awaitsScript = ({ outcome, director }: PredictedServiceImpact): boolean =>
     outcome === 'missing' &&
     findTableScript(cluster.findDirector(director), findSimulated(cluster.situation, director)?.table) !==
       undefined
@@ -52,7 +52,7 @@ const remedies: Readonly<Partial<Record<OutcomeReason, readonly [because: string
 }
 
 /** Warns that the health checks of the new director have not run yet. */
-function judgeUnchecked(group: Group, cluster: Cluster): Concern {
+function judgeUnchecked(group: CourseGroup, cluster: Cluster): Concern {
   const [{ director, key, cause = 'start' }] = group
   const block = findPool(cluster, director, key)?.block
   const [because, action = ''] = remedies[block?.haSuspend ? 'ha_suspend' : cause] ?? []
@@ -75,7 +75,7 @@ function judgeUnchecked(group: Group, cluster: Cluster): Concern {
   }
 }
 
-function judgeDrained(group: Group, cluster: Cluster): Concern {
+function judgeDrained(group: CourseGroup, cluster: Cluster): Concern {
   const [{ director, from }] = group
   const drained = listWrong(group)
   const names = nameServers(cluster, drained)
@@ -90,13 +90,13 @@ function judgeDrained(group: Group, cluster: Cluster): Concern {
 }
 
 /** Returns the real servers that a service loses. A sorry server does not count. */
-export function listLacking({ before, after, was }: ServiceCourse): string[] {
+export function listLacking({ before, after, was }: PredictedServiceImpact): string[] {
   if (was === 'sorry server' || before.length === 0) return []
   const remaining = new Set(after)
   return after.length < before.length ? before.filter(each => !remaining.has(each)) : []
 }
 
-export function judgeFewer(group: Group, cluster: Cluster): Concern {
+export function judgeFewer(group: CourseGroup, cluster: Cluster): Concern {
   const [{ director, from, pool }] = group
   const { noun } = findTreePool(cluster, group[0])?.balancer ?? ipvs
   const lacking = unique(group.flatMap(listLacking))

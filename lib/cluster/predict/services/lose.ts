@@ -13,25 +13,25 @@ import {
 import { groupAlike, type NonEmpty } from '@lvs/checks/core'
 import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
-import type { ServiceCourse } from '#simulation/ipvs/course.ts'
-import type { Placed } from '#simulation/ipvs/holders.ts'
+import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
+import type { PlacedPool } from '#simulation/ipvs/holders.ts'
 import { loseServer } from '#simulation/ipvs/lose-server.ts'
 import { findBrokenCheck } from '../broken.ts'
 import { addUpKnown } from '../prediction.ts'
 import { listPlaces } from './places.ts'
-import { findWebsites, isPartOf, listMemberships, type Membership, type Subject } from './subjects.ts'
+import { findWebsites, isPartOf, listMemberships, type Membership, type ServerOrHost } from './subjects.ts'
 
 /**
  * Returns the virtual servers of a subject on the director that has the clients.
  * If several directors may have them, it takes the busiest.
  */
-export function listActivePlaces(cluster: Cluster, subject: Subject): Placed[] {
+export function listActivePlaces(cluster: Cluster, subject: ServerOrHost): PlacedPool[] {
   return groupActivePlaces(cluster, subject).map(([busiest]) => busiest)
 }
 
 /** Groups the active places of a subject by virtual server. Without VRRP, several directors have clients of the same one. */
-function groupActivePlaces(cluster: Cluster, subject: Subject): NonEmpty<Placed>[] {
-  const active: Placed[] = listPlaces(cluster, subject).filter(({ isActive }) => isActive)
+function groupActivePlaces(cluster: Cluster, subject: ServerOrHost): NonEmpty<PlacedPool>[] {
+  const active: PlacedPool[] = listPlaces(cluster, subject).filter(({ isActive }) => isActive)
   return groupAlike(active, ({ pool }) => pool.key)
 }
 
@@ -39,7 +39,7 @@ function groupActivePlaces(cluster: Cluster, subject: Subject): NonEmpty<Placed>
  * Returns what the loss of a subject does to each of its services.
  * For IPVS, the simulation knows the schedulers, quorums and connections. For any other balancer, the tree is enough.
  */
-export function loseSubject(cluster: Cluster, subject: Subject): ServiceCourse[] {
+export function simulateServerLoss(cluster: Cluster, subject: ServerOrHost): PredictedServiceImpact[] {
   const isGone = isPartOf(subject)
   // Only a proxy or a pool with a leader needs them.
   const memberships: Membership[] = listMemberships(
@@ -48,8 +48,8 @@ export function loseSubject(cluster: Cluster, subject: Subject): ServiceCourse[]
     ({ tree, pool }) =>
       Boolean(tree.balancer.proxy || pool.needs === 'leader') && !cluster.unusedPools.includes(pool.name),
   )
-  const play = (place: Placed): ServiceCourse => {
-    const course: ServiceCourse = loseServer(
+  const play = (place: PlacedPool): PredictedServiceImpact => {
+    const course: PredictedServiceImpact = loseServer(
       place,
       new Set(subject.addresses),
       member => findBrokenCheck(cluster, place.director.name, place.pool.key, member) !== undefined,
@@ -59,10 +59,10 @@ export function loseSubject(cluster: Cluster, subject: Subject): ServiceCourse[]
     )
     return own === undefined ? course : awaitLeader(course, own.pool, isGone)
   }
-  const simulated = groupActivePlaces(cluster, subject).map(([busiest, ...rest]): ServiceCourse => {
-    const first: ServiceCourse = play(busiest)
-    const all: ServiceCourse[] = [first, ...rest.map(play)]
-    const worst: ServiceCourse = all.find(({ outcome }) => outcome !== 'served') ?? first
+  const simulated = groupActivePlaces(cluster, subject).map(([busiest, ...rest]): PredictedServiceImpact => {
+    const first: PredictedServiceImpact = play(busiest)
+    const all: PredictedServiceImpact[] = [first, ...rest.map(play)]
+    const worst: PredictedServiceImpact = all.find(({ outcome }) => outcome !== 'served') ?? first
     return { ...worst, broken: addUpKnown(all.map(({ broken }) => broken)) }
   })
   const others = memberships.flatMap(each =>
@@ -75,7 +75,7 @@ export function loseSubject(cluster: Cluster, subject: Subject): ServiceCourse[]
  * Makes the outcome unknown if a Kubernetes control plane may lose the majority of etcd.
  * Each node usually has a member of etcd. With only two nodes, etcd is usually elsewhere.
  */
-function doubtEtcd(course: ServiceCourse, cluster: Cluster): ServiceCourse {
+function doubtEtcd(course: PredictedServiceImpact, cluster: Cluster): PredictedServiceImpact {
   const { key, outcome, after } = course
   if (outcome !== 'served' || !cluster.index.findServices(key)[0]?.isKubernetes) return course
   const { length } = findTreePool(cluster, course)?.pool.servers.filter(({ isBackup }) => !isBackup) ?? []
@@ -86,7 +86,7 @@ function playPool(
   { tree, pool, own, active, unseen }: Membership,
   isGone: (server: Server) => boolean,
   cluster: Cluster,
-): ServiceCourse[] {
+): PredictedServiceImpact[] {
   if (active.length + unseen.length === 0) return []
   const before: string[] = namesOf(listServing(pool))
   const after: string[] = namesOf(listServing(pool, isGone))
@@ -94,7 +94,7 @@ function playPool(
     listChosen(pool, isGone).filter(each => isGone(each) && each.alive !== 'no'),
   )
   const was = hasServer(pool) === 'no' ? 'no server' : 'served'
-  const findOutcome = (): Pick<ServiceCourse, 'outcome' | 'cause' | 'wrong'> & Delay => {
+  const findOutcome = (): Pick<PredictedServiceImpact, 'outcome' | 'cause' | 'wrong'> & Delay => {
     if (
       own.every(({ inUse, whyUnused, alive }) => alive === 'no' || (inUse === 'no' && whyUnused !== 'backup'))
     )
@@ -125,7 +125,7 @@ function playPool(
   ]
 }
 
-type Delay = Pick<ServiceCourse, 'noticed' | 'isTriedAgain'>
+type Delay = Pick<PredictedServiceImpact, 'noticed' | 'isTriedAgain'>
 
 /** Returns how long a proxy still sends clients to a dead server. */
 function findDelay({ noticeSeconds }: Pool, { addHealthCheck }: Balancer): Delay {
@@ -135,10 +135,10 @@ function findDelay({ noticeSeconds }: Pool, { addHealthCheck }: Balancer): Delay
 
 /** Makes the outcome unknown if a pool loses its leader. A follower may become the leader, but only the database decides that. */
 function awaitLeader(
-  course: ServiceCourse,
+  course: PredictedServiceImpact,
   { needs, servers }: Pool,
   isGone: (server: Server) => boolean,
-): ServiceCourse {
+): PredictedServiceImpact {
   const isLost: boolean =
     course.outcome !== course.was && (course.outcome === 'no server' || course.outcome === 'sorry server')
   const hasFollower: boolean = servers.some(each => each.whyUnused === 'other role' && !isGone(each))
@@ -150,7 +150,7 @@ function awaitLeader(
 /** Returns the balancer and the pool of a course, or undefined if its director has not shown them. */
 export function findTreePool(
   { index }: Cluster,
-  { key, director, pool: name = '' }: ServiceCourse,
+  { key, director, pool: name = '' }: PredictedServiceImpact,
 ): { readonly balancer: Balancer; readonly pool: Pool } | undefined {
   const branch = index.findServices(key)[0]?.branches.find(each => each.director === director)
   const pool: Pool | undefined = branch?.pools.find(each => each.name === name)

@@ -5,8 +5,8 @@ import { count, plural } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Service } from '#model/parts.ts'
 import type { Concern } from '#model/problem.ts'
-import type { Loss, ServiceCourse } from '#simulation/ipvs/course.ts'
-import { blame, findBrokenSync } from '../broken.ts'
+import type { ConnectionLossReason, PredictedServiceImpact } from '#simulation/ipvs/course.ts'
+import { explainByProblem, findBrokenSync } from '../broken.ts'
 import { findSimulated, type Move } from '../moves.ts'
 import { countBroken, type Prediction } from '../prediction.ts'
 import { aboutServices, cannotPredict, describeBroken, joinServices, setOnDirectors } from '../words.ts'
@@ -19,13 +19,13 @@ import { listPrograms } from './places.ts'
  */
 export function judgeLosses(
   cluster: Cluster,
-  courses: readonly ServiceCourse[],
+  courses: readonly PredictedServiceImpact[],
   isPlanned: boolean,
 ): Concern[] {
   const stopped = new Set(
     cluster.directors.flatMap(({ name, lacksSyncDaemon }) => (lacksSyncDaemon ? name : [])),
   )
-  const explain = (course: ServiceCourse): ServiceCourse => {
+  const explain = (course: PredictedServiceImpact): PredictedServiceImpact => {
     const { director, from = '', loss, broken, young = 0 } = course
     const isFailing =
       (stopped.has(director) ||
@@ -37,7 +37,7 @@ export function judgeLosses(
       : course
   }
   const moved = courses.filter(({ outcome }) => outcome !== 'missing').map(explain)
-  const keyOf = ({ loss, from }: ServiceCourse) => loss && `${loss} ${from}`
+  const keyOf = ({ loss, from }: PredictedServiceImpact) => loss && `${loss} ${from}`
   const concerns = judgeGroups(moved, keyOf, group => {
     const [{ director, from = '', loss = 'no sync' }] = group
     const broken = sumOf(group, each => each.broken ?? 0)
@@ -50,7 +50,7 @@ export function judgeLosses(
       text: broken === 0 ? 'open connections break' : describeBroken(broken),
       because,
       actions: actions.map(elsewhere),
-      ...(problem && blame(problem, cluster)),
+      ...(problem && explainByProblem(problem, cluster)),
       about: aboutServices(group, director),
       values: { broken, loss },
     }
@@ -59,7 +59,7 @@ export function judgeLosses(
 }
 
 function describeLoss(
-  loss: Loss,
+  loss: ConnectionLossReason,
   from: string,
   to: string,
   cluster: Cluster,
@@ -107,7 +107,10 @@ function describeLoss(
 }
 
 /** Returns a doubt if the open connections are unknown. Before planned work, "safe" means that they were counted. */
-function judgeUncounted({ isFilesOnly, situation }: Cluster, courses: readonly ServiceCourse[]): Concern[] {
+function judgeUncounted(
+  { isFilesOnly, situation }: Cluster,
+  courses: readonly PredictedServiceImpact[],
+): Concern[] {
   const uncounted = courses.filter(({ from, broken, gateway }) => from && broken === undefined && !gateway)
   const [first] = uncounted
   if (first === undefined || isFilesOnly) return []
@@ -131,7 +134,7 @@ export function reportUncounted(
  * Mentions the connections that are too new to have a copy.
  * That is only advice: a busy cluster always has some, so waiting would not help.
  */
-function adviseYoung(courses: readonly ServiceCourse[]): Concern[] {
+function adviseYoung(courses: readonly PredictedServiceImpact[]): Concern[] {
   const own = courses.filter(({ young, loss }) => young !== undefined && loss !== 'sync fails')
   const young = sumOf(own, each => each.young ?? 0)
   return own.slice(0, 1).map(({ director }) => ({
@@ -145,13 +148,17 @@ function adviseYoung(courses: readonly ServiceCourse[]): Concern[] {
   }))
 }
 
-type Cut = Pick<Prediction, 'broken' | 'notes' | 'concerns'>
+type CutConnections = Pick<Prediction, 'broken' | 'notes' | 'concerns'>
 
 /** The VIPs that leave each director. */
 type Leaving = readonly (readonly [host: string, vips: ReadonlySet<string>])[]
 
 /** Judges the connections that the simulation of keepalived does not cover. */
-export function judgeCutConnections(moves: readonly Move[], cluster: Cluster, isPlanned: boolean): Cut {
+export function judgeCutConnections(
+  moves: readonly Move[],
+  cluster: Cluster,
+  isPlanned: boolean,
+): CutConnections {
   const left = moves.flatMap(({ before, after, vips }) =>
     before.flatMap(host => (after.includes(host) ? [] : vips.map(vip => ({ host, vip })))),
   )
@@ -160,7 +167,9 @@ export function judgeCutConnections(moves: readonly Move[], cluster: Cluster, is
     host,
     new Set(own.map(({ vip }) => vip)),
   ])
-  const cuts: Cut[] = [judgePrograms, judgeOtherTables].map(judge => judge(leaving, cluster, isPlanned))
+  const cuts: CutConnections[] = [judgePrograms, judgeOtherTables].map(judge =>
+    judge(leaving, cluster, isPlanned),
+  )
   return {
     broken: countBroken(cuts),
     concerns: cuts.flatMap(({ concerns }) => concerns),
@@ -172,7 +181,7 @@ export function judgeCutConnections(moves: readonly Move[], cluster: Cluster, is
  * Judges the connections to a program on a director, such as HAProxy.
  * They end when their VIP leaves, because nothing copies them.
  */
-function judgePrograms(leaving: Leaving, cluster: Cluster, isPlanned: boolean): Cut {
+function judgePrograms(leaving: Leaving, cluster: Cluster, isPlanned: boolean): CutConnections {
   const cut = leaving.flatMap(([host, vips]) => {
     const { sockets = [] } = cluster.findDirector(host) ?? {}
     return listPrograms(cluster, vips).map(service => {
@@ -196,7 +205,11 @@ function judgePrograms(leaving: Leaving, cluster: Cluster, isPlanned: boolean): 
  * Judges the connections of virtual servers that keepalived does not provide.
  * Its file does not show whether they have a sync daemon.
  */
-function judgeOtherTables(leaving: Leaving, { services, situation }: Cluster, isPlanned: boolean): Cut {
+function judgeOtherTables(
+  leaving: Leaving,
+  { services, situation }: Cluster,
+  isPlanned: boolean,
+): CutConnections {
   const others: Service[] = services.filter(({ origin, isUnused }) => origin !== undefined && !isUnused)
   const used = leaving.flatMap(([host, vips]) => {
     const loads = findSimulated(situation, host)?.kernel?.services

@@ -17,9 +17,9 @@ import { joinWords, plural } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern, Problem } from '#model/problem.ts'
 import type { ReasonId } from '#rules/concerns.ts'
-import type { OutcomeReason, ServiceCourse } from '#simulation/ipvs/course.ts'
+import type { OutcomeReason, PredictedServiceImpact } from '#simulation/ipvs/course.ts'
 import { toSiteKey } from '#site/file/service-key.ts'
-import { blame, findBrokenCheck, findBrokenServer, isCertain } from '../broken.ts'
+import { explainByProblem, findBrokenCheck, findBrokenServer, isCertain } from '../broken.ts'
 import { findMax } from '../prediction.ts'
 import {
   aboutServices,
@@ -36,7 +36,7 @@ import { findPool, nameServers } from './places.ts'
 import { isPartOf } from './subjects.ts'
 
 /** The service courses that share one concern. */
-export type Group = NonEmpty<ServiceCourse>
+export type CourseGroup = NonEmpty<PredictedServiceImpact>
 type Words = Pick<Concern, 'rule' | 'text' | 'because' | 'actions' | 'isByDesign' | 'location'>
 
 /** The rule and the sentence for each bad outcome, whether a failure or a reload causes it. */
@@ -79,10 +79,10 @@ export function explainHash(scheduler: string, where: string, isCertain: boolean
  */
 export function judgeOutcomes(
   cluster: Cluster,
-  courses: readonly ServiceCourse[],
+  courses: readonly PredictedServiceImpact[],
   server?: string,
 ): Concern[] {
-  const keyOf = (course: ServiceCourse) => {
+  const keyOf = (course: PredictedServiceImpact) => {
     const { outcome, was, cause, gateway, quorum } = course
     if (outcome === 'served') return quorum && server !== undefined ? 'quorum' : undefined
     if (untestable.has(cause) && cluster.isVouched(cluster.index.findServices(course.key)[0]))
@@ -103,13 +103,13 @@ export function judgeOutcomes(
       (quorum?.weight ?? 0) > 0,
       isOnlyServer(course, cluster, server),
       course.pool === undefined,
-      findBlindness(course, cluster)?.rule,
+      findUnnoticedCause(course, cluster)?.rule,
     ].join()
   }
   const outcomes: Concern[] = judgeGroups(courses, keyOf, group => {
     const [{ outcome, cause, quorum }] = group
-    const blindness: Problem | undefined = findBlindness(group[0], cluster)
-    if (blindness !== undefined) return reportBlindness(group, blindness, cluster)
+    const blindness: Problem | undefined = findUnnoticedCause(group[0], cluster)
+    if (blindness !== undefined) return reportUnnoticedFailure(group, blindness, cluster)
     return {
       ...describe(group, cluster, server),
       state: outcome === 'served' ? 'WARNING' : outcome === 'unknown' ? 'UNKNOWN' : 'CRITICAL',
@@ -127,9 +127,9 @@ export function judgeOutcomes(
 
 /** Judges the courses with the same director and key together, and skips those without a key. */
 export function judgeGroups(
-  courses: readonly ServiceCourse[],
-  keyOf: (course: ServiceCourse) => string | false | undefined,
-  judge: (group: Group) => Concern | undefined,
+  courses: readonly PredictedServiceImpact[],
+  keyOf: (course: PredictedServiceImpact) => string | false | undefined,
+  judge: (group: CourseGroup) => Concern | undefined,
 ): Concern[] {
   const alike = groupAlike(courses.filter(keyOf), each => `${each.director} ${keyOf(each)} ${each.mayStay}`)
   return alike.flatMap(group => {
@@ -143,7 +143,11 @@ export function judgeGroups(
 }
 
 /** Returns the subjects of a concern about a group. `servers` are addresses, or names behind a proxy. */
-export function aboutCourses(group: Group, servers: readonly string[], subject?: string): ProblemSubjects {
+export function aboutCourses(
+  group: CourseGroup,
+  servers: readonly string[],
+  subject?: string,
+): ProblemSubjects {
   const [{ director, pool }] = group
   if (pool === undefined) return aboutServices(group, director, servers)
   const backEnds: readonly string[] = servers.length > 0 || subject === undefined ? servers : [subject]
@@ -153,7 +157,10 @@ export function aboutCourses(group: Group, servers: readonly string[], subject?:
   return { ...aboutServices(group, director), backEnds, websites, pools }
 }
 
-const untestable = new Map<ServiceCourse['cause'], { readonly reason: ReasonId; readonly because: string }>([
+const untestable = new Map<
+  PredictedServiceImpact['cause'],
+  { readonly reason: ReasonId; readonly because: string }
+>([
   ['leader', { reason: 'back end role', because: 'the database must first choose a new leader' }],
   [
     'unproven',
@@ -172,7 +179,7 @@ const untestable = new Map<ServiceCourse['cause'], { readonly reason: ReasonId; 
   ],
 ])
 
-function isOnlyServer(course: ServiceCourse, cluster: Cluster, server: string | undefined): boolean {
+function isOnlyServer(course: PredictedServiceImpact, cluster: Cluster, server: string | undefined): boolean {
   const { director, key, pool } = course
   if (server === undefined) return false
   if (pool !== undefined)
@@ -184,7 +191,7 @@ function isOnlyServer(course: ServiceCourse, cluster: Cluster, server: string | 
   return names.length === 1 && names[0] === server
 }
 
-function describeUntestable(group: Group, noun: string): Words {
+function describeUntestable(group: CourseGroup, noun: string): Words {
   const [{ cause }] = group
   const keys: string[] = unique(group.map(({ key }) => `"${toSiteKey(key)}"`))
   const test: string = `Test that once. If it works, write into the site file: failover-tested: [${keys.slice(0, 4).join(', ')}]`
@@ -201,7 +208,7 @@ function describeUntestable(group: Group, noun: string): Words {
   }
 }
 
-function describe(group: Group, cluster: Cluster, server: string | undefined): Words {
+function describe(group: CourseGroup, cluster: Cluster, server: string | undefined): Words {
   const [first] = group
   const { outcome, cause, director, gateway, quorum } = first
   const { noun, addHealthCheck } = findTreePool(cluster, first)?.balancer ?? ipvs
@@ -302,7 +309,7 @@ function describe(group: Group, cluster: Cluster, server: string | undefined): W
 
 /** Explains that a named pool loses its only or its last working server. */
 function explainLast(
-  course: ServiceCourse,
+  course: PredictedServiceImpact,
   subject: string,
   noun: string,
   cluster: Cluster,
@@ -319,18 +326,18 @@ function explainLast(
   }
 }
 
-export function describeQuorum(quorum: ServiceCourse['quorum']): string {
+export function describeQuorum(quorum: PredictedServiceImpact['quorum']): string {
   return `the remaining weights add up to ${quorum?.weight}, but the quorum needs ${quorum?.needed}`
 }
 
 /** Returns the longest time in seconds until a dead server is noticed, or Infinity if a time is unknown. */
-export function findLongestNotice(courses: readonly ServiceCourse[]): number {
+export function findLongestNotice(courses: readonly PredictedServiceImpact[]): number {
   return findMax(courses, ({ noticed }) => noticed?.most ?? Infinity)
 }
 
 /** Finds the problem that keeps a dead real server in the table, although it has a health check. */
-function findBlindness(
-  { outcome, cause, director, key, wrong = [] }: ServiceCourse,
+function findUnnoticedCause(
+  { outcome, cause, director, key, wrong = [] }: PredictedServiceImpact,
   cluster: Cluster,
 ): Problem | undefined {
   if (outcome !== 'some fail' || cause !== 'no health check') return undefined
@@ -339,18 +346,22 @@ function findBlindness(
     .flatMap(member => findBrokenCheck(cluster, director, key, member) ?? [])[0]
 }
 
-function reportBlindness(group: NonEmpty<ServiceCourse>, problem: Problem, cluster: Cluster): Concern {
+function reportUnnoticedFailure(
+  group: NonEmpty<PredictedServiceImpact>,
+  problem: Problem,
+  cluster: Cluster,
+): Concern {
   const [{ director }] = group
   const wrong: string[] = listWrong(group)
   const harm: string = `sending clients of ${nameServices(group)} to ${joinWords(nameServers(cluster, wrong), 3)}, where they get no answer`
-  const common = { ...blame(problem, cluster), about: aboutServices(group, director, wrong) }
+  const common = { ...explainByProblem(problem, cluster), about: aboutServices(group, director, wrong) }
   return isCertain(problem)
     ? { ...common, rule: 'failure-would-go-unnoticed', state: 'CRITICAL', text: `${director} keeps ${harm}` }
     : { ...common, ...unpredictable, text: `${director} may keep ${harm}` }
 }
 
 /** Reports a broken server that gets its first clients, or that must stand in without a healthy one beside it. */
-function judgeRemaining(courses: readonly ServiceCourse[], cluster: Cluster): Concern[] {
+function judgeRemaining(courses: readonly PredictedServiceImpact[], cluster: Cluster): Concern[] {
   if (cluster.problems.length === 0) return []
   const found = courses.flatMap(course => {
     const { key, pool, before, after } = course
@@ -364,7 +375,7 @@ function judgeRemaining(courses: readonly ServiceCourse[], cluster: Cluster): Co
   return groupAlike(found, ({ director, server }) => `${director} ${server}`).map(group => {
     const [{ director, server, problem }] = group
     const start: string = `${director} sends clients of ${nameServices(group)} to ${problem.host}`
-    const common = { ...blame(problem, cluster), about: aboutServices(group, director, [server]) }
+    const common = { ...explainByProblem(problem, cluster), about: aboutServices(group, director, [server]) }
     if (problem.state !== 'CRITICAL')
       return { ...common, ...unpredictable, text: `${start}, which may not answer them` }
     // A director may reach a server that the monitoring host does not.

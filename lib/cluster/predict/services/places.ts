@@ -4,20 +4,20 @@ import { unique } from '@lvs/checks/core'
 import type { SimulatedCluster } from '@lvs/checks/simulation'
 import type { Cluster } from '#model/cluster.ts'
 import type { RealServer, Service } from '#model/parts.ts'
-import { type Placed, placeServers } from '#simulation/ipvs/holders.ts'
+import { type PlacedPool, placeServers } from '#simulation/ipvs/holders.ts'
 import { poolsOf, type SimulatedPool } from '#simulation/ipvs/pool.ts'
 import { translateKey } from '#simulation/ipvs/twins.ts'
 import { serversOf } from '#site/file/directors.ts'
 import type { NamedHost } from '#wire/layout.ts'
 import { findLeaders, findSimulated } from '../moves.ts'
-import { listMemberships, type Subject } from './subjects.ts'
+import { listMemberships, type ServerOrHost } from './subjects.ts'
 
 /** Caches the virtual servers of each address, because each simulated failure needs them. */
-const knownPlaces = new WeakMap<SimulatedCluster, ReadonlyMap<string, readonly Placed[]>>()
+const knownPlaces = new WeakMap<SimulatedCluster, ReadonlyMap<string, readonly PlacedPool[]>>()
 const knownNames = new WeakMap<Cluster['realServers'], ReadonlyMap<string, string>>()
 
 /** Returns the virtual servers of a real server, on all directors. */
-export function listPlaces(cluster: Cluster, { addresses }: Pick<NamedHost, 'addresses'>): Placed[] {
+export function listPlaces(cluster: Cluster, { addresses }: Pick<NamedHost, 'addresses'>): PlacedPool[] {
   const all = knownPlaces.getOrInsertComputed(cluster.situation, each =>
     placeServers(each, findLeaders(cluster)),
   )
@@ -42,10 +42,10 @@ export function findServerOn(
 }
 
 /** Returns the servers on a director, if a director whose keepalived runs may send clients there. */
-export function findUsedServer(director: string, cluster: Cluster): Subject | undefined {
+export function findUsedServer(director: string, cluster: Cluster): ServerOrHost | undefined {
   const host: RealServer | undefined = findServerOn(director, cluster) ?? cluster.findDirector(director)
-  const subject: Subject | undefined = host && { ...host, host: director }
-  const isUsed = (each: Subject): boolean =>
+  const subject: ServerOrHost | undefined = host && { ...host, host: director }
+  const isUsed = (each: ServerOrHost): boolean =>
     listPlaces(cluster, each).length > 0 ||
     listMemberships(cluster, each).some(({ tree }) => tree.balancer.proxy)
   return subject && isUsed(subject) ? subject : undefined

@@ -8,14 +8,14 @@ import type { Gap } from '@lvs/plugin'
 import { count, joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
-import type { ServiceCourse } from '#simulation/ipvs/course.ts'
-import type { Placed } from '#simulation/ipvs/holders.ts'
-import { isForNames } from '#simulation/ipvs/pool.ts'
+import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
+import type { PlacedPool } from '#simulation/ipvs/holders.ts'
+import { isDnsServiceKey } from '#simulation/ipvs/pool.ts'
 import { doubtRemoval, judgeRemoval } from '../other-servers.ts'
-import { countBroken, makePrediction, type Prediction, type Question } from '../prediction.ts'
+import { countBroken, makePrediction, type Prediction, type WhatIfQuestion } from '../prediction.ts'
 import { judgeSuccessors } from '../replicas.ts'
 import { aboutServices, checkDrift, formatSeconds, makeGap, nameServices, setOnDirectors } from '../words.ts'
-import { findTreePool, listActivePlaces, loseSubject } from './lose.ts'
+import { findTreePool, listActivePlaces, simulateServerLoss } from './lose.ts'
 import { reportUncounted } from './losses.ts'
 import { findLongestNotice, judgeGroups, judgeOutcomes } from './outcomes.ts'
 import {
@@ -26,15 +26,15 @@ import {
   judgeOthers,
   judgeWeights,
 } from './stop/concerns.ts'
-import { findProgress, type Progress } from './stop/progress.ts'
+import { type DrainProgress, findDrainProgress } from './stop/progress.ts'
 import { listSteps } from './stop/steps.ts'
-import type { Subject } from './subjects.ts'
+import type { ServerOrHost } from './subjects.ts'
 
 /** Predicts what the clients of the active directors get if a server stops responding. */
-export function predictServerFailure(cluster: Cluster, host: Subject): Prediction {
-  const first: Placed[] = listActivePlaces(cluster, host)
-  const services: ServiceCourse[] = loseSubject(cluster, host)
-  const question: Question = { kind: 'fail', host: host.name }
+export function predictServerFailure(cluster: Cluster, host: ServerOrHost): Prediction {
+  const first: PlacedPool[] = listActivePlaces(cluster, host)
+  const services: PredictedServiceImpact[] = simulateServerLoss(cluster, host)
+  const question: WhatIfQuestion = { kind: 'fail', host: host.name }
   const { concerns: ofOthers, unseen } = judgeRemoval(cluster, host)
   const ofReplicas = judgeSuccessors(services, host, cluster)
   return makePrediction(question, {
@@ -59,11 +59,11 @@ export function predictServerFailure(cluster: Cluster, host: Subject): Predictio
  * Predicts whether the service of a server may be stopped.
  * The result is only OK if no client is affected, so a script can wait for it.
  */
-export function predictServerStop(cluster: Cluster, host: Subject): Prediction {
+export function predictServerStop(cluster: Cluster, host: ServerOrHost): Prediction {
   const { name, addresses } = host
   const { isFilesOnly } = cluster
-  const question: Question = { kind: 'stop', host: name }
-  const progress = findProgress(cluster, host)
+  const question: WhatIfQuestion = { kind: 'stop', host: name }
+  const progress = findDrainProgress(cluster, host)
   const doubts: Concern[] = doubtRemoval(cluster, host, true)
   if (doubts.length > 0 && progress.uses.length === 0)
     return makePrediction(question, { outcome: `keepalived does not manage ${name}`, concerns: doubts })
@@ -106,7 +106,7 @@ export function predictServerStop(cluster: Cluster, host: Subject): Prediction {
 }
 
 /** True for a concern of a failure that has its own wording for planned work, or that a drain avoids. */
-function isJudgedAgain(concern: Concern, { serving, leading }: Progress): boolean {
+function isJudgedAgain(concern: Concern, { serving, leading }: DrainProgress): boolean {
   const { rule, values, about } = concern
   if (rule === 'failure-would-go-unnoticed') return about.backEnds !== undefined
   const led = new Set(
@@ -127,7 +127,11 @@ function isOfFlows({ rule, values }: Concern): boolean {
   return rule === 'clients-would-stay' && values?.cause !== 'persistence'
 }
 
-function describeLoss(courses: readonly ServiceCourse[], subject: Subject, cluster: Cluster): string {
+function describeLoss(
+  courses: readonly PredictedServiceImpact[],
+  subject: ServerOrHost,
+  cluster: Cluster,
+): string {
   if (courses.some(({ cause }) => cause === 'leader'))
     return 'the database chooses a new leader. Until then, writes fail'
   const { simulated = [], named = [] } = Object.groupBy(courses, ({ pool }) =>
@@ -147,7 +151,7 @@ function describeLoss(courses: readonly ServiceCourse[], subject: Subject, clust
 }
 
 /** Describes what clients notice while the balancer still uses the dead server. */
-function describeMeantime(courses: readonly ServiceCourse[]): string {
+function describeMeantime(courses: readonly PredictedServiceImpact[]): string {
   const changed = courses.filter(losesServer)
   if (!changed.some(({ outcome }) => outcome === 'served')) return ''
   if (changed.some(({ isTriedAgain }) => isTriedAgain))
@@ -156,7 +160,10 @@ function describeMeantime(courses: readonly ServiceCourse[]): string {
 }
 
 /** Describes the removal, such as `health checks remove web2 within 5 s, and 3 real servers remain`. */
-function describeRemoval(services: readonly ServiceCourse[], { name, addresses }: Subject): string {
+function describeRemoval(
+  services: readonly PredictedServiceImpact[],
+  { name, addresses }: ServerOrHost,
+): string {
   const own = services.filter(({ before }) => before.some(each => addresses.includes(each)))
   if (own.length === 0) return `${name} gets no new clients anyway`
   const seconds: number = findLongestNotice(own)
@@ -173,7 +180,7 @@ function describeRemoval(services: readonly ServiceCourse[], { name, addresses }
 }
 
 /** Returns a doubt for each director that has not sent its IPVS table, so that the simulation had to use its configuration. */
-function judgeTables({ isFilesOnly }: Cluster, places: readonly Placed[]): Concern[] {
+function judgeTables({ isFilesOnly }: Cluster, places: readonly PlacedPool[]): Concern[] {
   const unread = places.filter(({ director }) => !isFilesOnly && director.table === undefined)
   return groupAlike(unread, ({ director }) => director).map(own => {
     const { name } = own[0].director
@@ -189,7 +196,7 @@ function judgeTables({ isFilesOnly }: Cluster, places: readonly Placed[]): Conce
   })
 }
 
-function listAbridged(places: readonly Placed[]): Gap[] {
+function listAbridged(places: readonly PlacedPool[]): Gap[] {
   const names = new Set(places.flatMap(({ director: { name, model } }) => (model.isAbridged ? name : [])))
   return [...names].map(name => ({
     subject: `inhibit_on_failure, uthreshold and the times of the health checks on ${name}`,
@@ -198,11 +205,11 @@ function listAbridged(places: readonly Placed[]): Gap[] {
   }))
 }
 
-function isLeftShort({ outcome, was, cause }: ServiceCourse): boolean {
+function isLeftShort({ outcome, was, cause }: PredictedServiceImpact): boolean {
   return outcome !== was && (outcome === 'no server' || outcome === 'sorry server' || cause === 'threshold')
 }
 
-function describeProgress({ host, uses, open, flows, sticky }: Progress, isSeen: boolean): string {
+function describeProgress({ host, uses, open, flows, sticky }: DrainProgress, isSeen: boolean): string {
   if (uses.length === 0) return `no running director has ${host.name} as a real server`
   if (uses.some(({ isActive, isServing }) => isActive && isServing))
     return `${host.name} still gets new clients`
@@ -215,8 +222,8 @@ function describeProgress({ host, uses, open, flows, sticky }: Progress, isSeen:
  * Reports UDP clients that stay on a dead real server.
  * UDP has no handshake that fails, so a client that keeps its port also keeps its entry.
  */
-function judgeFlows(courses: readonly ServiceCourse[], server: string): Concern[] {
-  const keyOf = ({ flows, key }: ServiceCourse) => flows && `${flows} ${isForNames(key)}`
+function judgeFlows(courses: readonly PredictedServiceImpact[], server: string): Concern[] {
+  const keyOf = ({ flows, key }: PredictedServiceImpact) => flows && `${flows} ${isDnsServiceKey(key)}`
   return judgeGroups(courses, keyOf, group => {
     const [{ director, flows, key }] = group
     const clients = `UDP clients of ${nameServices(group)} that keep their port`
@@ -237,7 +244,7 @@ function judgeFlows(courses: readonly ServiceCourse[], server: string): Concern[
           }
     return {
       rule: 'clients-would-stay',
-      state: flows === 'may wait' || isForNames(key) ? 'OK' : 'CRITICAL',
+      state: flows === 'may wait' || isDnsServiceKey(key) ? 'OK' : 'CRITICAL',
       ...words,
       about: aboutServices(group, director),
       values: { cause: `flows ${flows}` },
@@ -245,6 +252,6 @@ function judgeFlows(courses: readonly ServiceCourse[], server: string): Concern[
   })
 }
 
-function losesServer({ before, after }: ServiceCourse): boolean {
+function losesServer({ before, after }: PredictedServiceImpact): boolean {
   return before.some(each => !after.includes(each))
 }

@@ -12,14 +12,14 @@ import { groupAlike, unique } from '@lvs/checks/core'
 import type { SimulatedCluster } from '@lvs/checks/simulation'
 import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
-import type { OwnTree, RealServer } from '#model/parts.ts'
+import type { DirectorTree, RealServer } from '#model/parts.ts'
 import { listProxyTrees } from '#model/trees.ts'
-import type { ServiceCourse } from '#simulation/ipvs/course.ts'
+import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
 import { indexHolders } from '#simulation/ipvs/holders.ts'
 import { findLeaders } from '../moves.ts'
 
 /** A host with all servers on it, or one server by its name. Only a real server has addresses and an agent. */
-export interface Subject
+export interface ServerOrHost
   extends Pick<RealServer, 'name' | 'addresses'>,
     Partial<Pick<RealServer, 'listens' | 'binding' | 'hasVipsElsewhere'>> {
   /** The name of the director that is the same host, if that name differs. */
@@ -28,7 +28,7 @@ export interface Subject
 
 /** A pool of one director, with the servers of a subject in it. */
 export interface Membership {
-  readonly tree: OwnTree
+  readonly tree: DirectorTree
   readonly pool: Pool
   readonly own: readonly Server[]
   /** The services of the pool whose clients this director has. */
@@ -58,7 +58,7 @@ function indexEntries({ trees }: Cluster): ReadonlyMap<string | undefined, reado
 }
 
 /** Lists each real server, each other server, and each other host that carries several of them. Directors are not included. */
-export function listSubjects(cluster: Cluster): Subject[] {
+export function listSubjects(cluster: Cluster): ServerOrHost[] {
   const { directors, realServers } = cluster
   const known = new Set<string | undefined>([...directors, ...realServers].map(({ name }) => name))
   const servers = listProxyTrees(cluster).flatMap(({ pools }) => pools.flatMap(each => each.servers))
@@ -70,7 +70,7 @@ export function listSubjects(cluster: Cluster): Subject[] {
 }
 
 /** Finds the server or host behind a proxy that a word names, by its name or by an address. */
-export function findSubject(word: string, cluster: Cluster): Subject | undefined {
+export function findSubject(word: string, cluster: Cluster): ServerOrHost | undefined {
   const entries = indexEntries(cluster)
   const own: readonly Entry[] =
     entries.get(word) ?? [...entries.values()].flat().filter(({ server }) => server.address === word)
@@ -79,7 +79,7 @@ export function findSubject(word: string, cluster: Cluster): Subject | undefined
   return { name: second === undefined || !entries.has(word) ? first : word, addresses: [] }
 }
 
-export function isPartOf({ name, host = name }: Subject): (server: Server) => boolean {
+export function isPartOf({ name, host = name }: ServerOrHost): (server: Server) => boolean {
   return server => server.name === name || server.host === host
 }
 
@@ -93,7 +93,7 @@ export function listActive(cluster: Cluster, key: string): string[] {
 /** Returns the pools that contain a subject, on all directors whose keepalived may run. */
 export function listMemberships(
   cluster: Cluster,
-  subject: Subject,
+  subject: ServerOrHost,
   isSelected: (entry: Entry) => boolean = () => true,
 ): Membership[] {
   const entries = indexEntries(cluster)
@@ -122,7 +122,7 @@ export function listMemberships(
 }
 
 /** Returns the websites that lead to a pool. The key is absent if none has a name. */
-export function findWebsites({ websites }: Tree, { name }: Pool): Pick<ServiceCourse, 'websites'> {
+export function findWebsites({ websites }: Tree, { name }: Pool): Pick<PredictedServiceImpact, 'websites'> {
   const own = knownWebsites.getOrInsertComputed(websites, groupByPool).get(name)
   const names: string[] = nameWebsites(own ?? [], new Set([name]))
   return names.length > 0 ? { websites: names } : {}

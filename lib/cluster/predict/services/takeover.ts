@@ -9,12 +9,12 @@ import { nameService } from '#model/names.ts'
 import type { Service } from '#model/parts.ts'
 import type { Concern } from '#model/problem.ts'
 import { listMissingWebsites, listProxyTrees } from '#model/trees.ts'
-import type { ServiceCourse } from '#simulation/ipvs/course.ts'
+import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
 import { findProxyGap } from '../gaps.ts'
 import { hasMoved, type Move } from '../moves.ts'
 import { aboutServices, cannotPredict } from '../words.ts'
 import { judgeFewer, listLacking } from './judge.ts'
-import { type Group, judgeGroups } from './outcomes.ts'
+import { type CourseGroup, judgeGroups } from './outcomes.ts'
 import { findWebsites, listActive } from './subjects.ts'
 
 /**
@@ -47,7 +47,7 @@ function compareTrees(
   from: string,
   director: string,
   { directors }: Cluster,
-): ServiceCourse[] {
+): PredictedServiceImpact[] {
   const { key, vip, branches } = service
   const common = { key, vip, director, from }
   const now: Tree = branches.find(each => each.director === from) ?? { websites: [], pools: [] }
@@ -55,7 +55,7 @@ function compareTrees(
     branches.find(each => each.director === director)?.pools.map(each => [each.name, each]),
   )
   const listNames = (pool: Pool): string[] => namesOf(listServing(pool))
-  const smaller = now.pools.flatMap((pool): ServiceCourse | [] => {
+  const smaller = now.pools.flatMap((pool): PredictedServiceImpact | [] => {
     const there: Pool | undefined = next.get(pool.name)
     // A server whose state is unknown may not serve now either.
     if (
@@ -68,11 +68,11 @@ function compareTrees(
     return { ...common, pool: pool.name, ...findWebsites(now, pool), ...servers, outcome: 'served' }
   })
   const websites: string[] = listMissingWebsites(service, director, directors)
-  const missing: ServiceCourse = { ...common, websites, before: [], after: [], outcome: 'missing' }
+  const missing: PredictedServiceImpact = { ...common, websites, before: [], after: [], outcome: 'missing' }
   return websites.length === 0 ? smaller : [...smaller, missing]
 }
 
-function reportMissing(group: Group): Concern {
+function reportMissing(group: CourseGroup): Concern {
   const [{ director, from }] = group
   const websites: string[] = unique(group.flatMap(each => each.websites ?? []))
   const these: string = plural(websites.length, 'this website', 'these websites')

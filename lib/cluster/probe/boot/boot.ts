@@ -8,10 +8,10 @@ import type { Interface } from '@lvs/checks/parsers'
 import type { Probes } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { namesOf } from '#core/lists.ts'
-import { ownTunnels } from '#parsers/boot/commands.ts'
+import { automaticTunnels } from '#parsers/boot/commands.ts'
 import { listLines } from '#parsers/boot/lines.ts'
 import type { BootCall, Programs } from './call.ts'
-import type { Effect, Obstacle, Origin } from './effect.ts'
+import type { BootEffect, BootOrigin, Obstacle } from './effect.ts'
 import { BootFiles } from './files.ts'
 import { plainName, startIfupdown } from './ifupdown.ts'
 import { isNetplanApplied, startNetworkd, startNetworkManager } from './network.ts'
@@ -23,13 +23,13 @@ import { nameUnitOf, Services, type Unit } from './units.ts'
 
 /** What a host does at boot, as far as this user can read it. */
 export interface Boot extends KernelFiles {
-  readonly effects: readonly Effect[]
+  readonly effects: readonly BootEffect[]
   readonly services: Services
   readonly files: BootFiles
 }
 
 /** What the caller knows about the host. */
-export interface Known {
+export interface KnownBootInputs {
   readonly interfaces: readonly Interface[]
   /** Commands that keepalived runs. */
   readonly commands: readonly { readonly words: readonly string[]; readonly place: string }[]
@@ -57,13 +57,13 @@ const maxLocal = { files: 300, bytes: 16_000 }
  * True for an interface that exists without configuration: the kernel finds its hardware, and a container gets its veth from
  * outside.
  */
-export const isGiven = ({ kind = 'veth' }: Interface): boolean => kind === 'veth'
+export const isPreexistingInterface = ({ kind = 'veth' }: Interface): boolean => kind === 'veth'
 
-export async function readBoot(known: Known, probes: Probes, deadline: Deadline): Promise<Boot> {
+export async function readBoot(known: KnownBootInputs, probes: Probes, deadline: Deadline): Promise<Boot> {
   const files = new BootFiles(probes, deadline)
   const [services, kernel] = [await Services.read(files), await readKernelFiles(files)]
-  const given: Interface[] = known.interfaces.filter(isGiven)
-  const programs = new KnownPrograms(files, services, kernel, ['lo', ...ownTunnels, ...namesOf(given)])
+  const given: Interface[] = known.interfaces.filter(isPreexistingInterface)
+  const programs = new KnownPrograms(files, services, kernel, ['lo', ...automaticTunnels, ...namesOf(given)])
   const begin = (task: string, obstacle?: Obstacle): BootCall => {
     const environment = new Map([['PATH', usualPath]])
     return { task, place: task, isSure: services.hasSystemd, obstacle, environment, depth: 0 }
@@ -105,7 +105,11 @@ async function findOrigin(name: string, begin: Begin, { services }: Programs): P
   return service && { ...begin(name, service.obstacle ?? failed), place: service.path }
 }
 
-async function startManagers({ interfaces }: Known, begin: Begin, programs: Programs): Promise<void> {
+async function startManagers(
+  { interfaces }: KnownBootInputs,
+  begin: Begin,
+  programs: Programs,
+): Promise<void> {
   const [firewalld, ifupdown, networkd, manager] = await Promise.all(
     ['firewalld', 'networking', 'systemd-networkd', 'NetworkManager'].map(name =>
       findOrigin(`${name}.service`, begin, programs),
@@ -113,7 +117,7 @@ async function startManagers({ interfaces }: Known, begin: Begin, programs: Prog
   )
   if (firewalld) await loadFirewalld(firewalld, programs)
   const hasUdev: boolean = programs.services.hasMetConditions('systemd-udevd.service')
-  const hardware: string[] = hasUdev ? interfaces.filter(isGiven).map(({ name }) => name) : []
+  const hardware: string[] = hasUdev ? interfaces.filter(isPreexistingInterface).map(({ name }) => name) : []
   if (ifupdown && (await programs.testFile('-x', '/sbin/ifup')) !== false)
     await startIfupdown(ifupdown, hardware, programs)
   // netplan starts it without enabling it.
@@ -145,7 +149,12 @@ async function startScripts(begin: Begin, programs: Programs): Promise<void> {
 }
 
 /** Follows the @reboot jobs of a crontab. `isShared` is true if each job names its user. */
-async function runCronJobs(path: string, isShared: boolean, cron: Origin, programs: Programs): Promise<void> {
+async function runCronJobs(
+  path: string,
+  isShared: boolean,
+  cron: BootOrigin,
+  programs: Programs,
+): Promise<void> {
   const [text = '', about] = [await programs.files.read(path, 'cron'), await programs.files.describe(path)]
   const lines = listLines(text, path)
   // cron ignores the whole file if others may change it, or if a line has a mistake or no end.
@@ -171,14 +180,16 @@ async function runCronJobs(path: string, isShared: boolean, cron: Origin, progra
 }
 
 /** Returns the words of each line that may start a unit in a way that the agent does not follow. */
-function listNamedUnits(effects: readonly Effect[]): Set<string> {
-  const words: Effect[] = effects.filter(({ kind, obstacle }) => kind === 'mention' && obstacle === undefined)
+function listNamedUnits(effects: readonly BootEffect[]): Set<string> {
+  const words: BootEffect[] = effects.filter(
+    ({ kind, obstacle }) => kind === 'mention' && obstacle === undefined,
+  )
   const lines = [...Map.groupBy(words, ({ place }) => place).values()].map(line => namesOf(line))
   return new Set(lines.filter(line => /\bsystemctl\b.*\b(?:re)?start\b/.test(line.join())).flat())
 }
 
 /** Follows the units and scripts that no boot starts. They show what somebody has started by hand. */
-async function startDormant(known: Known, begin: Begin, programs: Programs): Promise<void> {
+async function startDormant(known: KnownBootInputs, begin: Begin, programs: Programs): Promise<void> {
   const { files, services, called, effects } = programs
   const started = new Set(
     effects.all.flatMap(({ kind, name, obstacle }) => (kind === 'service' && !obstacle ? name : [])),

@@ -1,9 +1,9 @@
 import type { ScriptDefect } from '@lvs/checks/parsers'
-import { type Change, listWords } from '#parsers/boot/commands.ts'
+import { type BootChange, listWords } from '#parsers/boot/commands.ts'
 import { listLines } from '#parsers/boot/lines.ts'
 
 /** How a boot reaches a line. */
-export interface Origin {
+export interface BootOrigin {
   /** The unit, job or interface that the line belongs to. Only effects of the same task have a known order. */
   readonly task: string
   readonly place: string
@@ -13,7 +13,7 @@ export interface Origin {
 }
 
 /** Something that a host does at boot, or would if nothing were in the way. */
-export type Effect = Change & Origin
+export type BootEffect = BootChange & BootOrigin
 
 export const reasons = [
   ...['disabled', 'masked', 'transient', 'init script disabled', 'not called', 'not automatic'],
@@ -36,24 +36,24 @@ export interface Obstacle extends Omit<ScriptDefect, 'reason'> {
 const maxEffects = 300_000
 
 /** Collects everything that a boot does, in the order in which the agent finds it. */
-export class Effects {
-  readonly all: Effect[] = []
+export class BootEffects {
+  readonly all: BootEffect[] = []
 
-  add(changes: readonly Change[], { task, place, isSure, obstacle }: Origin): void {
+  add(changes: readonly BootChange[], { task, place, isSure, obstacle }: BootOrigin): void {
     for (const each of changes)
       if (each.kind !== 'mention' || this.all.length < maxEffects)
         this.all.push({ ...each, task, place, isSure: isSure && !each.isUnsure, obstacle })
   }
 
   /** Records the words of a command or a setting whose effect is unknown. */
-  mention(text: string, origin: Origin): void {
+  mention(text: string, origin: BootOrigin): void {
     this.add(
       listWords(text).map(name => ({ kind: 'mention', name })),
       { ...origin, isSure: false },
     )
   }
 
-  mentionFile(text: string, path: string, origin: Omit<Origin, 'place'>): void {
+  mentionFile(text: string, path: string, origin: Omit<BootOrigin, 'place'>): void {
     for (const line of listLines(text, path)) this.mention(line.text, { ...origin, place: line.place })
   }
 }

@@ -15,7 +15,7 @@ import {
 } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { formatSize, listPastedLines, type PastedLine } from '@lvs/plugin/text'
-import { type Entry, listEntries, listLines } from '#parsers/boot/lines.ts'
+import { listEntries, listLines, type SystemdEntry } from '#parsers/boot/lines.ts'
 
 /** What a file is for. */
 export type Topic = 'units' | 'scripts' | 'cron' | 'network' | 'firewall' | 'openings' | 'marks' | 'sysctl'
@@ -90,7 +90,7 @@ export class BootFiles {
   }
 
   /** Reads the settings in files of systemd. */
-  async readEntries(paths: readonly string[], topic: Topic): Promise<Entry[]> {
+  async readEntries(paths: readonly string[], topic: Topic): Promise<SystemdEntry[]> {
     const texts = await Promise.all(paths.map(path => this.read(path, topic)))
     return paths.flatMap((path, at) => listEntries(listLines(texts[at] ?? '', path)))
   }

@@ -2,11 +2,17 @@
 
 import { posix } from 'node:path'
 import { networkFolders } from '@lvs/checks/core'
-import { addAddress, addGateway, type Change, makeInterface, raiseInterface } from '#parsers/boot/commands.ts'
+import {
+  addAddress,
+  addGateway,
+  type BootChange,
+  makeInterface,
+  raiseInterface,
+} from '#parsers/boot/commands.ts'
 import { type Line, listLines } from '#parsers/boot/lines.ts'
 import { listStanzas, type Stanza } from '#parsers/boot/network-files.ts'
 import type { BootCall, Programs } from './call.ts'
-import type { Obstacle, Origin } from './effect.ts'
+import type { BootOrigin, Obstacle } from './effect.ts'
 import type { BootFiles } from './files.ts'
 import { usualPath } from './start-unit.ts'
 
@@ -16,7 +22,7 @@ export const plainName = /\/[\w-]+$/
 
 /** Follows the start of ifupdown. `hardware` are the interfaces that udev reports, for allow-hotplug. */
 export async function startIfupdown(
-  service: Origin,
+  service: BootOrigin,
   hardware: readonly string[],
   programs: Programs,
 ): Promise<void> {
@@ -66,7 +72,7 @@ async function readLines(path: string, files: BootFiles, seen: Set<string>): Pro
 /** Follows ifup for one stanza. Returns true if all its steps certainly succeed. */
 async function raise(
   { name, method, options }: Stanza,
-  origin: Origin,
+  origin: BootOrigin,
   programs: Programs,
 ): Promise<boolean> {
   const select = (keyword: RegExp): Line[] =>
@@ -111,7 +117,7 @@ async function raise(
   if (method === 'dhcp') programs.apply([{ kind: 'lease', name }], { ...origin, isSure })
   const addresses: Line[] = select(/^address$/)
   for (const { text, place } of addresses) {
-    const changes: Change[] = method === 'static' && addresses.length === 1 ? addAddress(text, name) : []
+    const changes: BootChange[] = method === 'static' && addresses.length === 1 ? addAddress(text, name) : []
     if (changes.length === 0) programs.effects.mention(text, { ...origin, place })
     isSure = programs.apply(changes, { ...origin, place, isSure }) === true && isSure
   }

@@ -4,11 +4,17 @@ import { posix } from 'node:path'
 import { networkFolders } from '@lvs/checks/core'
 import type { Interface } from '@lvs/checks/parsers'
 import { matches } from '@lvs/checks/probe'
-import { addAddress, addGateway, type Change, makeInterface, raiseInterface } from '#parsers/boot/commands.ts'
-import { type Entry, findValue, isYes, selectEntries } from '#parsers/boot/lines.ts'
+import {
+  addAddress,
+  addGateway,
+  type BootChange,
+  makeInterface,
+  raiseInterface,
+} from '#parsers/boot/commands.ts'
+import { findValue, isYes, type SystemdEntry, selectEntries } from '#parsers/boot/lines.ts'
 import { connectionFields, parseConnections, parseNetworkd } from '#parsers/boot/network-files.ts'
 import { allHold, type Programs } from './call.ts'
-import type { Origin } from './effect.ts'
+import type { BootOrigin } from './effect.ts'
 import type { BootFiles } from './files.ts'
 
 const ofNetworkd: readonly string[] = ['/etc', '/run', '/usr/lib', '/lib'].map(
@@ -18,13 +24,13 @@ const maxProfiles = 100
 
 /** Follows the start of systemd-networkd. For each interface, it only applies the first file that matches. */
 export async function startNetworkd(
-  service: Origin,
+  service: BootOrigin,
   interfaces: readonly Interface[],
   programs: Programs,
 ): Promise<void> {
   const { files, effects } = programs
   const isGenerated: boolean = await isNetplanApplied(files)
-  const read = async (end: string): Promise<(readonly [string, Entry[]])[]> => {
+  const read = async (end: string): Promise<(readonly [string, SystemdEntry[]])[]> => {
     const all: string[] = await files.listMerged(ofNetworkd, 'network', end)
     const lasting = all.filter(
       path => !path.startsWith('/run/') || (isGenerated && path.includes('-netplan-')),
@@ -104,7 +110,7 @@ export async function isNetplanApplied(files: BootFiles): Promise<boolean> {
 }
 
 /** True if the [Match] section of a file fits an interface. undefined for a condition that the agent does not know. */
-function fits(entries: readonly Entry[], { name, mac = '', kind }: Interface): boolean | undefined {
+function fits(entries: readonly SystemdEntry[], { name, mac = '', kind }: Interface): boolean | undefined {
   const conditions = Map.groupBy(
     entries.filter(({ key }) => key.startsWith('Match.')),
     ({ key }) => key,
@@ -122,7 +128,7 @@ function fits(entries: readonly Entry[], { name, mac = '', kind }: Interface): b
   return results.length > 0 && allHold(results)
 }
 
-function listApplied(entries: readonly Entry[]): Entry[] {
+function listApplied(entries: readonly SystemdEntry[]): SystemdEntry[] {
   const hasOtherRoutes: boolean = entries.some(({ key, value }) =>
     key === 'Route.Destination' ? !value.endsWith('/0') : key === 'Route.Table',
   )
@@ -138,7 +144,7 @@ function listApplied(entries: readonly Entry[]): Entry[] {
   ]
 }
 
-function readEntry({ key, value }: Entry, device: string): Change[] {
+function readEntry({ key, value }: SystemdEntry, device: string): BootChange[] {
   if (key.endsWith('.Address')) return addAddress(value, device)
   if (key.endsWith('.Gateway')) return addGateway(value)
   if (!isYes(value) && value !== 'ipv4') return []
@@ -150,7 +156,7 @@ function readEntry({ key, value }: Entry, device: string): Change[] {
 }
 
 /** Follows the start of NetworkManager. Only root may read its files, but every user may query it with nmcli. */
-export async function startNetworkManager(service: Origin, programs: Programs): Promise<void> {
+export async function startNetworkManager(service: BootOrigin, programs: Programs): Promise<void> {
   const { files, effects } = programs
   const listed = await files.ask('nmcli', '-t', '-e', 'no', '-f', connectionFields, 'connection', 'show')
   if (listed === undefined && service.obstacle === undefined)
@@ -172,14 +178,14 @@ export async function startNetworkManager(service: Origin, programs: Programs): 
     const hasRival: boolean = profiles.some(
       other => other.uuid !== uuid && other.isAutomatic && other.name === name,
     )
-    const origin: Origin = {
+    const origin: BootOrigin = {
       ...service,
       place: file,
       isSure: service.isSure && device !== '' && !hasRival,
       obstacle: isAutomatic ? service.obstacle : { reason: 'not automatic', name: uuid, detail: 'nmcli' },
     }
     const addresses: string[] = values.slice(0, 2).flatMap(each => each.split(', '))
-    const changes: Change[] = [
+    const changes: BootChange[] = [
       { kind: 'interface', name },
       ...(method === 'auto' ? [{ kind: 'lease' as const, name }] : []),
       ...addresses.flatMap(each => addAddress(each, name)),

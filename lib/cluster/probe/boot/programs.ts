@@ -1,11 +1,11 @@
 import { posix } from 'node:path'
 import { type Runner, readInterpreter } from '@lvs/checks/parsers'
 import { findFlaw } from '@lvs/checks/probe'
-import { type Change, listChanges } from '#parsers/boot/commands.ts'
+import { type BootChange, parseBootCommand } from '#parsers/boot/commands.ts'
 import { unknown } from '#parsers/boot/expand-word.ts'
-import { type Assignment, parseSysctlFile, toPath } from '#parsers/boot/sysctl-files.ts'
-import type { BootCall, Programs, Status } from './call.ts'
-import { Effects, type Obstacle, type Origin } from './effect.ts'
+import { parseSysctlFile, type SysctlAssignment, toPath } from '#parsers/boot/sysctl-files.ts'
+import type { BootCall, BootCommandStatus, Programs } from './call.ts'
+import { BootEffects, type BootOrigin, type Obstacle } from './effect.ts'
 import type { BootFiles } from './files.ts'
 import { loadRules } from './rules.ts'
 import { Script } from './script.ts'
@@ -25,7 +25,7 @@ const maxSteps = 50_000
  * It knows the forms that were tested with a real boot, and only records the words of all others.
  */
 export class KnownPrograms implements Programs {
-  readonly effects = new Effects()
+  readonly effects = new BootEffects()
   /** The scripts that something calls. */
   readonly called = new Set<string>()
   readonly files: BootFiles
@@ -49,11 +49,15 @@ export class KnownPrograms implements Programs {
     return this.#steps < maxSteps && !this.files.deadline.signal.aborted
   }
 
-  runLine(text: string, call: BootCall): Promise<Status> {
+  runLine(text: string, call: BootCall): Promise<BootCommandStatus> {
     return new Script(this, call, 'sh', []).follow(text)
   }
 
-  async run([program = '', ...words]: readonly string[], call: BootCall, runner: Runner): Promise<Status> {
+  async run(
+    [program = '', ...words]: readonly string[],
+    call: BootCall,
+    runner: Runner,
+  ): Promise<BootCommandStatus> {
     const name: string = posix.basename(program)
     if (name === 'echo' && call.output?.startsWith('/proc/sys/'))
       return this.#write(
@@ -75,9 +79,9 @@ export class KnownPrograms implements Programs {
   }
 
   /** Records the changes, and returns whether the kernel accepts them. */
-  apply(changes: readonly Change[], origin: Origin): Status {
+  apply(changes: readonly BootChange[], origin: BootOrigin): BootCommandStatus {
     const [isReal, added] = [origin.obstacle === undefined, changes.filter(({ isUndone }) => !isUndone)]
-    const addresses: Change[] = added.filter(({ kind }) => kind === 'address')
+    const addresses: BootChange[] = added.filter(({ kind }) => kind === 'address')
     const isPossible: boolean = added.every(
       ({ kind, value }) =>
         value === undefined ||
@@ -93,12 +97,12 @@ export class KnownPrograms implements Programs {
     return (isPossible && isNew && added.length > 0) || undefined
   }
 
-  async readLasting(path: string, { obstacle }: Origin): Promise<string | undefined> {
+  async readLasting(path: string, { obstacle }: BootOrigin): Promise<string | undefined> {
     return isLasting(path) ? this.files.read(path, obstacle === undefined ? 'scripts' : undefined) : undefined
   }
 
   /** Evaluates a file test of the shell, such as `-x`. */
-  async testFile(test: string, path: string): Promise<Status> {
+  async testFile(test: string, path: string): Promise<BootCommandStatus> {
     const about = isLasting(path) ? await this.files.describe(path) : undefined
     if (!about?.ok) return about?.kind === 'missing' ? false : undefined
     const { type, mode, size } = about.value
@@ -111,7 +115,7 @@ export class KnownPrograms implements Programs {
     return new Map(Object.entries({ ...results, '-e': true, '-r': true })).get(test)
   }
 
-  async #test(words: readonly string[]): Promise<Status> {
+  async #test(words: readonly string[]): Promise<BootCommandStatus> {
     const [first = '', second = '', third] = words
     if (words.some(each => each.includes(unknown))) return undefined
     if (first === '!') return this.#test(words.slice(1)).then(holds => (holds === undefined ? holds : !holds))
@@ -124,7 +128,7 @@ export class KnownPrograms implements Programs {
   async #find(program: string, { environment }: BootCall): Promise<string | false | undefined> {
     const folders: string[] = (environment.get('PATH') ?? '').split(':').slice(0, 20)
     for (const path of program.includes('/') ? [program] : folders.map(each => `${each}/${program}`)) {
-      const exists: Status = await this.testFile('-f', path)
+      const exists: BootCommandStatus = await this.testFile('-f', path)
       if (exists !== false) return exists && path
     }
     return false
@@ -135,11 +139,14 @@ export class KnownPrograms implements Programs {
     name: string,
     words: readonly string[],
     call: BootCall,
-  ): Promise<{ status: Status } | undefined> {
+  ): Promise<{ status: BootCommandStatus } | undefined> {
     const line: string = [name, ...words].join(' ')
-    const changes: Change[] = listChanges(line)
+    const changes: BootChange[] = parseBootCommand(line)
     if (changes.length > 0) {
-      const status: Status = this.apply(changes, { ...call, isSure: call.isSure && !line.includes(unknown) })
+      const status: BootCommandStatus = this.apply(changes, {
+        ...call,
+        isSure: call.isSure && !line.includes(unknown),
+      })
       return { status: status ?? (/^ifconfig | replace /.test(line) || undefined) }
     }
     const loaded = await loadRules(name, words, call, this)
@@ -167,7 +174,7 @@ export class KnownPrograms implements Programs {
     call: BootCall,
     runner: Runner,
     given?: string,
-  ): Promise<{ status: Status } | undefined> {
+  ): Promise<{ status: BootCommandStatus } | undefined> {
     this.called.add(path)
     const [text, about] = [await this.readLasting(path, call), await this.files.describe(path)]
     if (text === undefined || !about.ok) return undefined
@@ -189,11 +196,11 @@ export class KnownPrograms implements Programs {
       this.effects.mentionFile(fixed, path, own)
       return undefined
     }
-    const status: Status = await new Script(this, own, shell, words).follow(fixed, path)
+    const status: BootCommandStatus = await new Script(this, own, shell, words).follow(fixed, path)
     return { status: flaw === undefined ? status : mayWork ? undefined : false }
   }
 
-  async #runSysctl(words: readonly string[], call: BootCall): Promise<Status> {
+  async #runSysctl(words: readonly string[], call: BootCall): Promise<BootCommandStatus> {
     const names: string[] = words.filter(each => !each.startsWith('-'))
     if (words.includes('--system'))
       return this.assign([...this.#kernel.assignments, ...this.#kernel.ofSysctlConf], call)
@@ -209,7 +216,7 @@ export class KnownPrograms implements Programs {
     return statuses.every(Boolean) || undefined
   }
 
-  assign(assignments: readonly Assignment[], origin: Origin): Status {
+  assign(assignments: readonly SysctlAssignment[], origin: BootOrigin): BootCommandStatus {
     return (
       assignments
         .map(({ key, value = '', place }) => this.#write(key, value, { ...origin, place }))
@@ -217,7 +224,7 @@ export class KnownPrograms implements Programs {
     )
   }
 
-  #write(key: string, value: string, origin: Origin): Status {
+  #write(key: string, value: string, origin: BootOrigin): BootCommandStatus {
     if (value === '') return undefined
     const isSure: boolean = origin.isSure && !`${key}${value}`.includes(unknown)
     this.effects.add([{ kind: 'setting', name: key.replaceAll(unknown, '*'), value }], { ...origin, isSure })

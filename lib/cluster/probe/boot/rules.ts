@@ -5,8 +5,8 @@ import { parseEnvironmentFile } from '@lvs/checks/parsers'
 import { unknown } from '#parsers/boot/expand-word.ts'
 import { keepRules } from '#parsers/boot/saved-rules.ts'
 import { parseSysctlFile } from '#parsers/boot/sysctl-files.ts'
-import type { BootCall, Programs, Status } from './call.ts'
-import type { Origin } from './effect.ts'
+import type { BootCall, BootCommandStatus, Programs } from './call.ts'
+import type { BootOrigin } from './effect.ts'
 
 const families = [
   { program: 'iptables', version: '4', suffix: '' },
@@ -19,7 +19,7 @@ export async function loadRules(
   words: readonly string[],
   call: BootCall,
   programs: Programs,
-): Promise<{ status: Status } | undefined> {
+): Promise<{ status: BootCommandStatus } | undefined> {
   const line: string = words.join(' ')
   const [, tool = '', restores] = /^(ip6?tables|nft)(-restore)?$/.exec(name) ?? []
   const [, ofRedHat] = /^\/usr\/libexec\/iptables\/(ip6?tables)\.init$/.exec(name) ?? []
@@ -42,29 +42,34 @@ export async function loadRules(
 }
 
 /** Records that a program loads rules. `text` is undefined if the agent does not know them. */
-function addRules(program: string, text: string | undefined, origin: Origin, { effects }: Programs): void {
+function addRules(
+  program: string,
+  text: string | undefined,
+  origin: BootOrigin,
+  { effects }: Programs,
+): void {
   effects.add([{ kind: 'rules', name: program, value: text }], origin)
 }
 
-function read(path: string, { obstacle }: Origin, { files }: Programs): Promise<string | undefined> {
+function read(path: string, { obstacle }: BootOrigin, { files }: Programs): Promise<string | undefined> {
   return files.read(path, obstacle === undefined ? 'firewall' : undefined)
 }
 
 async function loadFile(
   program: string,
   path: string,
-  origin: Origin,
+  origin: BootOrigin,
   programs: Programs,
   keeps = false,
 ): Promise<void> {
-  const exists: Status = await programs.testFile('-e', path)
+  const exists: BootCommandStatus = await programs.testFile('-e', path)
   if (exists === false) return
   const text = await read(path, origin, programs)
   const known = exists && text !== undefined ? `${keeps ? keepRules : ''}${text}` : undefined
   addRules(program, known, { ...origin, place: path }, programs)
 }
 
-async function loadNft(path: string, origin: Origin, programs: Programs): Promise<Status> {
+async function loadNft(path: string, origin: BootOrigin, programs: Programs): Promise<BootCommandStatus> {
   if ((await programs.testFile('-e', path)) === false) return false
   const text = await readWithIncludes(path, origin, programs, 0)
   const { limitedProbes: probes, deadline } = programs.files
@@ -79,7 +84,7 @@ async function loadNft(path: string, origin: Origin, programs: Programs): Promis
 
 async function readWithIncludes(
   path: string,
-  origin: Origin,
+  origin: BootOrigin,
   programs: Programs,
   depth: number,
 ): Promise<string | undefined> {
@@ -103,7 +108,7 @@ async function loadUfw(call: BootCall, programs: Programs): Promise<void> {
   const isEnabled: boolean = /^(?:yes|YES)$/.test(settings.get('ENABLED') ?? '')
   const obstacle =
     call.obstacle ?? (isEnabled ? undefined : ({ reason: 'skipped', name: 'ufw.service' } as const))
-  const origin: Origin = { ...call, place: '/etc/ufw/user.rules', obstacle }
+  const origin: BootOrigin = { ...call, place: '/etc/ufw/user.rules', obstacle }
   for (const { program, suffix } of families) {
     for (const name of ['before', 'after', 'user'])
       await loadFile(program, `/etc/ufw/${name}${suffix}.rules`, origin, programs, true)
@@ -119,7 +124,7 @@ async function loadUfw(call: BootCall, programs: Programs): Promise<void> {
 }
 
 /** Records the direct rules of firewalld. It makes all others from its zones. */
-export async function loadFirewalld(origin: Origin, programs: Programs): Promise<void> {
+export async function loadFirewalld(origin: BootOrigin, programs: Programs): Promise<void> {
   const place = '/etc/firewalld/direct.xml'
   const text: string = (await read(place, origin, programs))?.replace(/<!--.{0,2000}?-->/gs, '') ?? ''
   for (const [, names = '', rule] of text.matchAll(/<rule ([^>]{1,200})>([^<]{1,1000})</g)) {

@@ -2,11 +2,11 @@ import { posix } from 'node:path'
 import { type Command, parseShell, type ShellStatement as Statement } from '@lvs/checks/parsers'
 import { matches } from '@lvs/checks/probe'
 import { expandWord, unknown } from '#parsers/boot/expand-word.ts'
-import type { BootCall, Programs, Status } from './call.ts'
-import type { Origin } from './effect.ts'
+import type { BootCall, BootCommandStatus, Programs } from './call.ts'
+import type { BootOrigin } from './effect.ts'
 
 /** The commands that change the control flow of a script in ways that the agent does not follow. */
-const turning = /^(?:eval|trap|shift|read|break|continue|kill|alias|unset|getopts|set)$/
+const controlFlowCommands = /^(?:eval|trap|shift|read|break|continue|kill|alias|unset|getopts|set)$/
 /** The included files that only define functions. */
 const libraries = /^(?:\/usr)?\/lib\/lsb\/init-functions$|^\/etc\/(?:rc\.d\/)?init\.d\/functions$/
 
@@ -44,7 +44,7 @@ export class Script {
     this.#depth = call.depth
   }
 
-  async follow(text: string, path?: string): Promise<Status> {
+  async follow(text: string, path?: string): Promise<BootCommandStatus> {
     const [statement, outer] = [parseShell(text, this.#isBash), this.#path]
     if (statement === undefined) {
       if (path === undefined) this.#programs.effects.mention(text, this.#call)
@@ -52,7 +52,7 @@ export class Script {
       return this.#loseTrack()
     }
     this.#path = path
-    const status: Status = await this.#run(statement, false)
+    const status: BootCommandStatus = await this.#run(statement, false)
     this.#path = outer
     return this.#isSure || !this.#call.isSure ? status : undefined
   }
@@ -63,7 +63,7 @@ export class Script {
   }
 
   /** Follows one statement. `isTested` is true if its failure does not end a strict script. */
-  async #run(statement: Statement, isTested: boolean): Promise<Status> {
+  async #run(statement: Statement, isTested: boolean): Promise<BootCommandStatus> {
     if (this.#end !== undefined) return undefined
     if (!this.#programs.takeStep()) return this.#loseTrack()
     switch (statement.is) {
@@ -79,7 +79,7 @@ export class Script {
       case 'other':
         return this.#mayRun(statement.parts, true)
       case 'if': {
-        const holds: Status = await this.#run(statement.test, true)
+        const holds: BootCommandStatus = await this.#run(statement.test, true)
         const { yes, no = { is: 'list', items: [] } } = statement
         return holds === undefined ? this.#mayRun([yes, no], isTested) : this.#run(holds ? yes : no, isTested)
       }
@@ -93,7 +93,7 @@ export class Script {
         return true
       }
       case 'for': {
-        let status: Status = true
+        let status: BootCommandStatus = true
         for (const word of await this.#expand(statement.words)) {
           this.#variables.set(statement.name, word)
           const isKnown: boolean = !word.includes(unknown)
@@ -106,14 +106,17 @@ export class Script {
     }
   }
 
-  #check(status: Status, isTested: boolean): Status {
+  #check(status: BootCommandStatus, isTested: boolean): BootCommandStatus {
     if (!this.#isStrict || isTested || this.#end !== undefined) return status
     if (status === false) this.#end = 'exit'
     return status ?? this.#loseTrack()
   }
 
-  async #runList(items: readonly (readonly [string, Statement])[], isTested: boolean): Promise<Status> {
-    let status: Status = true
+  async #runList(
+    items: readonly (readonly [string, Statement])[],
+    isTested: boolean,
+  ): Promise<BootCommandStatus> {
+    let status: BootCommandStatus = true
     for (const [at, [operator, each]] of items.entries()) {
       if (this.#end !== undefined) break
       const hasNext: boolean = isTested || (items[at + 1]?.[0] ?? ';') !== ';'
@@ -124,7 +127,7 @@ export class Script {
     return status
   }
 
-  async #runPipe([first, ...rest]: readonly Statement[], isTested: boolean): Promise<Status> {
+  async #runPipe([first, ...rest]: readonly Statement[], isTested: boolean): Promise<BootCommandStatus> {
     const [second] = rest
     if (first === undefined || second === undefined) return first && this.#run(first, isTested)
     if (first.is === 'command' && second.is === 'command' && second.words[0] === 'tee' && rest.length === 1)
@@ -136,10 +139,14 @@ export class Script {
    * Follows statements that may or may not run.
    * `isFallback` is true if they run after a failure, so that their success is that of both.
    */
-  async #mayRun(statements: readonly Statement[], isTested: boolean, isFallback = false): Promise<Status> {
+  async #mayRun(
+    statements: readonly Statement[],
+    isTested: boolean,
+    isFallback = false,
+  ): Promise<BootCommandStatus> {
     if (this.#end !== undefined) return undefined
     let staysSure: boolean = this.#isSure
-    let status: Status
+    let status: BootCommandStatus
     for (const each of statements) {
       this.#isSure = false
       status = await this.#run(each, isTested)
@@ -172,9 +179,9 @@ export class Script {
     return /^[a-z_]/i.test(name) ? (this.#variables.get(name) ?? '') : unknown
   }
 
-  async #runCommand({ words: raws, input, output, line }: Command): Promise<Status> {
+  async #runCommand({ words: raws, input, output, line }: Command): Promise<BootCommandStatus> {
     const place: string = this.#path === undefined ? this.#call.place : `${this.#path}:${line}`
-    const origin: Origin = { ...this.#call, place, isSure: this.#isSure }
+    const origin: BootOrigin = { ...this.#call, place, isSure: this.#isSure }
     const isDeclared: boolean = /^(?:export|local|readonly)$/.test(raws[0] ?? '')
     const count: number = isDeclared ? -1 : raws.findIndex(raw => !/^\w+=/.test(raw))
     const environment = new Map([...this.#exported].map(name => [name, this.#lookUp(name)]))
@@ -197,7 +204,7 @@ export class Script {
       return true
     }
     const waitsLong: boolean = name === 'sleep' && !/^\d\d?(?:\.\d+)?$/.test(words.join())
-    if (turning.test(name) || waitsLong || this.#depth > 8) return this.#loseTrack()
+    if (controlFlowCommands.test(name) || waitsLong || this.#depth > 8) return this.#loseTrack()
     if (name === '.' || (name === 'source' && this.#isBash)) return this.#include(words[0] ?? '', origin)
     const body = this.#functions.get(name)
     if (body !== undefined) return this.#enter(words, () => this.#run(body, false))
@@ -213,7 +220,7 @@ export class Script {
     const isSure: boolean = this.#isSure && canOpen
     const call: BootCall = { ...origin, isSure, environment, depth: this.#depth + 1, input: from, output: to }
     if (name !== 'exec') {
-      const status: Status = await this.#programs.run([name, ...words], call, 'caller')
+      const status: BootCommandStatus = await this.#programs.run([name, ...words], call, 'caller')
       return canOpen ? status : undefined
     }
     if (words.length === 0) return canOpen || this.#loseTrack()
@@ -221,7 +228,7 @@ export class Script {
     return this.#programs.run(words, call, 'caller')
   }
 
-  async #include(path: string, origin: Origin): Promise<Status> {
+  async #include(path: string, origin: BootOrigin): Promise<BootCommandStatus> {
     if ((await this.#programs.testFile('-e', path)) === false) {
       if (!this.#isBash) this.#end = 'exit'
       return false
@@ -231,11 +238,11 @@ export class Script {
     return text === undefined ? this.#loseTrack() : this.#enter(this.#words, () => this.follow(text, path))
   }
 
-  async #enter(words: readonly string[], run: () => Promise<Status>): Promise<Status> {
+  async #enter(words: readonly string[], run: () => Promise<BootCommandStatus>): Promise<BootCommandStatus> {
     const [outer, wasSure] = [this.#words, this.#isSure]
     this.#words = words
     this.#depth++
-    const status: Status = await run()
+    const status: BootCommandStatus = await run()
     this.#depth--
     this.#words = outer
     if (this.#end === 'return') this.#end = undefined

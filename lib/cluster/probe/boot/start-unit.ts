@@ -1,7 +1,7 @@
 import { expandCommand, listAssignments, parseEnvironmentFile } from '@lvs/checks/parsers'
-import { type Entry, findValue, isYes, selectEntries } from '#parsers/boot/lines.ts'
-import { allHold, type BootCall, type Programs, type Status } from './call.ts'
-import type { Obstacle, Origin } from './effect.ts'
+import { findValue, isYes, type SystemdEntry, selectEntries } from '#parsers/boot/lines.ts'
+import { allHold, type BootCall, type BootCommandStatus, type Programs } from './call.ts'
+import type { BootOrigin, Obstacle } from './effect.ts'
 import type { Unit } from './units.ts'
 
 export const usualPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
@@ -20,7 +20,7 @@ const fileTests: Readonly<Record<string, string>> = {
 /** Records what a unit or an init script does when it starts. */
 export async function startUnit(
   name: string,
-  from: Origin & { depth: number },
+  from: BootOrigin & { depth: number },
   programs: Programs,
 ): Promise<void> {
   const { services, effects } = programs
@@ -29,7 +29,7 @@ export async function startUnit(
   if (unit === undefined) {
     const path = services.findInitScript(name)
     if (path === undefined) return
-    const status: Status = await programs.run(
+    const status: BootCommandStatus = await programs.run(
       [path, 'start'],
       { ...from, environment, depth: from.depth + 1 },
       'kernel',
@@ -38,11 +38,11 @@ export async function startUnit(
     return effects.add([{ kind: 'service', name }], { ...from, place: path, isSure })
   }
   if (unit.isMasked) return
-  const holds: Status = await checkConditions(unit, programs)
-  const hasVariables: Status = await readEnvironment(unit, environment, programs)
+  const holds: BootCommandStatus = await checkConditions(unit, programs)
+  const hasVariables: BootCommandStatus = await readEnvironment(unit, environment, programs)
   const isSkipped: boolean = unit.isInvalid || holds === false || hasVariables === false
   const skipped: Obstacle | undefined = isSkipped ? { reason: 'skipped', name } : undefined
-  const origin: Origin = {
+  const origin: BootOrigin = {
     task: from.task,
     place: unit.path,
     isSure: from.isSure && (holds === true || isSkipped),
@@ -55,7 +55,7 @@ export async function startUnit(
     depth: from.depth + 1,
   }
   const first: number = effects.all.length
-  const status: Status = await runCommands(
+  const status: BootCommandStatus = await runCommands(
     unit,
     ['ExecCondition', 'ExecStartPre', 'ExecStart', 'ExecStartPost'],
     call,
@@ -83,14 +83,14 @@ async function runCommands(
   keys: readonly string[],
   call: BootCall,
   programs: Programs,
-): Promise<Status> {
+): Promise<BootCommandStatus> {
   const isOneshot: boolean = findValue(unit.entries, 'Service.Type') === 'oneshot'
-  let all: Status = true
+  let all: BootCommandStatus = true
   for (const { key, value, place } of keys.flatMap(each => selectEntries(unit.entries, `Service.${each}`))) {
     const [, signs = '', line = ''] = /^([-@:+!]*)(.*)/.exec(value) ?? []
     // systemd replaces these in ways that the agent does not follow.
     const isSure: boolean = call.isSure && all === true && !/[@:]/.test(signs) && !/[%\\]|\$\$/.test(line)
-    const status: Status = await programs.run(
+    const status: BootCommandStatus = await programs.run(
       expandCommand(line, call.environment),
       { ...call, place, isSure },
       'kernel',
@@ -106,7 +106,7 @@ async function readEnvironment(
   { entries }: Unit,
   environment: Map<string, string>,
   programs: Programs,
-): Promise<Status> {
+): Promise<BootCommandStatus> {
   for (const { value } of selectEntries(entries, 'Service.Environment'))
     for (const [name, text] of expandCommand(value, new Map()).flatMap(listAssignments))
       environment.set(name, text)
@@ -118,9 +118,9 @@ async function readEnvironment(
   return true
 }
 
-async function checkConditions(unit: Unit, programs: Programs): Promise<Status> {
-  const conditions: Entry[] = unit.entries.filter(({ key }) => /^Unit\.(?:Condition|Assert)/.test(key))
-  const results: Status[] = []
+async function checkConditions(unit: Unit, programs: Programs): Promise<BootCommandStatus> {
+  const conditions: SystemdEntry[] = unit.entries.filter(({ key }) => /^Unit\.(?:Condition|Assert)/.test(key))
+  const results: BootCommandStatus[] = []
   for (const { key, value } of conditions) {
     const test = fileTests[key.replace(/^Unit\.(?:Condition|Assert)/, '')]
     const holds = test && !value.startsWith('|') && (await programs.testFile(test, value.replace(/^!/, '')))

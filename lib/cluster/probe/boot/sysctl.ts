@@ -1,7 +1,7 @@
 /** Reads the sysctl settings and the kernel modules that a host applies at boot. */
 
 import { listLines } from '#parsers/boot/lines.ts'
-import { type Assignment, parseSysctlFile } from '#parsers/boot/sysctl-files.ts'
+import { parseSysctlFile, type SysctlAssignment } from '#parsers/boot/sysctl-files.ts'
 import type { BootFiles } from './files.ts'
 
 export const sysctlConf = '/etc/sysctl.conf'
@@ -12,18 +12,18 @@ const inAll = (folder: string): string[] =>
 
 export interface KernelFiles {
   /** The settings, in the order in which the boot applies them. */
-  readonly assignments: readonly Assignment[]
+  readonly assignments: readonly SysctlAssignment[]
   /** The settings of /etc/sysctl.conf. systemd only reads this file through a link in sysctl.d. */
-  readonly ofSysctlConf: readonly Assignment[]
+  readonly ofSysctlConf: readonly SysctlAssignment[]
   /** The modules that are loaded before the settings are applied, with their places. */
   readonly modules: ReadonlyMap<string, string>
 }
 
 export async function readKernelFiles(files: BootFiles): Promise<KernelFiles> {
-  const read = async (path: string): Promise<Assignment[]> =>
+  const read = async (path: string): Promise<SysctlAssignment[]> =>
     parseSysctlFile((await files.read(path, 'sysctl')) ?? '', path)
   const merged = await Promise.all((await files.listMerged(inAll('sysctl.d'), 'sysctl')).map(read))
-  const ofSysctlConf: Assignment[] = await read(sysctlConf)
+  const ofSysctlConf: SysctlAssignment[] = await read(sysctlConf)
   const modules = new Map<string, string>()
   const lists: string[] = await files.listMerged(inAll('modules-load.d'), 'sysctl')
   for (const path of [...lists, '/etc/modules'])

@@ -5,13 +5,13 @@ import { formatEndpoint } from '@lvs/checks/core'
 import { exitCodes } from '@lvs/plugin'
 import { listSamples } from '@lvs/plugin/runner'
 import { shorten } from '@lvs/plugin/text'
-import { type Cluster, waitForLasting } from '#model/cluster.ts'
+import { type Cluster, withoutBriefFailures } from '#model/cluster.ts'
 import { findRole } from '#model/hosts.ts'
 import type { TrackerState } from '#wire/answer.ts'
 import { rateCertificates } from '../certificates.ts'
-import { listTables, listTakeovers, type Table, type TableServer } from '../measurements.ts'
-import { identify } from '../pager/causes.ts'
-import { askAboutClients } from '../pager/questions.ts'
+import { listTables, listTakeovers, type ServiceTable, type TableServer } from '../measurements.ts'
+import { identifyCause } from '../pager/causes.ts'
+import { reportClientAlarms } from '../pager/questions.ts'
 import { findVerdicts } from '../pager/verdicts.ts'
 import { measureCluster } from '../rates.ts'
 import { type Summary, summarizeCluster } from '../summary.ts'
@@ -30,7 +30,7 @@ const isTrackerUp: Readonly<Record<TrackerState['state'], boolean | undefined>> 
 
 export function listClusterSamples(summary: Summary): ClusterSample[] {
   const { cluster } = summary
-  const lasting: Cluster = waitForLasting(cluster)
+  const lasting: Cluster = withoutBriefFailures(cluster)
   // A short burst stays in the logs for longer than an alert waits.
   const forAlerts: Summary = lasting === cluster ? summary : summarizeCluster(lasting)
   const samples = [
@@ -79,7 +79,7 @@ function listVerdictSamples(summary: Summary, forAlerts: Summary): ClusterSample
       alike.flatMap(({ host, rule }) => listKnown({ host, rule }, { lvs_cluster_cause: exitCodes[state] })),
     ),
     ...[...weaknesses]
-      .map(identify)
+      .map(identifyCause)
       .flatMap(({ rule, about: { host = '' } }) =>
         listKnown({ host, rule }, { lvs_cluster_weakness_info: 1 }),
       ),
@@ -124,7 +124,7 @@ function listVrrpSamples(cluster: Cluster): ClusterSample[] {
 }
 
 function listServiceSamples(summary: Summary): ClusterSample[] {
-  const { levels } = askAboutClients(summary)
+  const { levels } = reportClientAlarms(summary)
   return summary.cluster.services.flatMap(each => {
     const { key: service, vip = '', port = '', scheduler = '', responseSeconds, certificateEnd, test } = each
     const state = levels.get(service) ?? (test === 'asked' ? 'OK' : undefined)
@@ -144,7 +144,7 @@ function listServiceSamples(summary: Summary): ClusterSample[] {
 
 /** A real server of one virtual server on one director. It has up to six series. */
 interface Entry {
-  readonly table: Table
+  readonly table: ServiceTable
   readonly server: TableServer
 }
 
@@ -154,7 +154,7 @@ export function listIpvsSamples(cluster: Cluster): ClusterSample[] {
   const withRoles = new Set(
     cluster.directors.flatMap(({ name, instances }) => (instances.or(undefined) === undefined ? [] : name)),
   )
-  const tables: Table[] = listTables(cluster)
+  const tables: ServiceTable[] = listTables(cluster)
   // A sorry server that waits outside the table is not down.
   const entries = tables.flatMap(table =>
     table.servers.flatMap(server => (server.isSorry && !server.isUp ? [] : { table, server })),
@@ -176,7 +176,7 @@ function chooseEntries(all: readonly Entry[]): readonly Entry[] {
   return active.filter(({ server }) => !server.isUp).slice(0, maxEntries)
 }
 
-function listTableSamples(table: Table, isRoleKnown: boolean): ClusterSample[] {
+function listTableSamples(table: ServiceTable, isRoleKnown: boolean): ClusterSample[] {
   const { director: host, service, isActive, forwarded, servers } = table
   const real = servers.filter(({ isSorry }) => !isSorry)
   const established = servers.flatMap(({ connections }) => connections ?? [])

@@ -15,7 +15,7 @@ import {
 import { sumOf, uniqueBy } from '@lvs/checks/core'
 import type { Labels } from '@lvs/plugin/runner'
 import type { Cluster } from '#model/cluster.ts'
-import type { Branch } from '#model/parts.ts'
+import type { ServiceBranch } from '#model/parts.ts'
 import { indexRates, type RatesOfParts } from '../rates.ts'
 import { type ClusterSample, listKnown, listRateSamples } from './families.ts'
 
@@ -50,7 +50,7 @@ export function listTreeSamples(cluster: Cluster): ClusterSample[] {
 }
 
 function listWebsiteSamples(
-  { websites, pools }: Branch,
+  { websites, pools }: ServiceBranch,
   labels: Labels,
   unused: readonly string[],
   rates: RatesOfParts,

@@ -4,9 +4,9 @@ import { aboutAll, orderBy, type ProblemSubjects } from '@lvs/checks/core'
 import type { Fault } from '#model/fault.ts'
 import { aboutOf, type Concern } from '#model/problem.ts'
 import type { ConcernValues } from '#rules/concerns.ts'
-import { type Finding, forReaders, type KnownValues, type RuleId } from '#rules/findings.ts'
-import { findWorst, type Levels, weigh } from '#wire/levels.ts'
-import type { Explanation } from '../explanation.ts'
+import { castToKnownValues, type Finding, type KnownValues, type RuleId } from '#rules/findings.ts'
+import { type AlarmLevels, findWorst, rankLevel } from '#wire/levels.ts'
+import type { FaultExplanation } from '../explanation.ts'
 import type { Summary } from '../summary.ts'
 import { labelLaterStep, makeStep } from '../words/steps.ts'
 
@@ -14,16 +14,16 @@ import { labelLaterStep, makeStep } from '../words/steps.ts'
 export type Cause = Fault | Concern<string, KnownValues | ConcernValues>
 
 /** The levels of each cause. The cause is undefined if the check cannot decide, although nothing has failed. */
-export type LevelsByCause = ReadonlyMap<Cause | undefined, Levels>
+export type LevelsByCause = ReadonlyMap<Cause | undefined, AlarmLevels>
 
-export type CauseWords = Pick<Explanation, 'reason' | 'background' | 'steps' | 'details'>
+export type CauseWords = Pick<FaultExplanation, 'reason' | 'background' | 'steps' | 'details'>
 
 export function isFault(cause: Cause | undefined): cause is Fault {
   return cause !== undefined && 'alike' in cause
 }
 
 /** Returns the machine-readable data of a cause. The `about` of a fault covers all hosts that have it. */
-export function identify(
+export function identifyCause(
   cause: Cause,
 ): Pick<Finding, 'clients' | 'values'> & { rule: RuleId; about: ProblemSubjects } {
   const { rule, values } = isFault(cause) ? cause.cause : cause
@@ -31,7 +31,7 @@ export function identify(
     rule: rule as RuleId,
     about: aboutAll(isFault(cause) ? cause.alike.map(aboutOf) : [cause.about]),
     clients: isFault(cause) ? cause.clients : cause.state === 'UNKNOWN' ? 'unknown' : 'nothing yet',
-    values: forReaders(values),
+    values: castToKnownValues(values),
   }
 }
 
@@ -47,21 +47,27 @@ export function explainCause(cause: Cause | undefined, { cluster, explain }: Sum
   return { reason: [cause?.text ?? doubt], background: [], steps, details: {} }
 }
 
-export function dropEmpty<Item>(all: readonly (readonly [Item, Levels])[]): Map<Item, Levels> {
+export function dropEmpty<Item>(all: readonly (readonly [Item, AlarmLevels])[]): Map<Item, AlarmLevels> {
   return new Map(all.filter(([, levels]) => levels.size > 0))
 }
 
 /** Keeps only these keys, and the items that have one of them. */
-export function selectKeys<Item>(all: Iterable<readonly [Item, Levels]>, keys: Levels): Map<Item, Levels> {
+export function selectKeys<Item>(
+  all: Iterable<readonly [Item, AlarmLevels]>,
+  keys: AlarmLevels,
+): Map<Item, AlarmLevels> {
   return dropEmpty([...all].map(([item, own]) => [item, new Map([...own].filter(([key]) => keys.has(key)))]))
 }
 
 /** Sorts items worst first, and of equal ones the new ones first. Otherwise the order of the diagnosis stays. */
-export function rank<Item>(all: Iterable<readonly [Item, Levels]>, notified: Levels): Map<Item, Levels> {
+export function rankByLevel<Item>(
+  all: Iterable<readonly [Item, AlarmLevels]>,
+  notified: AlarmLevels,
+): Map<Item, AlarmLevels> {
   const rated = [...all].map(([item, levels]) => {
-    const worst: number = weigh(findWorst(levels.values()))
+    const worst: number = rankLevel(findWorst(levels.values()))
     const isNew = [...levels].some(
-      ([key, level]) => weigh(level) === worst && worst > weigh(notified.get(key)),
+      ([key, level]) => rankLevel(level) === worst && worst > rankLevel(notified.get(key)),
     )
     return { item, levels, worst, isNew }
   })

@@ -7,9 +7,9 @@ import type { Cluster } from '#model/cluster.ts'
 import type { Finding } from '#rules/findings.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
 import { addHandover, packHandover } from '#wire/handover.ts'
-import type { Occurrence, Question } from '#wire/occurrences.ts'
+import type { AlarmTopic, Occurrence } from '#wire/occurrences.ts'
 import { identifyVisit, makeBadTest } from '#wire/website-answers.ts'
-import type { Visit, WebsiteAnswer } from '#wire/websites.ts'
+import type { WebsiteAnswer, WebsiteRequest } from '#wire/websites.ts'
 
 /** Adds the line for the next node. A run without a snapshot repeats the last line. */
 export function handOver(finding: Finding, cluster: Cluster, { about, handover }: ClusterOptions): Finding {
@@ -17,7 +17,7 @@ export function handOver(finding: Finding, cluster: Cluster, { about, handover }
   const { terms, observer, sightings, websites, usedPools = [], ended } = cluster
   const term: number | undefined = terms?.[about]
   if (term === undefined) return addHandover(finding, handover)
-  const visits: readonly Visit[] = websites?.visits ?? []
+  const visits: readonly WebsiteRequest[] = websites?.visits ?? []
   const packed: string = packHandover({
     sightings: sightings
       .filter(each => isNeeded(each, about) && (each.observer ?? observer) === observer)
@@ -32,7 +32,7 @@ export function handOver(finding: Finding, cluster: Cluster, { about, handover }
  * True if the service for this question must hand over an occurrence.
  * The two questions run on different nodes, so each carries only its own occurrences, and never replaces those of the other.
  */
-function isNeeded({ kind, alarms, after }: Occurrence, about: Question): boolean {
+function isNeeded({ kind, alarms, after }: Occurrence, about: AlarmTopic): boolean {
   switch (kind) {
     case 'alarm':
     case 'outage':
@@ -53,6 +53,6 @@ function isNeeded({ kind, alarms, after }: Occurrence, about: Question): boolean
   }
 }
 
-function toEntry(visit: Visit): [string, WebsiteAnswer][] {
+function toEntry(visit: WebsiteRequest): [string, WebsiteAnswer][] {
   return visit.answer === undefined ? [] : [[identifyVisit(visit), visit.answer]]
 }

@@ -10,16 +10,16 @@ import type { Cluster } from '#model/cluster.ts'
 import type { Finding } from '#rules/findings.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
 import { addHandover } from '#wire/handover.ts'
-import { type Previous, writeMemory } from '#wire/memory.ts'
+import { type PreviousResults, writeMemory } from '#wire/memory.ts'
 import { beginSentence } from '../words/first-line.ts'
-import { makeRobust } from './mail.ts'
+import { sanitizeForNotification } from './mail.ts'
 
-function repeatMemory({ receipt, memory }: Previous): string | undefined {
+function repeatMemory({ receipt, memory }: PreviousResults): string | undefined {
   return receipt ?? (memory && writeMemory(memory))
 }
 
 /** Returns a result with which the main service keeps the state about which it has notified. */
-export function holdState(previous: Previous, reason: string): Finding {
+export function holdState(previous: PreviousResults, reason: string): Finding {
   const [last = 'OK'] = previous.isHard ? previous.states : []
   const finding: Finding = state(
     last,
@@ -32,13 +32,17 @@ export function holdState(previous: Previous, reason: string): Finding {
  * Keeps the alarm if clients are affected by a failure that is too new for a PROBLEM. That still forbids a RECOVERY.
  * `status` is the command that shows it.
  */
-export function holdAlarm(previous: Previous, { brief = [] }: Cluster, status: string): Finding | undefined {
+export function holdAlarm(
+  previous: PreviousResults,
+  { brief = [] }: Cluster,
+  status: string,
+): Finding | undefined {
   const [last] = previous.states
   const harm = brief.find(({ place }) => place === 'service')
   if (harm === undefined || !previous.isHard || (last !== 'WARNING' && last !== 'CRITICAL')) return undefined
   const text: string = `${beginSentence(formatPhrase(harm.text))}, so the alarm stays`
   const actions: Action[] = [inspect('Next step on the monitoring host', status)]
-  return { ...state(last, makeRobust(text), { actions }), memory: repeatMemory(previous) }
+  return { ...state(last, sanitizeForNotification(text), { actions }), memory: repeatMemory(previous) }
 }
 
 /** Returns the result for an overloaded monitoring host. `finding` reports that the overload has left no result. */

@@ -7,35 +7,35 @@ import type { Harm } from '#model/fault.ts'
 import type { Finding } from '#rules/findings.ts'
 import { nameCluster, writeCommandLine } from '#site/options/command-line.ts'
 import { type ClusterOptions, isBrief } from '#site/options/options.ts'
-import { joinLevels, type Levels } from '#wire/levels.ts'
-import { type Notice, type Previous, writeMemory } from '#wire/memory.ts'
+import { type AlarmLevels, joinLevels } from '#wire/levels.ts'
+import { type Notice, type PreviousResults, writeMemory } from '#wire/memory.ts'
 import { explainFault } from '../explanation.ts'
 import type { Summary } from '../summary.ts'
 import { type Line, listTexts, makeCauseLines, makeLines } from '../words/budget.ts'
-import { claimsOwnRequests, describeBrief, listTargets, noLastingFault } from '../words/clients.ts'
+import { claimsOwnRequests, describePendingImpact, listTargets, noLastingFault } from '../words/clients.ts'
 import { usualFreeLength, writeFirstLine } from '../words/first-line.ts'
 import { makeStep, type NextStep } from '../words/steps.ts'
-import { describeBasis } from '../words/traffic.ts'
+import { describeTrafficEvidence } from '../words/traffic.ts'
 import {
   type Cause,
   type CauseWords,
   explainCause,
-  identify,
+  identifyCause,
   isFault,
   type LevelsByCause,
-  rank,
+  rankByLevel,
   selectKeys,
 } from './causes.ts'
 import { holdAlarm, holdState } from './hold.ts'
-import { fitMail, makeRobust, writeStep, writeStepLines } from './mail.ts'
-import { findNews, listNotified, type News } from './news.ts'
-import { askAboutClients, describeMove, listHarms, listLevels, type PagerAnswer } from './questions.ts'
-import { askAboutRedundancy, describeBlindness } from './redundancy.ts'
+import { fitMail, sanitizeForNotification, writeStep, writeStepLines } from './mail.ts'
+import { type AlarmAssignment, assignAlarms, listNotified } from './news.ts'
+import { type AlarmReport, describeMove, listHarms, listLevels, reportClientAlarms } from './questions.ts'
+import { explainUnknownRedundancy, reportRedundancyAlarms } from './redundancy.ts'
 
 const maxListed = 10
 
 /** An answer of the pager, with the command that shows all its details. */
-interface Writer extends PagerAnswer {
+interface AlarmContext extends AlarmReport {
   readonly status: string
   readonly summary: Summary
   /** True for a short notification. Otherwise the text is for `-v` or JSON, which omit nothing. */
@@ -45,41 +45,41 @@ interface Writer extends PagerAnswer {
 /** Returns the verdict for `--about`. */
 export function judgeQuestion(summary: Summary, options: ClusterOptions): Finding {
   const { about, previous } = options
-  const blindness: string | undefined = about === 'redundancy' ? describeBlindness(summary) : undefined
+  const blindness: string | undefined = about === 'redundancy' ? explainUnknownRedundancy(summary) : undefined
   if (previous !== undefined && blindness !== undefined) return holdState(previous, blindness)
   const notified = joinLevels(previous === undefined ? [] : listNotified(previous))
-  const answer = about === 'clients' ? askAboutClients(summary) : askAboutRedundancy(summary, notified)
+  const answer = about === 'clients' ? reportClientAlarms(summary) : reportRedundancyAlarms(summary, notified)
   const status = writeCommandLine('status', nameCluster(options))
   const mayRecover: boolean = about === 'clients' && answer.alarms.size === 0
   const kept: Finding | undefined =
     mayRecover && previous ? holdAlarm(previous, summary.cluster, status) : undefined
   if (kept !== undefined) return kept
-  const writer: Writer = { ...answer, status, summary, isMail: isBrief(options) }
+  const writer: AlarmContext = { ...answer, status, summary, isMail: isBrief(options) }
   if (answer.alarms.size === 0) return reportCalm(writer, about === 'clients')
   const finding: Finding = reportAlarms(answer.alarms, notified, writer)
   if (previous === undefined) return finding
-  const news = findNews(answer, previous, summary.cluster.ended)
+  const news = assignAlarms(answer, previous, summary.cluster.ended)
   const memory = writeMemory({ ...news, notices: writeNotices(news, previous, writer) })
   return { ...finding, state: news.state, memory }
 }
 
 /** Reports that there is no alarm. The first line mentions no failures of clients, which would contradict the state OK. */
-function reportCalm(writer: Writer, isAboutClients: boolean): Finding {
+function reportCalm(writer: AlarmContext, isAboutClients: boolean): Finding {
   const { cluster, basis } = writer.summary
   const [who] = writer.describeWho(new Map())
-  const brief: string | undefined = describeBrief(cluster)
+  const brief: string | undefined = describePendingImpact(cluster)
   const pending: string[] = isAboutClients ? [noLastingFault] : []
   const start: string[] = brief === undefined && who.state === 'OK' ? [who.text] : pending
   const evidence: string[] =
-    isAboutClients && basis.length > 0 ? describeBasis(cluster, claimsOwnRequests(cluster)) : []
-  return state('OK', [...start, writer.allClear].map(makeRobust).join('. '), {
-    explanation: [...(brief === undefined ? [] : [brief]), ...evidence].map(makeRobust),
-    children: listExcused(writer).map(each => state('OK', makeRobust(each))),
+    isAboutClients && basis.length > 0 ? describeTrafficEvidence(cluster, claimsOwnRequests(cluster)) : []
+  return state('OK', [...start, writer.allClear].map(sanitizeForNotification).join('. '), {
+    explanation: [...(brief === undefined ? [] : [brief]), ...evidence].map(sanitizeForNotification),
+    children: listFaultsWithoutAlarm(writer).map(each => state('OK', sanitizeForNotification(each))),
   })
 }
 
 /** Lists the faults that cause no alarm. */
-function listExcused({ summary, held = [], traces = [], isMail }: Writer): string[] {
+function listFaultsWithoutAlarm({ summary, held = [], traces = [], isMail }: AlarmContext): string[] {
   return [
     ...summary.planned.slice(0, maxListed).map(each => `planned: ${summary.explain(each).reason[0]}`),
     ...[...held, ...(isMail ? [] : traces)].slice(0, maxListed),
@@ -88,9 +88,9 @@ function listExcused({ summary, held = [], traces = [], isMail }: Writer): strin
 
 /** Writes the results of the numbered services, which hold until the next run of the main one. */
 function writeNotices(
-  { turns, told: notified, over }: News,
-  { memory, states }: Previous,
-  writer: Writer,
+  { turns, told: notified, over }: AlarmAssignment,
+  { memory, states }: PreviousResults,
+  writer: AlarmContext,
 ): (Notice | undefined)[] {
   const writeAbout = (alarms: LevelsByCause, begin?: (who: string) => string): Omit<Notice, 'state'> => {
     const { text, explanation } = reportAlarms(alarms, new Map(), { ...writer, isMail: true }, begin)
@@ -119,11 +119,11 @@ function writeNotices(
 /** Reports the alarms, worst first. `begin` makes the beginning of the line from the sentence about clients. */
 function reportAlarms(
   alarms: LevelsByCause,
-  notified: Levels,
-  writer: Writer,
+  notified: AlarmLevels,
+  writer: AlarmContext,
   begin = (who: string) => who,
 ): Finding {
-  const ranked = [...rank(alarms, notified)]
+  const ranked = [...rankByLevel(alarms, notified)]
   const first: LevelsByCause = new Map(ranked.slice(0, 1))
   const others = ranked.slice(1)
   const [cause] = first.keys()
@@ -135,11 +135,13 @@ function reportAlarms(
   const which = hurt.length === 0 ? '' : `, for ${listTargets(hurt)}`
   const ends: string[] =
     others.length === 0 ? [] : [which, ''].map(each => ` (and ${count(others.length, 'more fault')}${each})`)
-  const reportOther = ([other, levels]: [Cause | undefined, Levels]): Finding => {
+  const reportOther = ([other, levels]: [Cause | undefined, AlarmLevels]): Finding => {
     const [whoElse] = writer.describeWho(new Map([[other, levels]]), notified)
     const own: CauseWords = explainCause(other, writer.summary)
     const [why] = writeReason(other, own, writer)
-    const text = [...(whoElse.text === who.text ? [] : [whoElse.text]), why].map(makeRobust).join('. ')
+    const text = [...(whoElse.text === who.text ? [] : [whoElse.text]), why]
+      .map(sanitizeForNotification)
+      .join('. ')
     const isNew = ({ label, text }: NextStep): boolean =>
       label !== words.steps[0]?.label || text !== words.steps[0].text
     const steps: NextStep[] = listOwnSteps(own, writer).filter(isNew)
@@ -148,7 +150,7 @@ function reportAlarms(
     // Its step may speak of "this change".
     const lead = own.background.find(({ kind }) => kind === 'change' && own.details.inquiry?.isLead)
     const isShown: boolean = lead?.text === words.background.find(({ kind }) => kind === 'change')?.text
-    const change: string[] = lead === undefined || isShown ? [] : [makeRobust(lead.text)]
+    const change: string[] = lead === undefined || isShown ? [] : [sanitizeForNotification(lead.text)]
     const isRepeated = ({ isUndo }: NextStep): boolean => Boolean(isUndo && words.steps[0]?.isUndo)
     const needed: readonly NextStep[] =
       change.length > 0 ? own.steps : steps.filter(each => !isRepeated(each))
@@ -162,19 +164,19 @@ function reportAlarms(
   const stepLines: Line[] = writeStepLines(steps, writer.status)
   const step: string | undefined = stepLines[0]?.text
   // The default notification of Nagios has only the first line.
-  const whole: string | undefined = step && `${makeRobust(line)}. ${upperFirst(step)}`
+  const whole: string | undefined = step && `${sanitizeForNotification(line)}. ${upperFirst(step)}`
   const needsNextLine: boolean = Boolean(isContinuation(rest[0]) || words.details.inquiry?.isLead)
   const hasStep: boolean = whole !== undefined && whole.length <= usualFreeLength && !needsNextLine
   const head: Finding = report(
     cause,
     writer.stateOf(listLevels(alarms)),
-    (hasStep && whole) || makeRobust(line),
+    (hasStep && whole) || sanitizeForNotification(line),
   )
   const comparison: string | undefined = isFault(cause) ? cause.cause.values.comparison : undefined
   const facts: Line[] = [...makeCauseLines(rest, comparison), ...words.background]
   const children: Finding[] = others.slice(0, maxListed).map(reportOther)
   if (writer.isMail) {
-    const protect = (each: Line): Line => ({ ...each, text: makeRobust(each.text) })
+    const protect = (each: Line): Line => ({ ...each, text: sanitizeForNotification(each.text) })
     const lines: Line[] = [
       ...[
         ...facts,
@@ -184,22 +186,22 @@ function reportAlarms(
         ),
       ].map(protect),
       ...stepLines.slice(hasStep ? 1 : 0),
-      ...makeLines('planned', listExcused(writer)).map(protect),
+      ...makeLines('planned', listFaultsWithoutAlarm(writer)).map(protect),
     ]
     // These remarks only help somebody who already searches, and `status` shows them.
     return { ...head, explanation: fitMail(lines.filter(({ kind }) => kind !== 'remark')), children }
   }
   return {
     ...head,
-    explanation: listTexts(facts).map(makeRobust),
+    explanation: listTexts(facts).map(sanitizeForNotification),
     actions: listHints(steps.slice(hasStep ? 1 : 0), writer),
     details: line.toLowerCase().includes(reason[0].toLowerCase())
       ? []
-      : [makeRobust(`the checks report: ${reason[0]}`)],
+      : [sanitizeForNotification(`the checks report: ${reason[0]}`)],
     children: [
-      ...more.map(each => state(each.state, makeRobust(each.text))),
+      ...more.map(each => state(each.state, sanitizeForNotification(each.text))),
       ...children,
-      ...listExcused(writer).map(each => state('OK', makeRobust(each))),
+      ...listFaultsWithoutAlarm(writer).map(each => state('OK', sanitizeForNotification(each))),
     ],
   }
 }
@@ -219,22 +221,26 @@ function focus(cause: Cause | undefined, harms: readonly Harm[], summary: Summar
 }
 
 function report(cause: Cause | undefined, level: State, text: string): Finding {
-  return { ...state(level, text), ...(cause && identify(cause)) }
+  return { ...state(level, text), ...(cause && identifyCause(cause)) }
 }
 
 /** Returns the wordings of a reason, with a prefix for an unrelated fault. That must not look like the cause of an outage. */
-function writeReason(cause: Cause | undefined, { reason }: CauseWords, writer: Writer): NonEmpty<string> {
+function writeReason(
+  cause: Cause | undefined,
+  { reason }: CauseWords,
+  writer: AlarmContext,
+): NonEmpty<string> {
   const [whole, ...shorter] = reason
   const start: string = cause && writer.isUnrelated?.(cause) ? 'Another fault: ' : ''
   return [start + whole, ...shorter.map(each => start + each)]
 }
 
 /** Returns the steps of a cause, or else the step to run `status`, so that there is always one thing to do. */
-function listOwnSteps({ steps }: CauseWords, { status }: Writer): readonly NextStep[] {
+function listOwnSteps({ steps }: CauseWords, { status }: AlarmContext): readonly NextStep[] {
   const action: Action = { ...inspect('Run', status), isSelfEvident: true }
   return steps.length > 0 ? steps : [makeStep('next step on the monitoring host', action, true)]
 }
 
-function listHints(steps: readonly NextStep[], { status }: Writer): Action[] {
+function listHints(steps: readonly NextStep[], { status }: AlarmContext): Action[] {
   return unique(steps.map(({ action }) => writeStep(action, status))).map(each => inspect(each))
 }

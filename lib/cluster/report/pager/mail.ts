@@ -16,7 +16,7 @@ const maxStepLength = 200
 const maxCommands = 3
 
 /** Returns a sentence that every monitoring system passes on unchanged. */
-export function makeRobust(text: string): string {
+export function sanitizeForNotification(text: string): string {
   return beginSentence(removeFragile(text))
 }
 
@@ -38,7 +38,10 @@ export function fitMail(lines: readonly Line[]): string[] {
   const [before, after] = isSwapped ? [second, first] : [first, second]
   // Below the step, "As a result" would seem to follow from it.
   if (after.kind !== 'effect') return listTexts([before, step, after])
-  const moved: Line[] = makeLines('evidence', after.standalone ? [makeRobust(after.standalone)] : [])
+  const moved: Line[] = makeLines(
+    'evidence',
+    after.standalone ? [sanitizeForNotification(after.standalone)] : [],
+  )
   return fitMail([...lines.filter(each => each !== after), ...moved])
 }
 
@@ -51,7 +54,7 @@ export function writeStep({ command, ...action }: Action, status: string): strin
   const words: string = formatAction(action)
   const step: string | undefined = joinRobustly(command === undefined ? words : `${words}: `, command)
   if (step !== undefined) return step
-  return action.isLasting ? makeRobust(words) : `To see what to do, ${pointTo(status)}`
+  return action.isLasting ? sanitizeForNotification(words) : `To see what to do, ${pointTo(status)}`
 }
 
 /** Like `writeStep`, with the label that `status` prints. */

@@ -6,18 +6,18 @@
 import { unique } from '@lvs/checks/core'
 import type { State } from '@lvs/plugin'
 import type { Fault } from '#model/fault.ts'
-import { findManner } from '#model/group/shared/losses.ts'
+import { findFailureLocation } from '#model/group/shared/losses.ts'
 import { hasTrait } from '#rules/rule-index.ts'
-import { joinLevels, type Levels, weigh } from '#wire/levels.ts'
-import { alarmCount, type LostKey, type Memory, type Previous } from '#wire/memory.ts'
+import { type AlarmLevels, joinLevels, rankLevel } from '#wire/levels.ts'
+import { alarmCount, type LostKey, type PreviousResults, type SavedAlarmState } from '#wire/memory.ts'
 import { isFault, type LevelsByCause } from './causes.ts'
 
 /** The alarms that the current run has found. */
-export interface Present {
+export interface CurrentAlarms {
   readonly alarms: LevelsByCause
-  readonly levels: Levels
+  readonly levels: AlarmLevels
   /** Returns the service state that results from a subset of the levels. */
-  stateOf(levels: Levels): State
+  stateOf(levels: AlarmLevels): State
   /** True if the run cannot tell whether the alarm with this key has ended. */
   isHidden(key: string): boolean
 }
@@ -26,12 +26,12 @@ export interface Present {
  * What a numbered service must report.
  * `moved`: the service is needed for a new alarm, so the main service takes over its present one.
  */
-export type Turn = 'idle' | 'alarm' | 'ended' | 'moved'
+export type NumberedServiceAction = 'idle' | 'alarm' | 'ended' | 'moved'
 
 /** Which service reports which alarm, with the state to save for the next run. */
-export interface News extends Omit<Memory, 'notices'> {
+export interface AlarmAssignment extends Omit<SavedAlarmState, 'notices'> {
   /** The action of each numbered service. */
-  readonly turns: readonly Turn[]
+  readonly turns: readonly NumberedServiceAction[]
   /** The keys whose end the numbered services report. */
   readonly over: readonly string[]
 }
@@ -41,23 +41,23 @@ export interface News extends Omit<Memory, 'notices'> {
  * A monitoring system only notifies if a state changes, and an acknowledgement stops even that.
  * So each new alarm gets a service that is OK. A change counts once two runs in a row have seen it.
  */
-export function findNews(
-  { alarms, levels, stateOf, isHidden }: Present,
-  previous: Previous,
+export function assignAlarms(
+  { alarms, levels, stateOf, isHidden }: CurrentAlarms,
+  previous: PreviousResults,
   time: number,
-): News {
+): AlarmAssignment {
   const { memory, states } = previous
   const seenState = stateOf(levels)
   const known = listNotified(previous)
   const followed = followSharedCauses(alarms, known, memory?.lost ?? [], time)
   const now = { stamp: previous.stamp || (memory?.stamp ?? ''), seen: levels, seenState, lost: followed.lost }
-  const turns = Array<Turn>(alarmCount).fill('idle')
+  const turns = Array<NumberedServiceAction>(alarmCount).fill('idle')
   if (!previous.isHard || states[0] === 'OK')
     return { ...now, state: seenState, told: [], ended: [], turns: turns.slice(1), over: [] }
 
   const before = memory?.seen ?? new Map<string, State>()
   const lasting = joinLevels([before, levels])
-  const told = keepWorse(followed.told.map(each => relax(each, lasting, isHidden)))
+  const told = keepWorse(followed.told.map(each => lowerImprovedAlarms(each, lasting, isHidden)))
   const all = joinLevels(told)
   const left = [...joinLevels(known).keys()].filter(key => !all.has(key))
   const ended = unique([...(memory?.ended ?? []), ...left]).filter(key => !levels.has(key))
@@ -65,7 +65,7 @@ export function findNews(
   const numbered = [...told.keys()].slice(1)
   const isBusy = (at: number) => told[at]?.size !== 0
   const hasNotified = (at: number) => states[at] !== 'OK'
-  const release = (at: number, turn: Turn) => {
+  const release = (at: number, turn: NumberedServiceAction) => {
     told[0] = joinLevels([told[0], told[at]])
     told[at] = new Map()
     turns[at] = turn
@@ -80,7 +80,7 @@ export function findNews(
   const state = isCertain ? seenState : (memory?.state ?? seenState)
   // If the state changes, the next run knows whether the main service has notified about the new alarms with it.
   const isNew = (key: string, level: State | undefined) =>
-    state === memory?.state && weigh(level) > weigh(all.get(key))
+    state === memory?.state && rankLevel(level) > rankLevel(all.get(key))
   const news = new Map([...levels].filter(([key, level]) => isNew(key, level) && isNew(key, before.get(key))))
   const free = numbered.find(at => turns[at] === 'idle' && !hasNotified(at))
   if (news.size > 0 && free !== undefined) {
@@ -96,29 +96,33 @@ export function findNews(
 }
 
 /** Returns the alarms that each service has notified about. Without saved state, every alarm is new. */
-export function listNotified({ memory, stamp, isHard, states }: Previous): Levels[] {
-  const told = Array.from({ length: alarmCount }, (_, at): Levels => memory?.told[at] ?? new Map())
+export function listNotified({ memory, stamp, isHard, states }: PreviousResults): AlarmLevels[] {
+  const told = Array.from({ length: alarmCount }, (_, at): AlarmLevels => memory?.told[at] ?? new Map())
   if (memory === undefined || !isHard || states[0] === 'OK') return told
   const [[change], [earlier, ...repeats]] = [stamp.split('/'), memory.stamp.split('/')]
   const hasReachedAll = change !== '' && change !== earlier && !repeats.includes(`${states[0]}`)
   if (memory.told.length > 0 && !hasReachedAll) return told
   const others = joinLevels(told.slice(1))
-  const own = [...memory.seen].filter(([key, state]) => weigh(state) > weigh(others.get(key)))
+  const own = [...memory.seen].filter(([key, state]) => rankLevel(state) > rankLevel(others.get(key)))
   return told.with(0, joinLevels([told[0], own]))
 }
 
 /** Removes a key from a numbered service once the main service has notified about it at the same or a worse level. */
-function keepWorse(told: readonly Levels[]): Levels[] {
-  const isWorse = ([key, level]: readonly [string, State]) => weigh(level) > weigh(told[0]?.get(key))
+function keepWorse(told: readonly AlarmLevels[]): AlarmLevels[] {
+  const isWorse = ([key, level]: readonly [string, State]) => rankLevel(level) > rankLevel(told[0]?.get(key))
   return told.map((each, at) => (at === 0 ? each : new Map([...each].filter(isWorse))))
 }
 
 /** Lowers or removes the notified alarms that have improved, so that they notify again if they come back. */
-function relax(told: Levels, lasting: Levels, isHidden: Present['isHidden']): Levels {
+function lowerImprovedAlarms(
+  told: AlarmLevels,
+  lasting: AlarmLevels,
+  isHidden: CurrentAlarms['isHidden'],
+): AlarmLevels {
   return new Map(
     [...told].flatMap(([key, state]): [string, State][] => {
       const now = lasting.get(key)
-      if (isHidden(key) || now === 'UNKNOWN' || weigh(now) >= weigh(state)) return [[key, state]]
+      if (isHidden(key) || now === 'UNKNOWN' || rankLevel(now) >= rankLevel(state)) return [[key, state]]
       return now === undefined ? [] : [[key, now]]
     }),
   )
@@ -130,9 +134,9 @@ function relax(told: Levels, lasting: Levels, isHidden: Present['isHidden']): Le
  */
 const maxLagMs: number = 120_000
 
-interface Followed {
+interface SharedCauseTracking {
   /** What each service counts as notified. */
-  readonly told: Levels[]
+  readonly told: AlarmLevels[]
   readonly lost: readonly LostKey[]
   /** True if a fault remains after the repair of a shared cause. Its keys are removed from `told`, so they notify again. */
   readonly hasLeftover: boolean
@@ -144,10 +148,10 @@ interface Followed {
  */
 function followSharedCauses(
   alarms: LevelsByCause,
-  notified: readonly Levels[],
+  notified: readonly AlarmLevels[],
   before: readonly LostKey[],
   now: number,
-): Followed {
+): SharedCauseTracking {
   const faults = [...alarms].flatMap(([fault, levels]) => (isFault(fault) ? { fault, levels } : []))
   const owners = Map.groupBy(
     faults.flatMap(({ fault, levels }) => [...levels.keys()].map(key => ({ key, fault }))),
@@ -155,12 +159,15 @@ function followSharedCauses(
   )
   const known = new Map(before.map(each => [each.key, each]))
   const repaired = new Set(before.flatMap(({ key, part }) => (owners.has(key) ? [] : (part ?? []))))
-  const all: Levels = joinLevels(notified)
+  const all: AlarmLevels = joinLevels(notified)
   const lost = new Map<string, LostKey>()
   for (const [key, own] of owners) {
     const parts: string[] = own.flatMap(({ fault }) => identifyPart(fault) ?? [])
     const old: LostKey | undefined = known.get(key)
-    if (old === undefined && !own.some(({ fault }) => findManner(fault.cause) === 'way' || fault.shared))
+    if (
+      old === undefined &&
+      !own.some(({ fault }) => findFailureLocation(fault.cause) === 'way' || fault.shared)
+    )
       continue
     const { began, part, left }: Partial<LostKey> = old ?? { began: all.has(key) ? undefined : now }
     const hasLeft: boolean =
@@ -168,7 +175,7 @@ function followSharedCauses(
     lost.set(key, hasLeft ? { key, began, part, left: left ?? now } : { key, began, part: parts[0] ?? part })
   }
 
-  let told: Levels[] = [...notified]
+  let told: AlarmLevels[] = [...notified]
   let hasLeftover: boolean = false
   for (const { fault, levels } of faults) {
     // The websites of a service share its key.
@@ -197,7 +204,7 @@ function identifyPart({ shared }: Fault): string | undefined {
  */
 function isLeftover({ cause }: Fault, traces: readonly (LostKey | undefined)[], now: number): boolean {
   if (hasTrait(cause.rule, 'of traffic') || !traces.some(each => each?.began !== undefined)) return false
-  const manner = findManner(cause)
+  const manner = findFailureLocation(cause)
   const answers: boolean =
     (manner === 'port' || manner === 'program' || cause.rule === 'service-down') &&
     cause.values.defect !== 'recovering'
@@ -208,10 +215,14 @@ function isLeftover({ cause }: Fault, traces: readonly (LostKey | undefined)[], 
  * Adds the other alarms of a shared cause to the service that has just notified about one of the `fresh` keys, unless they
  * are worse.
  */
-function addFollowers(told: readonly Levels[], levels: Levels, fresh: readonly string[]): Levels[] {
-  const all: Levels = joinLevels(told)
-  const first: Levels | undefined = told.find(each => fresh.some(key => each.has(key)))
-  const max: number = fresh.reduce((worst, key) => Math.max(worst, weigh(first?.get(key))), 0)
-  const followers = [...levels].filter(([key, level]) => !all.has(key) && weigh(level) <= max)
+function addFollowers(
+  told: readonly AlarmLevels[],
+  levels: AlarmLevels,
+  fresh: readonly string[],
+): AlarmLevels[] {
+  const all: AlarmLevels = joinLevels(told)
+  const first: AlarmLevels | undefined = told.find(each => fresh.some(key => each.has(key)))
+  const max: number = fresh.reduce((worst, key) => Math.max(worst, rankLevel(first?.get(key))), 0)
+  const followers = [...levels].filter(([key, level]) => !all.has(key) && rankLevel(level) <= max)
   return told.map(each => (each === first ? joinLevels([each, followers]) : each))
 }

@@ -6,8 +6,8 @@
 import { fix, inspect } from '@lvs/checks/core'
 import { state } from '@lvs/plugin'
 import type { Finding } from '#rules/findings.ts'
-import type { Previous } from '#wire/memory.ts'
-import { makeRobust } from './mail.ts'
+import type { PreviousResults } from '#wire/memory.ts'
+import { sanitizeForNotification } from './mail.ts'
 
 /**
  * The output while a numbered service and its main service are OK.
@@ -18,10 +18,12 @@ export const noNews: string = 'No further alarm: the main service has no alarm'
 const recovery: string = 'This alarm has ended, and the main service has none'
 
 /** Returns the result that the main service has saved for the service with this number. It needs no model of the cluster. */
-export function judgeNumbered(number: number, { states, memory, receipt }: Previous): Finding {
+export function judgeNumbered(number: number, { states, memory, receipt }: PreviousResults): Finding {
   const notice = memory?.notices[number - 2]
   if (notice !== undefined)
-    return state(notice.state, makeRobust(notice.text), { explanation: notice.lines?.map(makeRobust) })
+    return state(notice.state, sanitizeForNotification(notice.text), {
+      explanation: notice.lines?.map(sanitizeForNotification),
+    })
   const isOk: boolean = states[number - 1] === 'OK'
   if (states[0] === 'OK') return state('OK', isOk ? noNews : recovery)
   if (memory === undefined && receipt !== undefined)

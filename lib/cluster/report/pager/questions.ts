@@ -6,29 +6,35 @@
 import { type NonEmpty, unique } from '@lvs/checks/core'
 import { joinWords, mentionGaps } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
-import type { Fault, Harm, Target } from '#model/fault.ts'
+import type { ClientTarget, Fault, Harm } from '#model/fault.ts'
 import { isDoubt } from '#model/group/harms.ts'
 import { hostsOf, isOfWebsite, type Problem, problemsOf } from '#model/problem.ts'
-import { listAsked } from '#model/services.ts'
+import { listTestedServices } from '#model/services.ts'
 import { findClaim } from '#model/weigh/claim.ts'
 import { findEnd, followClients, type ServicePath } from '#predict/path/follow.ts'
 import { hasTrait } from '#rules/rule-index.ts'
-import { findWorst, joinLevels, type Levels, toLevels } from '#wire/levels.ts'
+import { type AlarmLevels, findWorst, joinLevels, toLevels } from '#wire/levels.ts'
 import type { Summary } from '../summary.ts'
-import { describeAsked, describeHarms, describeServed, listTargets, type Who } from '../words/clients.ts'
+import {
+  type ClientSentence,
+  describeHarms,
+  describeServed,
+  describeTestResults,
+  listTargets,
+} from '../words/clients.ts'
 import { beginSentence } from '../words/first-line.ts'
 import { listHiddenTraffic } from '../words/gaps.ts'
-import { type Cause, dropEmpty, isFault, type LevelsByCause, rank, selectKeys } from './causes.ts'
-import type { Present } from './news.ts'
+import { type Cause, dropEmpty, isFault, type LevelsByCause, rankByLevel, selectKeys } from './causes.ts'
+import type { CurrentAlarms } from './news.ts'
 
 /** The result for one value of `--about`, before it is compared with what has been notified. */
-export interface PagerAnswer extends Present {
+export interface AlarmReport extends CurrentAlarms {
   /** A sentence for each fault that needs no notification yet. */
   readonly held?: readonly string[]
   /** A sentence for each fault that is over. */
   readonly traces?: readonly string[]
   /** Describes which clients these alarms affect. The first sentence begins the notification. */
-  describeWho(alarms: LevelsByCause, notified?: Levels): NonEmpty<Who>
+  describeWho(alarms: LevelsByCause, notified?: AlarmLevels): NonEmpty<ClientSentence>
   /** True if clients are affected, but not by this cause. */
   isUnrelated?(cause: Cause): boolean
   /** The second sentence if nothing is wrong. */
@@ -47,16 +53,16 @@ const forAll = ' for all'
 const forPart = ' for part '
 const maxParts: number = 20
 const keyOfService = (key: string): string => key.split(' for ', 1)[0] ?? key
-const keyOfTarget = (target: Target): string => (typeof target === 'string' ? target : target.key)
+const keyOfTarget = (target: ClientTarget): string => (typeof target === 'string' ? target : target.key)
 
 /** Computes the alarms about whether clients get their service. */
-export function askAboutClients(summary: Summary): PagerAnswer {
+export function reportClientAlarms(summary: Summary): AlarmReport {
   const { cluster } = summary
   const alarms = listClientAlarms(summary)
   // The saved state lists all client impacts before the UNKNOWN alarms.
   const levels = joinLevels([...listHarms(alarms).map(levelsOfHarm), ...alarms.values()])
   const unproven = alarms.size === 0 ? listUnproven(cluster) : []
-  const unseen: string[] = listUnseenHosts(cluster)
+  const unseen: string[] = listUncheckedHosts(cluster)
   const targets = Map.groupBy(
     [...cluster.vips.map(({ address }) => address), ...cluster.services],
     keyOfTarget,
@@ -66,9 +72,9 @@ export function askAboutClients(summary: Summary): PagerAnswer {
     levels,
     stateOf: some => findWorst(some.values()),
     isHidden: key => levels.has(wholeCluster) || levels.get(keyOfService(key)) === 'UNKNOWN',
-    describeWho: (some, notified) => describeWho(some, cluster, notified),
+    describeWho: (some, notified) => describeAffectedClients(some, cluster, notified),
     allClear:
-      describeAsked(cluster) +
+      describeTestResults(cluster) +
       mentionGaps([
         ...(unproven.length === 0 ? [] : [`the way to ${listTargets(unproven)}`]),
         ...(unseen.length === 0 ? [] : [`the state of ${joinWords(unseen, 3)}`]),
@@ -88,7 +94,7 @@ export function askAboutClients(summary: Summary): PagerAnswer {
  * Lists the hosts with an UNKNOWN check, which may have missed an impact on clients.
  * A director that is down has no clients, and is left out.
  */
-function listUnseenHosts(cluster: Cluster): string[] {
+function listUncheckedHosts(cluster: Cluster): string[] {
   const isUnseen = ({ rule, state, place, host }: Problem): boolean =>
     state === 'UNKNOWN' &&
     rule !== 'source-lost' &&
@@ -109,14 +115,14 @@ export function listClientAlarms({ cluster, causes, planned, explain }: Summary)
   )
   if (alarms.size > 0) return alarms
   const fault = causes.find(({ state }) => state === 'UNKNOWN')
-  const doubt: Levels = toLevels([wholeCluster], 'UNKNOWN')
+  const doubt: AlarmLevels = toLevels([wholeCluster], 'UNKNOWN')
   const { ways } = followClients(cluster)
   if (ways.some(({ service, vip }) => !service && !vip))
     return new Map([[reportUndescribed(fault, explain), doubt]])
-  return new Map(hasWitness(ways, cluster) ? [] : [[fault, doubt]])
+  return new Map(hasClientEvidence(ways, cluster) ? [] : [[fault, doubt]])
 }
 
-function levelsOfHarm({ target, state, part, problem, isSeen }: Harm): Levels {
+function levelsOfHarm({ target, state, part, problem, isSeen }: Harm): AlarmLevels {
   const key: string = keyOfTarget(target)
   const { clients, values } = problem
   // Some clients accept any certificate.
@@ -134,11 +140,14 @@ function listDoubtKeys(fault: Fault): string[] {
 }
 
 /** Lists the client impacts that have a key of these alarms. With `notified`, those of each fault are ranked. */
-export function listHarms(alarms: Iterable<readonly [Cause | undefined, Levels]>, notified?: Levels): Harm[] {
+export function listHarms(
+  alarms: Iterable<readonly [Cause | undefined, AlarmLevels]>,
+  notified?: AlarmLevels,
+): Harm[] {
   return [...alarms].flatMap(([cause, levels]) => {
     if (!isFault(cause) || cause.isPlanned) return []
     const own = selectKeys(new Map(cause.harms.map(harm => [harm, levelsOfHarm(harm)])), levels)
-    return [...(notified ? rank(own, notified) : own).keys()]
+    return [...(notified ? rankByLevel(own, notified) : own).keys()]
   })
 }
 
@@ -153,8 +162,11 @@ function reportUndescribed(fault: Fault | undefined, explain: Summary['explain']
 }
 
 /** True if a service got a test request, or evidence covers each hop of one service (of one VIP if no service is known). */
-function hasWitness(paths: readonly ServicePath[], { isOneHost, directors, services }: Cluster): boolean {
-  if (listAsked({ services }).length > 0) return true
+function hasClientEvidence(
+  paths: readonly ServicePath[],
+  { isOneHost, directors, services }: Cluster,
+): boolean {
+  if (listTestedServices({ services }).length > 0) return true
   if (isOneHost) return false
   if (paths.length === 0) return directors.some(({ isActive }) => isActive)
   return paths.some(
@@ -163,7 +175,7 @@ function hasWitness(paths: readonly ServicePath[], { isOneHost, directors, servi
 }
 
 /** Lists the services and VIPs with a hop that lacks evidence. They cause no notification, but an OK result does not cover them. */
-export function listUnproven(cluster: Cluster): Target[] {
+export function listUnproven(cluster: Cluster): ClientTarget[] {
   const { ways } = followClients(cluster)
   return ways.flatMap(path => (findEnd(path) === undefined ? [] : (path.service ?? path.vip ?? [])))
 }
@@ -172,14 +184,18 @@ export function describeMove(who: string): string {
   return `Still open, the main service keeps this alarm: ${who}`
 }
 
-export function listLevels(alarms: LevelsByCause): Levels {
+export function listLevels(alarms: LevelsByCause): AlarmLevels {
   return joinLevels([...alarms.values()])
 }
 
 /** Describes which clients these alarms affect, in at least one sentence. */
-export function describeWho(alarms: LevelsByCause, cluster: Cluster, notified?: Levels): NonEmpty<Who> {
+export function describeAffectedClients(
+  alarms: LevelsByCause,
+  cluster: Cluster,
+  notified?: AlarmLevels,
+): NonEmpty<ClientSentence> {
   const doubt = { state: 'UNKNOWN', text: 'The check cannot tell whether clients are served' } as const
-  const harms: Who[] = describeHarms(listHarms(alarms, notified))
+  const harms: ClientSentence[] = describeHarms(listHarms(alarms, notified))
   const hasDoubt: boolean = [...alarms].some(
     ([cause, own]) =>
       own.has(wholeCluster) || (isFault(cause) && listDoubtKeys(cause).some(key => own.has(key))),

@@ -12,20 +12,20 @@ import { isInGrace, listLostServers, listPausedReplicas } from '#model/occurrenc
 import { isOfWebsite, type Problem, problemsOf } from '#model/problem.ts'
 import { hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
 import { writeCommandLine } from '#site/options/command-line.ts'
-import { findWorst, joinLevels, type Levels, toLevels } from '#wire/levels.ts'
+import { type AlarmLevels, findWorst, joinLevels, toLevels } from '#wire/levels.ts'
 import type { Summary } from '../summary.ts'
-import { describeBrief, noLastingFault } from '../words/clients.ts'
+import { describePendingImpact, noLastingFault } from '../words/clients.ts'
 import { mentionUnchecked } from '../words/gaps.ts'
-import { describeReservation } from '../words/local-services.ts'
+import { mentionUntestedStandbys } from '../words/local-services.ts'
 import { adviseWeakness, describeWeakness } from '../words/outlook.ts'
 import { type Cause, dropEmpty, type LevelsByCause } from './causes.ts'
-import { describeWho, listClientAlarms, listLevels, type PagerAnswer } from './questions.ts'
+import { type AlarmReport, describeAffectedClients, listClientAlarms, listLevels } from './questions.ts'
 
 /**
  * Computes the alarms about faults that do not affect clients yet.
  * `notified` holds the open alarms, which do not end when clients begin to be affected.
  */
-export function askAboutRedundancy(summary: Summary, notified: Levels): PagerAnswer {
+export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels): AlarmReport {
   const { cluster, causes, outlook, explain } = summary
   const { planned, failure, findDirector } = cluster
   const ofClients = listClientAlarms(summary)
@@ -49,10 +49,10 @@ export function askAboutRedundancy(summary: Summary, notified: Levels): PagerAns
   const waiting = new Set(
     causes.filter(each => cluster.isForMail && !felt.has(each) && mayWait(each, cluster, notified)),
   )
-  const levelsOf = (fault: Fault): Levels =>
+  const levelsOf = (fault: Fault): AlarmLevels =>
     joinLevels(
       listFaults(fault).map(each =>
-        listFaultKeys(findFirstSign(each, cluster, notified), notified).flatMap(key => {
+        listFaultKeys(findOriginalProblem(each, cluster, notified), notified).flatMap(key => {
           const level = felt.has(fault) ? notified.get(key) : each.state
           return level === undefined ? [] : [[key, level] as const]
         }),
@@ -68,9 +68,9 @@ export function askAboutRedundancy(summary: Summary, notified: Levels): PagerAns
     agent.or(true) || isPlanned ? [] : name,
   )
   const withoutDoor = cluster.problems.flatMap(({ rule, host }) => (rule === 'door-failed' ? host : []))
-  const [who] = describeWho(ofClients, cluster)
+  const [who] = describeAffectedClients(ofClients, cluster)
   const isWell = ofClients.size === 0
-  const isPending: boolean = describeBrief(cluster) !== undefined
+  const isPending: boolean = describePendingImpact(cluster) !== undefined
   const isServed: boolean = isWell && !isPending
   const describeClear = (): string => {
     const lost = new Set([...waiting].flatMap(listFaults).flatMap(listLostServers))
@@ -81,7 +81,7 @@ export function askAboutRedundancy(summary: Summary, notified: Levels): PagerAns
     if (!isWell) return 'Nothing is broken beyond what the service Clients reports'
     if (planned.length > 0)
       return `${withVerb(planned, 'is', 'are', 3)} in maintenance, and nothing else is broken`
-    return (isPending ? noLastingFault : 'Nothing is broken') + describeReservation(cluster)
+    return (isPending ? noLastingFault : 'Nothing is broken') + mentionUntestedStandbys(cluster)
   }
   return {
     alarms,
@@ -98,7 +98,7 @@ export function askAboutRedundancy(summary: Summary, notified: Levels): PagerAns
     describeWho(some) {
       // "A possible cause" must follow the impact that it may explain.
       const own: LevelsByCause = new Map([...ofClients].filter(([cause]) => some.has(cause)))
-      return [own.size > 0 ? describeWho(own, cluster)[0] : who]
+      return [own.size > 0 ? describeAffectedClients(own, cluster)[0] : who]
     },
     isUnrelated: cause => named.size > 0 && !named.has(cause),
     allClear: describeClear() + unchecked,
@@ -114,7 +114,7 @@ export function askAboutRedundancy(summary: Summary, notified: Levels): PagerAns
 }
 
 /** Returns why the snapshot shows nothing about redundancy, if the service Clients already reports that reason. */
-export function describeBlindness(summary: Summary): string | undefined {
+export function explainUnknownRedundancy(summary: Summary): string | undefined {
   const { failure, directors, isStarved } = summary.cluster
   if (failure?.isCutOff) return 'the monitoring host is cut off'
   const isSilent: boolean =
@@ -150,7 +150,7 @@ function isBehindOutage(fault: Fault, all: readonly Fault[]): boolean {
  * True if the fault is a lost server or a paused replica within the grace period, because a deploy stops one server after
  * the other. The last server of a pool never waits, and an alarm never goes back to waiting.
  */
-function mayWait(fault: Fault, cluster: Cluster, notified: Levels): boolean {
+function mayWait(fault: Fault, cluster: Cluster, notified: AlarmLevels): boolean {
   const isNewLoss = (problem: Problem): boolean => {
     const servers: string[] = listLostServers(problem)
     return (
@@ -168,7 +168,7 @@ function mayWait(fault: Fault, cluster: Cluster, notified: Levels): boolean {
  * True if a replica is paused, within the grace period and not yet notified.
  * A lag can show that the pause began before its first occurrence.
  */
-function isNewPause(problem: Problem, cluster: Cluster, notified: Levels): boolean {
+function isNewPause(problem: Problem, cluster: Cluster, notified: AlarmLevels): boolean {
   return (
     listPausedReplicas(problem).some(name => isInGrace(name, cluster)) &&
     Number(problem.values.lag ?? 0) < cluster.grace &&
@@ -183,12 +183,12 @@ const ofWeakness = '\tweakness '
  * Lists the alarms for failover risks. An open alarm (a key in `notified`) does not end while a fault may hide the risk:
  * each fault would cause two more notifications.
  */
-function listWeaknesses({ outlook, cluster }: Summary, notified: Levels): [Cause, Levels][] {
+function listWeaknesses({ outlook, cluster }: Summary, notified: AlarmLevels): [Cause, AlarmLevels][] {
   const command = writeCommandLine('what-if', cluster.naming)
   const { weaknesses, undecided = [] } = outlook ?? { weaknesses: [], undecided: 'all' as const }
   const found = weaknesses
     .filter(({ keys }) => keys.some(key => isDue(key, outlook, notified)))
-    .map((each): [Cause, Levels] => {
+    .map((each): [Cause, AlarmLevels] => {
       const keys: string[] = each.keys
         .filter(key => isDue(key, outlook, notified))
         .map(key => ofWeakness + key)
@@ -209,7 +209,7 @@ function listWeaknesses({ outlook, cluster }: Summary, notified: Levels): [Cause
 }
 
 /** True if a failover risk should alarm. A new risk waits while somebody works on a director. */
-function isDue(key: string, outlook: FailoverRisks | undefined, notified: Levels): boolean {
+function isDue(key: string, outlook: FailoverRisks | undefined, notified: AlarmLevels): boolean {
   return !outlook?.isChanging || notified.has(ofWeakness + key)
 }
 
@@ -217,7 +217,7 @@ function isDue(key: string, outlook: FailoverRisks | undefined, notified: Levels
  * Returns the alarm key of a lost server. Before 0.12.0, a drained server had the key of its rule.
  * An open alarm keeps that key, so that an upgrade sends no notification.
  */
-function keyOfLoss(server: string, { host, rule }: Problem, notified: Levels): string {
+function keyOfLoss(server: string, { host, rule }: Problem, notified: AlarmLevels): string {
   const former: string = `${host}\t${rule} ${server}`
   return notified.has(former) ? former : keyOfAbsence(server)
 }
@@ -246,7 +246,7 @@ const maxWebsites: number = 20
  * Returns the keys that identify a problem as long as it lasts: its host, its kind and its service.
  * A new key sends a notification.
  */
-function listFaultKeys(problem: Problem, notified: Levels): string[] {
+function listFaultKeys(problem: Problem, notified: AlarmLevels): string[] {
   const { rule, host, place, shows, servers, services = new Set() } = problem
   if (isOfWebsite(problem))
     return (problem.about.websites ?? []).slice(0, maxWebsites).map(name => `${host}\t${rule} ${name}`)
@@ -270,7 +270,7 @@ function hostOfFault(key: string): string {
  * Replaces a missing reload by the notified configuration mistake that precedes it.
  * The mistake notifies at once, and the missing reload minutes later, but both are one edit. An open alarm keeps its key.
  */
-function findFirstSign(problem: Problem, { problems }: Cluster, notified: Levels): Problem {
+function findOriginalProblem(problem: Problem, { problems }: Cluster, notified: AlarmLevels): Problem {
   if (problem.rule !== 'config-not-loaded' || listFaultKeys(problem, notified).some(key => notified.has(key)))
     return problem
   const isNotifiedMistake = (each: Problem): boolean =>

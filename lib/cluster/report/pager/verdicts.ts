@@ -7,11 +7,11 @@ import { count, withVerb } from '@lvs/plugin/text'
 import { type Cluster, hasConfiguration } from '#model/cluster.ts'
 import type { Harm } from '#model/fault.ts'
 import { findRole } from '#model/hosts.ts'
-import type { Branch, Service } from '#model/parts.ts'
+import type { Service, ServiceBranch } from '#model/parts.ts'
 import { lacksPool } from '#model/problem.ts'
-import { listAsked } from '#model/services.ts'
+import { listTestedServices } from '#model/services.ts'
 import { listMissingWebsites } from '#model/trees.ts'
-import { type Claim, findClaim } from '#model/weigh/claim.ts'
+import { findClaim, type HealthClaim } from '#model/weigh/claim.ts'
 import type { Forecast } from '#predict/outlook/forecasts.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { Summary } from '../summary.ts'
@@ -19,8 +19,8 @@ import { isMeasured } from '../words/clients.ts'
 import { mentionUnchecked } from '../words/gaps.ts'
 import { listUntestedStandbys } from '../words/local-services.ts'
 import { type Cause, explainCause } from './causes.ts'
-import { askAboutClients, listHarms, listUnproven, type PagerAnswer } from './questions.ts'
-import { askAboutRedundancy } from './redundancy.ts'
+import { type AlarmReport, listHarms, listUnproven, reportClientAlarms } from './questions.ts'
+import { reportRedundancyAlarms } from './redundancy.ts'
 
 /** The short result for clients or for redundancy. */
 export interface Verdict {
@@ -39,7 +39,7 @@ export interface Verdicts {
   readonly causes: readonly Cause[]
 }
 
-const titles: Readonly<Record<Claim['strength'], string>> = {
+const titles: Readonly<Record<HealthClaim['strength'], string>> = {
   'not tested': 'Clients are not tested',
   connections: 'Connections are accepted',
   'own requests': 'Test requests succeed',
@@ -47,8 +47,8 @@ const titles: Readonly<Record<Claim['strength'], string>> = {
 }
 
 export function findVerdicts(summary: Summary, forecasts: readonly Forecast[] = []): Verdicts {
-  const aboutClients = askAboutClients(summary)
-  const aboutReserve = askAboutRedundancy(summary, new Map())
+  const aboutClients = reportClientAlarms(summary)
+  const aboutReserve = reportRedundancyAlarms(summary, new Map())
   const clients = judgeClients(aboutClients, summary)
   const weaknesses = [...aboutReserve.alarms.keys()].flatMap(cause => cause ?? [])
   return {
@@ -58,11 +58,11 @@ export function findVerdicts(summary: Summary, forecasts: readonly Forecast[] = 
   }
 }
 
-function judgeClients(answer: PagerAnswer, summary: Summary): Verdict {
+function judgeClients(answer: AlarmReport, summary: Summary): Verdict {
   const { cluster } = summary
   const { alarms } = answer
   const state = answer.stateOf(answer.levels)
-  const asked = listAsked(cluster)
+  const asked = listTestedServices(cluster)
   const text = answer.describeWho(alarms)[0].text
   if (state === 'OK') {
     const untested = listUnproven(cluster)
@@ -93,7 +93,7 @@ function nameHarm(harms: readonly Harm[], asked: readonly Harm['target'][]): str
 }
 
 function judgeReserve(
-  answer: PagerAnswer,
+  answer: AlarmReport,
   clients: Verdict,
   summary: Summary,
   forecasts: readonly Forecast[],
@@ -165,6 +165,6 @@ function listStandbys({ directors, problems, services }: Cluster): string[] {
 
 /** True if the request fails on the MASTER too, because it lacks the same pool as the standby. */
 function failsAlike({ answers, branches }: Service, standby: string): boolean {
-  const hasEmptyPool = ({ pools }: Branch): boolean => pools.some(each => hasServer(each) === 'no')
+  const hasEmptyPool = ({ pools }: ServiceBranch): boolean => pools.some(each => hasServer(each) === 'no')
   return !answers.or(true) && branches.some(each => each.director === standby && hasEmptyPool(each))
 }

@@ -5,7 +5,7 @@ import type { Trait } from '@lvs/checks/rules'
 import { type State, severity } from '@lvs/plugin'
 import { count, formatPhrase, joinWords, plural, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
-import type { Harm, Target } from '#model/fault.ts'
+import type { ClientTarget, Harm } from '#model/fault.ts'
 import { nameService } from '#model/names.ts'
 import type { Service } from '#model/parts.ts'
 import type { Problem } from '#model/problem.ts'
@@ -21,7 +21,7 @@ const maxListLength = 45
 const shortList = 23
 
 /** A sentence about clients. */
-export interface Who {
+export interface ClientSentence {
   readonly state: State
   readonly text: string
   /** A shorter form, which counts the services instead of naming them. */
@@ -29,7 +29,7 @@ export interface Who {
 }
 
 /** Describes what clients get, in one sentence for each kind of impact. The worst comes first. */
-export function describeHarms(harms: readonly Harm[]): Who[] {
+export function describeHarms(harms: readonly Harm[]): ClientSentence[] {
   const ranked = harms.toSorted(
     orderBy(
       each => severity(each.state),
@@ -41,7 +41,7 @@ export function describeHarms(harms: readonly Harm[]): Who[] {
   return groupAlike(ranked, identify).map(own => {
     const isPlain: boolean = own.every(each => !each.part && describeEffect(each) === describeEffect(own[0]))
     if (own.length > 1 && isTotalAndShared(own[0]) && !isPlain) return describeSharedHarms(own)
-    const targets: Target[] = unique(own.map(({ target }) => target))
+    const targets: ClientTarget[] = unique(own.map(({ target }) => target))
     const effect: string = describeEffect(own[0])
     const { websites = [], pools = [] } = joinAbout(own.map(({ part }) => part))
     const { state, problem } = own[0]
@@ -83,7 +83,7 @@ function isTotalAndShared({ allWebsites, state, part, problem }: Harm): boolean 
  * Describes the impacts of a shared cause in one sentence: `Clients get errors from all 5 websites and 192.0.2.11:6379`.
  * A pool without a website of its own serves the unknown names.
  */
-function describeSharedHarms(harms: NonEmpty<Harm>): Who {
+function describeSharedHarms(harms: NonEmpty<Harm>): ClientSentence {
   const [{ state, allWebsites = new Set() }] = harms
   const pools: string[] = harms.flatMap(({ part }) => (part?.websites ? [] : (part?.pools ?? [])))
   const names = new Set([
@@ -93,7 +93,7 @@ function describeSharedHarms(harms: NonEmpty<Harm>): Who {
   const isAll: boolean = allWebsites.size > 0 && allWebsites.isSubsetOf(names)
   // All websites stand for their service.
   const covered = new Set(harms.flatMap(({ part, target }) => (isAll && part?.websites ? target : [])))
-  const targets: Target[] = unique(
+  const targets: ClientTarget[] = unique(
     harms.flatMap(({ part, target }) => (part || covered.has(target) ? [] : target)),
   )
   const isPathOfOther = (name: string): boolean =>
@@ -114,7 +114,7 @@ function describeSharedHarms(harms: NonEmpty<Harm>): Who {
   }
 }
 
-function nounOf(targets: readonly Target[]): string {
+function nounOf(targets: readonly ClientTarget[]): string {
   return targets.every(each => typeof each === 'string') ? 'VIP' : 'service'
 }
 
@@ -141,7 +141,7 @@ function describeEffect({ problem, isSeen, part }: Harm): string {
 }
 
 /** Names services or VIPs briefly: `192.0.2.10:80 and :443`, `7 services on 192.0.2.10`. */
-export function listTargets(targets: readonly Target[]): string {
+export function listTargets(targets: readonly ClientTarget[]): string {
   const distinct = unique(targets)
   const byVip = Map.groupBy(distinct, each => (typeof each === 'string' ? each : (each.vip ?? each.key)))
   const names = [...byVip.values()].flatMap(own => own.map((each, at) => nameTarget(each, at > 0)))
@@ -160,7 +160,7 @@ export function listTargets(targets: readonly Target[]): string {
 }
 
 /** Names a service or VIP as clients know it. With `isVipKnown`, the reader has just seen the VIP, so the port is enough. */
-function nameTarget(target: Target, isVipKnown: boolean): string {
+function nameTarget(target: ClientTarget, isVipKnown: boolean): string {
   if (typeof target === 'string') return target
   if (target.vip === undefined || target.port === undefined) return nameService(target)
   // Clients know nothing of a firewall mark.
@@ -173,7 +173,7 @@ function nameTarget(target: Target, isVipKnown: boolean): string {
  * `isSurprising` means that the sentence follows the word CRITICAL.
  */
 export function describeServed(cluster: Cluster, isSurprising = false): string {
-  const brief: string | undefined = describeBrief(cluster)
+  const brief: string | undefined = describePendingImpact(cluster)
   if (brief !== undefined) return brief
   const still: string = isSurprising ? 'still ' : ''
   const { strength, inDowntime } = findClaim(cluster)
@@ -195,17 +195,17 @@ export const noLastingFault: string = 'The checks see no lasting fault'
 
 /** True if `describeServed` mentions the test requests, so that no later line needs to. */
 export function claimsOwnRequests(cluster: Cluster): boolean {
-  return describeBrief(cluster) === undefined && findClaim(cluster).strength === 'own requests'
+  return describePendingImpact(cluster) === undefined && findClaim(cluster).strength === 'own requests'
 }
 
 /** Describes an impact on clients that has not lasted long enough to notify. */
-export function describeBrief({ brief = [] }: Cluster): string | undefined {
+export function describePendingImpact({ brief = [] }: Cluster): string | undefined {
   const [first] = brief.toSorted(orderBy(each => each.place !== 'service'))
   return first && `${beginSentence(formatPhrase(first.text))}, but that only notifies if it lasts`
 }
 
 /** Describes the results of the test requests, which are the evidence for `describeServed`. */
-export function describeAsked({ services: all, problems }: Cluster): string {
+export function describeTestResults({ services: all, problems }: Cluster): string {
   const services: Service[] = all.filter(each => !isLeftOver(each))
   if (services.length === 0) return 'The site file names no service, so only the VIPs are checked'
   const { asked, none, unconfirmed } = Object.groupBy(services, ({ test }) => test)
@@ -228,6 +228,6 @@ export function describeAsked({ services: all, problems }: Cluster): string {
 }
 
 /** Describes services that got a datagram that needs no response, and sent none. They may be up or down. */
-export function describeUnconfirmed(services: readonly Target[]): string {
+export function describeUnconfirmed(services: readonly ClientTarget[]): string {
   return `Nothing confirms ${listTargets(services)}, which need not answer`
 }

@@ -9,14 +9,14 @@ import type { RuleId } from '#rules/findings.ts'
 import type { VirtualService } from '#wire/layout.ts'
 
 /** Consequences of one kind, in a few words. */
-export interface Brief {
+export interface ConsequenceSummary {
   readonly text: string
   readonly problems: readonly Problem[]
   /** True if the phrase belongs in the sentence about the cause. */
   readonly isHeadline: boolean
 }
 
-interface Kind {
+interface ConsequenceKind {
   readonly is: (problem: Problem) => boolean
   readonly say: (problems: NonEmpty<Problem>, cluster: Cluster) => string
 }
@@ -27,7 +27,7 @@ const has =
     rules.includes(rule)
 
 /** The kinds of consequences that belong in the sentence about the cause. The most important ones come first. */
-const headlines: readonly Kind[] = [
+const headlines: readonly ConsequenceKind[] = [
   {
     is: ({ rule, variant }) =>
       rule === 'split-brain' || (rule === 'floating-misplaced' && variant === 'two-masters'),
@@ -77,7 +77,7 @@ const headlines: readonly Kind[] = [
   },
 ]
 
-const kinds: readonly Kind[] = [
+const kinds: readonly ConsequenceKind[] = [
   ...headlines,
   {
     is: has('realserver-failed'),
@@ -105,9 +105,10 @@ const kinds: readonly Kind[] = [
 ]
 
 /** Folds the consequences of a cause into a few phrases. */
-export function summarizeConsequences(problems: readonly Problem[], cluster: Cluster): Brief[] {
+export function summarizeConsequences(problems: readonly Problem[], cluster: Cluster): ConsequenceSummary[] {
   const findKind = (problem: Problem) => kinds.find(({ is }) => is(problem))
-  const rankOf = ({ kind }: { kind?: Kind }) => (kind === undefined ? kinds.length : kinds.indexOf(kind))
+  const rankOf = ({ kind }: { kind?: ConsequenceKind }) =>
+    kind === undefined ? kinds.length : kinds.indexOf(kind)
   return groupAlike(problems, each => findKind(each) ?? each.rule)
     .map(own => ({ own, kind: findKind(own[0]) }))
     .toSorted((one, other) => rankOf(one) - rankOf(other))

@@ -41,7 +41,7 @@ export function describeGap({ subject, reason, actions }: Gap): string {
 export function describeUnchecked(cluster: Cluster): string[] {
   const { skipped, directors } = cluster
   return [
-    ...describeUnasked(cluster),
+    ...describeUnprobedServices(cluster),
     ...(skipped === undefined
       ? []
       : [`the agents of ${count(skipped, 'real server')} were not asked: use a larger --max-hosts`]),
@@ -95,7 +95,7 @@ export function describeUnreadProxies(cluster: Cluster): string[] {
 }
 
 /** Returns one sentence for each reason why UDP services got no test request, with the remedy. */
-function describeUnasked({ services, isOnlyConfiguration }: Cluster): string[] {
+function describeUnprobedServices({ services, isOnlyConfiguration }: Cluster): string[] {
   if (isOnlyConfiguration) return []
   return [...Map.groupBy(services, ({ unasked }) => unasked)].flatMap(([why, own]) => {
     if (why === undefined) return []
@@ -116,7 +116,7 @@ export function describeOrigins(origins: readonly Origin[]): string[] {
   return strangers.length === 0 ? own : [...own, `no known director has the unicast ${peers}`]
 }
 
-export function describeUnknown({ directors }: Cluster): string[] {
+export function describeUnknownConfigurations({ directors }: Cluster): string[] {
   return describeOrigins(directors.flatMap(({ origin }) => (origin?.from === 'nothing' ? origin : [])))
 }
 

@@ -3,13 +3,19 @@
 import { fix } from '@lvs/checks/core'
 import { suggestCheck } from '@lvs/checks/parsers'
 import { joinWords, withVerb } from '@lvs/plugin/text'
-import type { CheckGap, Disagreement } from '#diagnose/details.ts'
+import type { HealthCheckDifference, HealthCheckDisagreement } from '#diagnose/details.ts'
 import { nameService } from '#model/names.ts'
 import { keyForClients } from '#site/plan/address-index.ts'
 import { makeStep, type NextStep } from './steps.ts'
 
 /** Describes how the health check differs from a client request. The sentence follows the cause. */
-export function describeDisagreement({ kind, service, servers, gaps, status }: Disagreement): string {
+export function describeDisagreement({
+  kind,
+  service,
+  servers,
+  gaps,
+  status,
+}: HealthCheckDisagreement): string {
   const difference = joinWords(gaps.map(describeGap))
   if (kind === 'wrong')
     return `But ${withVerb(servers, 'answers', 'answer', 2)} the monitoring host, so suspect the health check: it ${difference}${status ? `, and gets ${status}` : ''}`
@@ -18,7 +24,7 @@ export function describeDisagreement({ kind, service, servers, gaps, status }: D
     : `The health check of ${nameService(service)} does not detect this: it ${difference}`
 }
 
-function describeGap(gap: CheckGap): string {
+function describeGap(gap: HealthCheckDifference): string {
   switch (gap.of) {
     case 'no check':
       return 'is missing'
@@ -52,10 +58,10 @@ function describeGap(gap: CheckGap): string {
 }
 
 /** Suggests a health check that would agree with the clients. */
-export function adviseHealthCheck(disagreement: Disagreement): NextStep {
+export function adviseHealthCheck(disagreement: HealthCheckDisagreement): NextStep {
   const { kind, service, servers, gaps, status } = disagreement
   const names = joinWords(servers, 2)
-  const check = `${nameService(service)} ${describeBetter(disagreement)}`
+  const check = `${nameService(service)} ${describeBetterCheck(disagreement)}`
   if (kind === 'blind')
     return makeStep('also', fix(`To let keepalived remove such a real server, give ${check}`), false)
   const agent: string = status === undefined ? '' : ', and the User-Agent KeepAliveClient'
@@ -70,11 +76,11 @@ export function adviseHealthCheck(disagreement: Disagreement): NextStep {
  * True if correcting the health check is the first thing to do. A different source address without a response is not enough:
  * that has many causes on the director too, and the director's own check knows more about those.
  */
-export function isFirstStep({ kind, gaps, status }: Disagreement): boolean {
+export function isFirstStep({ kind, gaps, status }: HealthCheckDisagreement): boolean {
   return kind === 'wrong' && (status !== undefined || gaps[0]?.of !== 'source address')
 }
 
-function describeBetter({ kind, service, gaps: [gap], isContent }: Disagreement): string {
+function describeBetterCheck({ kind, service, gaps: [gap], isContent }: HealthCheckDisagreement): string {
   const { request } = service
   if (gap?.of === 'timeout') return `a connect_timeout above ${gap.client}`
   if (service.question === 'dns' && isContent) return 'a MISC_CHECK that compares the records'

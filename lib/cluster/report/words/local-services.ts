@@ -9,7 +9,7 @@ import type { Service } from '#model/parts.ts'
 import { type Line, makeLines } from './budget.ts'
 
 /** A standby about which a run cannot tell whether it could serve. */
-interface Untested {
+interface UntestedStandby {
   readonly host: string
   readonly key: string
   readonly socket: ServiceReadiness['socket']
@@ -26,7 +26,7 @@ function hasTakenOver(to: string, service: Service | undefined, cluster: Cluster
   return found !== undefined && found.flaw === undefined
 }
 
-function listUntested(cluster: Cluster): Untested[] {
+function listUntested(cluster: Cluster): UntestedStandby[] {
   const { directors, realServers, problems, index, isVouched } = cluster
   const isUnready = (host: string, key: string) =>
     problems.some(
@@ -102,7 +102,7 @@ export function listUntestedStandbys(cluster: Cluster): string[] {
 }
 
 /** Returns the suffix of an OK sentence that names untested standbys: `, but the standby d2 was not tested`. */
-export function describeReservation(cluster: Cluster): string {
+export function mentionUntestedStandbys(cluster: Cluster): string {
   const hosts = listUntestedStandbys(cluster)
   if (hosts.length === 0) return ''
   if (cluster.isOneHost) return ', but its own service was not tested'

@@ -12,7 +12,7 @@ import { describeGap } from './gaps.ts'
 
 const maxShown = 3
 
-export function describeOutlook(
+export function describeFailoverRisks(
   outlook: FailoverRisks | undefined,
   { naming, faults, gaps, directors }: Cluster,
 ): Line[] {

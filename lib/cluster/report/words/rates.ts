@@ -4,7 +4,7 @@ import type { Pool } from '@lvs/checks/balancers'
 import { orderBy, shortenKey, unique } from '@lvs/checks/core'
 import { count, formatCount, plural } from '@lvs/plugin/text'
 import { describeWait, describeWindow } from '#balancers/traffic/words.ts'
-import type { OwnTree, Parts } from '#model/parts.ts'
+import type { ClusterParts, DirectorTree } from '#model/parts.ts'
 import { listActiveTrees } from '#model/traffic.ts'
 import { indexSharing, measureTraffic, type Rates } from '../rates.ts'
 
@@ -41,15 +41,15 @@ export function abbreviateRates(rates: Rates | undefined): string[] {
 }
 
 /** Lists the traffic of each website, pool and server. Pools with failures come first. */
-export function listRateLines(cluster: Parts): string[] {
-  const trees: readonly OwnTree[] = listActiveTrees(cluster)
+export function listRateLines(cluster: ClusterParts): string[] {
+  const trees: readonly DirectorTree[] = listActiveTrees(cluster)
   const findSharing = indexSharing(trees.flatMap(({ pools }) => pools))
   const lines: string[] = trees.flatMap(tree => describeTree(tree, findSharing))
   const rest: number = lines.length - maxLines
   return rest <= 0 ? lines : [...lines.slice(0, maxLines), `${count(rest, 'more line')}: use --output json`]
 }
 
-function describeTree(tree: OwnTree, findSharing: (pool: Pool) => readonly Pool[]): string[] {
+function describeTree(tree: DirectorTree, findSharing: (pool: Pool) => readonly Pool[]): string[] {
   const write = (title: string, rates: Rates | undefined): string[] =>
     rates === undefined ? [] : [`${title}: ${describeRates(rates)}`]
   const ofPools: string[] = tree.pools

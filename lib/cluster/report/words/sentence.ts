@@ -5,16 +5,16 @@ import { listServing } from '@lvs/checks/balancers'
 import { describeAge, groupAlike, type NonEmpty, unique } from '@lvs/checks/core'
 import { count, joinWords, plural, splitSentences, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
-import type { Stay } from '#diagnose/details.ts'
+import type { MissedFailover } from '#diagnose/details.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import { isUnexplained } from '#model/group/group-faults.ts'
-import { describeProblem, type Length, nameService, namesHost } from '#model/names.ts'
+import { describeProblem, nameService, namesHost, type SentenceLength } from '#model/names.ts'
 import { hostsOf, type Problem, problemsOf } from '#model/problem.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 
 /** Returns the short form of a frequent cause, if it has one. It fits any number of hosts. */
-function describeBriefly(fault: Fault, stay: Stay | undefined): string | undefined {
+function describeBriefly(fault: Fault, stay: MissedFailover | undefined): string | undefined {
   const { cause, alike, consequences } = fault
   const hosts = joinWords(hostsOf(alike), 3)
   if (cause.rule === 'vip-bound-without-keepalived')
@@ -82,7 +82,11 @@ function describeEnd(alike: readonly Problem[]): string {
 }
 
 /** Describes the cause of a fault, after the sentence about what clients get. The second wording, if any, may be shorter. */
-export function describeCause(fault: Fault, cluster: Cluster, stay: Stay | undefined): NonEmpty<string> {
+export function describeCause(
+  fault: Fault,
+  cluster: Cluster,
+  stay: MissedFailover | undefined,
+): NonEmpty<string> {
   const { cause, hurtsUsers, consequences } = fault
   if (hasTrait(cause.rule, 'of traffic')) return [cause.values.symptom ?? describeProblem(cause, cluster)]
   // A shorter wording would omit the evidence against it.
@@ -92,7 +96,7 @@ export function describeCause(fault: Fault, cluster: Cluster, stay: Stay | undef
   const brief: string | undefined = describeBriefly(fault, stay)
   if (brief !== undefined) return [write(brief)]
   // Without a consequence, the reader needs to know what it would be.
-  const length: Length = hurtsUsers || consequences.length > 0 ? 'short' : 'whole'
+  const length: SentenceLength = hurtsUsers || consequences.length > 0 ? 'short' : 'whole'
   const whole: string = describeAlike(fault, cluster, length)
   const terse: string | undefined = describeTersely(fault)
   if (terse === undefined) return [write(whole), write(describeAlike(fault, cluster, 'terse'))]
@@ -140,7 +144,7 @@ function describeSymptom({ cause, alike }: Fault, { findVip }: Cluster): string 
   return `${where} cause is unknown${values.reason === 'slow' ? '' : ` (${values.symptom})`}`
 }
 
-function describeAlike({ cause, alike }: Fault, cluster: Cluster, length: Length): string {
+function describeAlike({ cause, alike }: Fault, cluster: Cluster, length: SentenceLength): string {
   const hosts = hostsOf(alike)
   const text = describeProblem(cause, cluster, length)
   if (cause.place === 'service' || cause.place === 'VIP') {
@@ -215,7 +219,7 @@ function isSymptom({ cause, hurting }: Fault): boolean {
 }
 
 /** If the fault leaves a VIP without a MASTER, says since when, and what happened last on each director. */
-export function describeVacancy(fault: Fault, cluster: Cluster): string[] {
+export function describeMissingMaster(fault: Fault, cluster: Cluster): string[] {
   const vip = problemsOf(fault)
     .flatMap(({ rule, vips = [] }) => (rule === 'vip-unanswered' ? [...vips] : []))
     .find(each => !cluster.findVip(each).hasMaster.or(true))

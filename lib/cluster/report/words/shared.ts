@@ -6,7 +6,7 @@ import { count, joinWords, plural, quoteWord, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import type { Fault, SharedCause } from '#model/fault.ts'
 import { blamesDirector } from '#model/group/shared/losses.ts'
-import type { Inquiry } from '#model/group/suspects/suspects.ts'
+import type { SuspectSelection } from '#model/group/suspects/suspects.ts'
 import { makeStep, type NextStep } from './steps.ts'
 
 const nouns: Partial<Record<SettingKind, string>> = {
@@ -22,7 +22,7 @@ const nouns: Partial<Record<SettingKind, string>> = {
  */
 export function describeShared(
   { shared, cause }: Fault,
-  inquiry: Inquiry | undefined,
+  inquiry: SuspectSelection | undefined,
 ): NonEmpty<string> | undefined {
   if (shared === undefined) return undefined
   const { directors, servers, cut, kind } = shared
@@ -68,7 +68,7 @@ function describeLoss(
 /** Returns the steps for a shared cause, which replace those for single servers. Returns undefined if those are the right ones. */
 export function adviseOnShared(
   { shared, cause }: Fault,
-  inquiry: Inquiry | undefined,
+  inquiry: SuspectSelection | undefined,
 ): NextStep[] | undefined {
   if (shared === undefined) return undefined
   if (shared.cut !== undefined && inquiry?.isClear) return []

@@ -2,17 +2,20 @@
 
 import { type Action, describeAge, fix, inspect } from '@lvs/checks/core'
 import { quoteWord } from '@lvs/plugin/text'
-import type { Stay } from '#diagnose/details.ts'
-import type { StayReason } from '#diagnose/stay/reason.ts'
+import type { MissedFailover } from '#diagnose/details.ts'
+import type { NoFailoverReason } from '#diagnose/stay/reason.ts'
 import { explainRefusal, explainStay } from '#predict/stay.ts'
 import { makeStep, type NextStep } from './steps.ts'
 
-function explain(reason: StayReason, { instance, vip }: Stay): ReturnType<typeof explainStay> {
+function explain(
+  reason: NoFailoverReason,
+  { instance, vip }: MissedFailover,
+): ReturnType<typeof explainStay> {
   return explainStay(reason, { instance, vips: [vip], trackers: [], ...reason })
 }
 
 /** Describes the notify script and why the VIP has not moved. These sentences follow the cause. */
-export function describeStay(stay: Stay | undefined): string[] {
+export function describeStay(stay: MissedFailover | undefined): string[] {
   if (stay === undefined) return []
   const { holder, reason } = stay
   const why: string | undefined = reason && `The VIP stays on ${holder}, because ${explain(reason, stay)[0]}`
@@ -20,7 +23,7 @@ export function describeStay(stay: Stay | undefined): string[] {
 }
 
 /** Says whether the notify script has run. keepalived neither waits for it nor logs its exit code. */
-function describeNotify({ holder, notify }: Stay): string | undefined {
+function describeNotify({ holder, notify }: MissedFailover): string | undefined {
   if (notify === undefined) return undefined
   const { keyword, program, seconds = 0, starts, refusal, task } = notify
   const result = task === 'service' ? ', but the service does not run' : ''
@@ -31,7 +34,7 @@ function describeNotify({ holder, notify }: Stay): string | undefined {
 }
 
 /** Returns the steps for the notify script and the next failover. They come after those that bring the service back. */
-export function adviseStay(stay: Stay | undefined): NextStep[] {
+export function adviseStay(stay: MissedFailover | undefined): NextStep[] {
   if (stay === undefined) return []
   const { holder, notify, reason } = stay
   const forReason = reason && adviseReason(reason, stay)
@@ -41,7 +44,7 @@ export function adviseStay(stay: Stay | undefined): NextStep[] {
   ]
 }
 
-function adviseNotify({ program, starts, refusal }: NonNullable<Stay['notify']>): Action {
+function adviseNotify({ program, starts, refusal }: NonNullable<MissedFailover['notify']>): Action {
   if (refusal !== undefined) return explainRefusal(program, refusal)[1]
   return inspect(
     `Find out whether ${starts === undefined ? program : `the start of ${starts}`} has failed, because keepalived does not log the exit code`,
@@ -50,9 +53,14 @@ function adviseNotify({ program, starts, refusal }: NonNullable<Stay['notify']>)
 }
 
 /** The reasons whose advice is to test the service. */
-const withoutTest: readonly StayReason['kind'][] = ['untracked', 'script-unused', 'succeeds', 'no-failure']
+const withoutTest: readonly NoFailoverReason['kind'][] = [
+  'untracked',
+  'script-unused',
+  'succeeds',
+  'no-failure',
+]
 
-function adviseReason(reason: StayReason, stay: Stay): Action | undefined {
+function adviseReason(reason: NoFailoverReason, stay: MissedFailover): Action | undefined {
   const { caveat } = stay
   if (caveat !== undefined && withoutTest.includes(reason.kind))
     return caveat === 'started by notify'

@@ -24,7 +24,7 @@ import type { CutOff } from '#diagnose/details.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Fault } from '#model/fault.ts'
 import { isUnexplained } from '#model/group/group-faults.ts'
-import { listSockets } from '#model/names.ts'
+import { chooseSsCommand } from '#model/names.ts'
 import type { Problem } from '#model/problem.ts'
 import { lowerFirst } from '#predict/words.ts'
 import { hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
@@ -327,7 +327,7 @@ function listPlacesToInspect(failing: readonly Problem[], cluster: Cluster, firs
       each => index.nameOf(each.address) === name && service.findDirect(each)?.answers,
     ) === true
   const serving = isLocal ? directors : servers.filter(name => !isCleared(name))
-  const sockets = service && listSockets(service) + (isLocal ? ` sport = :${service.port}` : '')
+  const sockets = service && chooseSsCommand(service) + (isLocal ? ` sport = :${service.port}` : '')
   const own = cluster
     .findDirector(directors[0])
     ?.programs.find(each => service && each.services.includes(service.key))

@@ -8,9 +8,9 @@ import { daemon, fix, inspect, splitWarning, unique } from '@lvs/checks/core'
 import { count, joinWords, plural } from '@lvs/plugin/text'
 import { formatTime } from '#core/time.ts'
 import type { Cluster } from '#model/cluster.ts'
-import { incubation, listChanges } from '#model/group/suspects/past.ts'
+import { listChanges, maxImpactDelayMs } from '#model/group/suspects/past.ts'
 import type { Suspect } from '#model/group/suspects/ranking.ts'
-import type { Inquiry } from '#model/group/suspects/suspects.ts'
+import type { SuspectSelection } from '#model/group/suspects/suspects.ts'
 import { findUnprovenHarm, type UnprovenHarm } from '#model/group/suspects/unproven.ts'
 import {
   describeChange,
@@ -37,7 +37,10 @@ export function describeSuspect(suspect: Suspect, { ended }: Cluster): string {
 }
 
 /** Says that no setting has changed on the path of a fault without a known cause, so that the reader searches elsewhere. */
-export function describeUnchanged({ good, unchanged }: Inquiry, { settings, ended }: Cluster): string[] {
+export function describeUnchanged(
+  { good, unchanged }: SuspectSelection,
+  { settings, ended }: Cluster,
+): string[] {
   if (good === undefined || unchanged.length === 0) return []
   const missing = new Set(
     unchanged.flatMap(host => settings.listUncovered(host, good.time).map(({ name }) => formatSection(name))),
@@ -47,7 +50,7 @@ export function describeUnchanged({ good, unchanged }: Inquiry, { settings, ende
 }
 
 /** Returns what the first line says in place of a weak suspect. */
-export function describeLead({ suspects }: Inquiry): string {
+export function describeLead({ suspects }: SuspectSelection): string {
   const changes: Suspect[] = suspects.filter(({ found }) => found === 'changed' || found === 'earlier')
   const hosts: string = joinWords(unique(changes.flatMap(each => each.hosts)), 3)
   return changes.length === 0
@@ -56,7 +59,10 @@ export function describeLead({ suspects }: Inquiry): string {
 }
 
 /** Explains why the cause that a rule has found is only a weak suspect. */
-export function describeWeak({ isProxyLikelier, workingHost }: Inquiry, cause: string): string[] {
+export function describeWeakSuspect(
+  { isProxyLikelier, workingHost }: SuspectSelection,
+  cause: string,
+): string[] {
   const ofSetting: string =
     workingHost === undefined
       ? 'this setting was the same in the last good snapshot'
@@ -66,7 +72,7 @@ export function describeWeak({ isProxyLikelier, workingHost }: Inquiry, cause: s
 }
 
 /** Returns the steps for the suspects, if no rule knows the cause. */
-export function adviseOnLead(inquiry: Inquiry, cluster: Cluster): NextStep[] {
+export function adviseOnLead(inquiry: SuspectSelection, cluster: Cluster): NextStep[] {
   const { suspects, isLead } = inquiry
   const edit: Suspect | undefined = findEdit(inquiry)
   const pending: Suspect | undefined = suspects.find(
@@ -79,14 +85,14 @@ export function adviseOnLead(inquiry: Inquiry, cluster: Cluster): NextStep[] {
 }
 
 /** Returns the main suspect, if it is a change that somebody can undo. */
-function findEdit({ suspects: [first], isLead }: Inquiry): Suspect | undefined {
+function findEdit({ suspects: [first], isLead }: SuspectSelection): Suspect | undefined {
   if (!isLead || (first?.found !== 'changed' && first?.found !== 'earlier')) return undefined
   const isEvent: boolean = first.kind === 'listener' || (first.kind === 'program' && first.name === 'state')
   // The rules for the IPVS table print the exact command.
   return isEvent || first.kind === 'ipvs' ? undefined : first
 }
 
-function adviseUndo(edit: Suspect, { isClear, moreSince }: Inquiry, cluster: Cluster): NextStep {
+function adviseUndo(edit: Suspect, { isClear, moreSince }: SuspectSelection, cluster: Cluster): NextStep {
   const hosts: string = joinWords(edit.hosts, 3)
   const command: string | undefined = moreSince === undefined ? undefined : writeDiff(moreSince, cluster)
   const more: string = command === undefined ? '' : '. To see all changes'
@@ -141,10 +147,10 @@ export function adviseOnConsole(
   return [makeStep('also', inspect(text, `sudo ${writeCommandLine('status', ['-v', ...call])}`), false)]
 }
 
-const recently: string = `${incubation / 60_000}m`
+const recently: string = `${maxImpactDelayMs / 60_000}m`
 
 /** Offers the command that lists all changes, because the choice of the suspects may be wrong. */
-export function adviseOnMore(inquiry: Inquiry, cluster: Cluster): NextStep[] {
+export function adviseOnMore(inquiry: SuspectSelection, cluster: Cluster): NextStep[] {
   if (inquiry.moreSince === undefined || findEdit(inquiry)) return []
   return [makeStep('also', inspect('See all changes', writeDiff(inquiry.moreSince, cluster)), false)]
 }
@@ -173,7 +179,7 @@ const maxRecent: number = 3
 /** Lists the recent changes of settings. Whoever runs the check by hand may know of a fault that no check sees. */
 export function describeRecent(cluster: Cluster): string[] {
   const { settings, ended, naming } = cluster
-  const changes = listChanges(settings.listHosts(), ended - incubation, cluster)
+  const changes = listChanges(settings.listHosts(), ended - maxImpactDelayMs, cluster)
     .filter(({ kind, name }) => kind !== 'listener' && name !== 'start')
     .sort((one, other) => other.until - one.until)
   const lines: string[] = changes.slice(0, maxRecent).map(each => describeChange(each, ended))

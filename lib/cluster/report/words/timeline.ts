@@ -12,12 +12,12 @@ import { logNotes } from '#wire/write-answer.ts'
 
 /** What has happened, oldest first. Times are those of this host's clock. */
 export interface Timeline {
-  readonly moments: readonly Moment[]
+  readonly moments: readonly TimelineEntry[]
   /** What is missing or uncertain, each a sentence. */
   readonly remarks: readonly string[]
 }
 
-export interface Moment {
+export interface TimelineEntry {
   /** Milliseconds since the epoch. */
   readonly time: number
   readonly text: string
@@ -35,7 +35,7 @@ interface Burst {
  * How many milliseconds may lie between the events of one burst.
  * Both directors notice a failed real server within one round of health checks.
  */
-const atOnce = { note: 2_000, role: 2_000, server: 10_000 }
+const maxBurstMs = { note: 2_000, role: 2_000, server: 10_000 }
 
 /** Puts the events of all directors within the last `seconds` in order. */
 export function makeTimeline(cluster: Cluster, seconds: number): Timeline {
@@ -50,7 +50,7 @@ export function makeTimeline(cluster: Cluster, seconds: number): Timeline {
     const known = open.get(key)
     const fits =
       known?.kind === kind &&
-      time - known.time <= atOnce[isServer ? 'server' : kind === 'note' ? kind : 'role']
+      time - known.time <= maxBurstMs[isServer ? 'server' : kind === 'note' ? kind : 'role']
     const burst = fits ? known : { time, kind, hosts: new Set<string>(), subjects: new Set<string>() }
     if (!fits) bursts.push(burst)
     open.set(key, burst)
@@ -64,7 +64,7 @@ export function makeTimeline(cluster: Cluster, seconds: number): Timeline {
   }))
   const remarks = directors.flatMap(each => remarkOn(each, since, began))
   if (directors.length === 0) return { moments: [], remarks: ['--since only reads the logs of directors'] }
-  const all: Moment[] = [...moments.filter(({ time }) => time >= since), ...listEdits(since, cluster)]
+  const all: TimelineEntry[] = [...moments.filter(({ time }) => time >= since), ...listEdits(since, cluster)]
   return { moments: all.sort((one, other) => one.time - other.time), remarks }
 }
 
@@ -74,7 +74,7 @@ const maxPerSnapshot: number = 3
  * Lists the changes of settings as timeline entries.
  * A change has the time of its reload, or else that of the snapshot that found it.
  */
-function listEdits(since: number, cluster: Cluster): Moment[] {
+function listEdits(since: number, cluster: Cluster): TimelineEntry[] {
   return listAllChanges(since, cluster).flatMap(all =>
     all.slice(0, maxPerSnapshot).map((each, at) => {
       const { hosts, loaded, until } = each
@@ -122,7 +122,7 @@ function describeBurst(
   const hasLeft = all.some(
     other =>
       !other.hosts.has(host) &&
-      Math.abs(other.time - time) < atOnce.server &&
+      Math.abs(other.time - time) < maxBurstMs.server &&
       (other.kind === 'BACKUP' || other.kind === 'FAULT' || other.subjects.has(logNotes.stop)),
   )
   const vips = isAll ? 'the VIPs' : `the VIPs of ${subjects}`
@@ -150,6 +150,6 @@ function remarkOn({ name, history: log, clock }: Director, since: number, now: n
   ]
 }
 
-export function formatMoment({ time, text }: Moment, now: number): string {
+export function formatMoment({ time, text }: TimelineEntry, now: number): string {
   return `${formatTime(time, now)} ${text}`
 }

@@ -13,9 +13,15 @@ import { formatCount, joinWords, plural } from '@lvs/plugin/text'
 import { describeWindow } from '#balancers/traffic/words.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { listUnseenServers, measureSilence } from '#model/evidence/clients.ts'
-import type { Parts, Service } from '#model/parts.ts'
-import { listAsked } from '#model/services.ts'
-import { joinSeen, listActiveTrees, listPoolTraffic, listSeen, type Seen } from '#model/traffic.ts'
+import type { ClusterParts, Service } from '#model/parts.ts'
+import { listTestedServices } from '#model/services.ts'
+import {
+  listActiveTrees,
+  listPoolTraffic,
+  listSeen,
+  mergeServiceTraffic,
+  type ServiceTraffic,
+} from '#model/traffic.ts'
 import { onlyRedirects } from '#model/weigh/claim.ts'
 import { listTargets } from './clients.ts'
 
@@ -23,9 +29,9 @@ import { listTargets } from './clients.ts'
  * Returns at most one line, such as `2,340 requests in the last minute, 2 failed`.
  * `isLimitKnown` means that the line before it already claims no more than the test requests show.
  */
-export function describeBasis(cluster: Cluster, isLimitKnown: boolean = false): string[] {
+export function describeTrafficEvidence(cluster: Cluster, isLimitKnown: boolean = false): string[] {
   const { ofAnswers = [], ofConnections = [] } = Object.groupBy(
-    joinSeen(listActiveTrees(cluster).flatMap(listSeen)),
+    mergeServiceTraffic(listActiveTrees(cluster).flatMap(listSeen)),
     each => (each.traffic.source === 'connections' ? 'ofConnections' : 'ofAnswers'),
   )
   const [requests, connections] = [sum(ofAnswers), sum(ofConnections)]
@@ -33,14 +39,14 @@ export function describeBasis(cluster: Cluster, isLimitKnown: boolean = false): 
     ofAnswers.every(({ traffic }) => traffic.source === 'counters') && requests.failed === 0
   const hasClients: boolean = requests.requests > (isOwn ? testRequestsPerRun : 0)
   const covered = new Set(hasClients ? ofAnswers.flatMap(({ services }) => services) : [])
-  const unseen: Service[] = listAsked(cluster).filter(
+  const unseen: Service[] = listTestedServices(cluster).filter(
     each => !covered.has(each.key) && !(hasClients && onlyRedirects(each)),
   )
   const lone: number = sumOf(ofAnswers, ({ traffic }) => traffic.lone ?? 0)
   const servers: string[] = unique(
     listActiveTrees(cluster).flatMap(({ pools }) => pools.flatMap(listUnseenServers).map(({ name }) => name)),
   )
-  const silence: Silence | undefined = findSilence(cluster)
+  const silence: ClientSilence | undefined = findSilence(cluster)
   const sentences = [
     silence ? describeSilence(silence) : [],
     hasClients ? describeRequests(requests, ofAnswers) : [],
@@ -59,7 +65,7 @@ export function describeBasis(cluster: Cluster, isLimitKnown: boolean = false): 
 }
 
 /** A period in which clients have stopped coming. Their work may be done, but a fault in front of the logs looks the same. */
-interface Silence {
+interface ClientSilence {
   readonly seconds: number
   /** The websites. Empty for the whole cluster. */
   readonly names: readonly string[]
@@ -69,11 +75,11 @@ interface Silence {
  * Finds whether clients have stopped coming, to the whole cluster or to some websites.
  * All directors count, because after a failover only the former one has seen the clients.
  */
-function findSilence(parts: Parts): Silence | undefined {
+function findSilence(parts: ClusterParts): ClientSilence | undefined {
   const ofAll: number = measureSilence(parts.trees.flatMap(listSeen).map(({ traffic }) => traffic))
   if (ofAll > 0) return { seconds: ofAll, names: [] }
   const silent = listActiveTrees(parts).flatMap(({ pools, websites }) =>
-    pools.flatMap((pool): Silence | [] => {
+    pools.flatMap((pool): ClientSilence | [] => {
       const seconds: number = measureSilence(listPoolTraffic(pool))
       return seconds === 0 ? [] : { seconds, names: nameWebsites(websites, new Set([pool.name])) }
     }),
@@ -82,14 +88,15 @@ function findSilence(parts: Parts): Silence | undefined {
   return names.length === 0 ? undefined : { seconds: Math.min(...silent.map(each => each.seconds)), names }
 }
 
-function describeSilence({ seconds, names }: Silence): string {
+function describeSilence({ seconds, names }: ClientSilence): string {
   const only: string = names.length === 0 ? 'Only' : `For ${joinWords(names, 2)}, only`
   return `${only} test requests were seen ${describeWindow(seconds)}, although real clients came earlier`
 }
 
 /** Describes a notable share of 4xx responses. They may come from scanners, or from a fault that the checks cannot prove. */
-function describeRejected(all: readonly Seen[], { requests }: TimeBucket): string[] {
-  const weigh = ({ traffic }: Seen): number => (traffic.rejected?.share ?? 0) * sumPresent(traffic).requests
+function describeRejected(all: readonly ServiceTraffic[], { requests }: TimeBucket): string[] {
+  const weigh = ({ traffic }: ServiceTraffic): number =>
+    (traffic.rejected?.share ?? 0) * sumPresent(traffic).requests
   const [most] = [...Map.groupBy(all, ({ traffic }) => traffic.rejected?.code)]
     .map(([code, own]) => ({ code, share: sumOf(own, weigh) / requests }))
     .sort((one, other) => other.share - one.share)
@@ -101,11 +108,11 @@ function describeRejected(all: readonly Seen[], { requests }: TimeBucket): strin
     : []
 }
 
-function sum(all: readonly Seen[]): TimeBucket {
+function sum(all: readonly ServiceTraffic[]): TimeBucket {
   return sumBuckets(all.map(({ traffic }) => sumPresent(traffic)))
 }
 
-function describeRequests(whole: TimeBucket, all: readonly Seen[]): string[] {
+function describeRequests(whole: TimeBucket, all: readonly ServiceTraffic[]): string[] {
   const { requests, failed, seconds } = whole
   const amount: string = `${formatCount(requests)} ${plural(requests, 'request', 'requests')} ${describeWindow(seconds)}`
   const rejected: string[] = describeRejected(all, whole)

@@ -15,7 +15,7 @@ function lacksServices({ directors, vips, services, results, isOnlyConfiguration
 }
 
 /** Returns the suffix of an OK sentence, which says that services were not checked. Returns undefined if the run knows services. */
-export function describeLack(cluster: Cluster): string | undefined {
+export function mentionUncheckedServices(cluster: Cluster): string | undefined {
   if (!lacksServices(cluster)) return undefined
   const asked = new Set(cluster.websites?.visits.flatMap(({ service, answer }) => (answer ? service : [])))
   const seen = cluster.directors

@@ -6,9 +6,9 @@ import { clusterLimits } from '#core/limits.ts'
 import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import { describeFailure, nameVisit } from '#model/evaluate/websites.ts'
-import { type Claim, findClaim } from '#model/weigh/claim.ts'
-import { findLoss, ratePage } from '#wire/website-answers.ts'
-import type { SkippedWebsite, Visit } from '#wire/websites.ts'
+import { findClaim, type HealthClaim } from '#model/weigh/claim.ts'
+import { findCertificateLoss, ratePage } from '#wire/website-answers.ts'
+import type { SkippedWebsite, WebsiteRequest } from '#wire/websites.ts'
 import { type Line, makeLines } from './budget.ts'
 
 const giveUrl: string = 'To check one, list its name under websites in the site file'
@@ -31,7 +31,7 @@ const reasons: Readonly<Record<SkippedWebsite['reason'], string>> = {
 const maxRemarks: number = 5
 
 /** Says how old the oldest response is. Returns undefined if all responses are from this run. */
-function describeOldest(visits: readonly Visit[], { began, ended }: Cluster): string | undefined {
+function describeOldest(visits: readonly WebsiteRequest[], { began, ended }: Cluster): string | undefined {
   const oldest: number = visits.reduce(
     (time, each) => Math.min(time, (!each.isPaused && (each.answer?.page ?? each.answer)?.time) || time),
     began,
@@ -46,11 +46,11 @@ function describeOldest(visits: readonly Visit[], { began, ended }: Cluster): st
  */
 export function countAnswering(
   cluster: Cluster,
-  { uncheckedWebsites, inDowntime }: Claim,
+  { uncheckedWebsites, inDowntime }: HealthClaim,
 ): string | undefined {
   const { visits = [], ofServices = [] } = cluster.websites ?? {}
   const excluded = new Set([...uncheckedWebsites, ...inDowntime])
-  const good: Visit[] = visits.filter(
+  const good: WebsiteRequest[] = visits.filter(
     each => !each.standby && !each.isPaused && ratePage(each) === 'good' && !excluded.has(each.name),
   )
   const open: number = uncheckedWebsites.length
@@ -69,22 +69,26 @@ export function countAnswering(
 /** Describes which websites were not checked, and why. */
 export function describeWebsites(cluster: Cluster): Line[] {
   const { visits = [], skipped = [], unreached = [] } = cluster.websites ?? {}
-  const active: Visit[] = visits.filter(({ isPaused }) => !isPaused)
+  const active: WebsiteRequest[] = visits.filter(({ isPaused }) => !isPaused)
   const closed = new Set(unreached.map(({ service, standby }) => `${service} ${standby}`))
-  const waiting: Visit[] = active.filter(
+  const waiting: WebsiteRequest[] = active.filter(
     each => !each.answer && !closed.has(`${each.service} ${each.standby}`),
   )
-  const unproven: Visit[] = active.filter(
+  const unproven: WebsiteRequest[] = active.filter(
     each => ratePage(each) === 'unproven' || (each.standby && each.answer?.failure),
   )
-  const foreign: Visit[] = active.filter(
-    each => !each.standby && each.name !== each.vip && each.answer?.certificate?.isForeign && !findLoss(each),
+  const foreign: WebsiteRequest[] = active.filter(
+    each =>
+      !each.standby &&
+      each.name !== each.vip &&
+      each.answer?.certificate?.isForeign &&
+      !findCertificateLoss(each),
   )
   const unchecked = new Set(findClaim(cluster).uncheckedWebsites)
-  const resting: Visit[] = active.filter(
+  const resting: WebsiteRequest[] = active.filter(
     each => each.answer?.rejected !== undefined && each.kind !== 'listed' && unchecked.has(each.name),
   )
-  const list = (some: readonly Visit[]): string => joinWords(unique(some.map(nameVisit)), 3)
+  const list = (some: readonly WebsiteRequest[]): string => joinWords(unique(some.map(nameVisit)), 3)
   const oldest: string | undefined = describeOldest(active, cluster)
   const progress: string[] = [
     ...(waiting.length === 0

@@ -1,7 +1,7 @@
 import type { SecondsRange } from '@lvs/checks/simulation'
 
 /** The predicted effect of an event on one virtual server, on the director that gets its clients afterwards. */
-export interface ServiceCourse {
+export interface PredictedServiceImpact {
   /** The virtual server, as formatService() writes it. */
   readonly key: string
   /** Absent for a firewall mark. */
@@ -40,7 +40,7 @@ export interface ServiceCourse {
   /** Further connections without a synchronized copy. They may be so new that the copy is still in transit. */
   readonly young?: number
   /** Why the director lacks connections. */
-  readonly loss?: Loss
+  readonly loss?: ConnectionLossReason
   /** The VIP of this firewall mark is unknown, and only some VIPs move. So its clients may stay where they are. */
   readonly mayStay?: true
 }
@@ -81,7 +81,7 @@ export type OutcomeReason =
   | 'not configured'
 
 /** Why the director that takes over lacks open connections. */
-export type Loss =
+export type ConnectionLossReason =
   /** Their real server is the old director itself, and the new one does not use it. */
   | 'own server'
   /** One of the two directors has no lvs_sync_daemon. */

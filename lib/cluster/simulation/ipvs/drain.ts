@@ -1,6 +1,6 @@
 import { sumOf } from '@lvs/checks/core'
-import { isOverloaded, serve } from './outcome.ts'
-import { isServing, type Member, type SimulatedPool } from './pool.ts'
+import { isOverloaded, predictOutcome } from './outcome.ts'
+import { isServing, type SimulatedPool, type SimulatedServer } from './pool.ts'
 
 /**
  * True if weight 0 moves all new clients of the leaving real servers to the others, and the others can serve them.
@@ -8,17 +8,21 @@ import { isServing, type Member, type SimulatedPool } from './pool.ts'
  */
 export function canDrain(
   pool: SimulatedPool,
-  isLeaving: (member: Member) => boolean,
+  isLeaving: (member: SimulatedServer) => boolean,
   settings: Readonly<Record<string, number>> = {},
 ): boolean {
   const { persistence, quorum, hysteresis } = pool.block
   // Each connection renews the entry of its client, so an active client never leaves.
   if (persistence !== undefined && settings.expire_quiescent_template !== 1) return false
-  const members: Member[] = pool.members.map(each =>
+  const members: SimulatedServer[] = pool.members.map(each =>
     isLeaving(each) ? { ...each, weight: 0, hadWeight: true } : each,
   )
   const drained: SimulatedPool = { ...pool, members }
   const weight: number = sumOf(members.filter(isServing), ({ real }) => real?.weight ?? 0)
   // A reload would keep the quorum with less, but the next start of keepalived would not reach it.
-  return weight >= quorum + hysteresis && serve(drained).outcome === 'served' && !isOverloaded(drained, pool)
+  return (
+    weight >= quorum + hysteresis &&
+    predictOutcome(drained).outcome === 'served' &&
+    !isOverloaded(drained, pool)
+  )
 }

@@ -9,10 +9,10 @@ import { translateKey } from './twins.ts'
  * Maps the key of a service to what keepalived.conf does not show: the VIP of a firewall mark, or the instance that a
  * floating address follows.
  */
-export type Leaders = ReadonlyMap<string, string>
+export type ServiceAnchors = ReadonlyMap<string, string>
 
 /** A virtual server on one director, and whether its clients arrive there. */
-export interface Placed extends DirectorPool {
+export interface PlacedPool extends DirectorPool {
   /** True if this director has the clients of the virtual server. */
   readonly isActive: boolean
 }
@@ -20,11 +20,11 @@ export interface Placed extends DirectorPool {
 /** Maps the address of each real server to its virtual servers on all directors whose keepalived may run. */
 export function placeServers(
   situation: SimulatedCluster,
-  leaders: Leaders,
-): ReadonlyMap<string, readonly Placed[]> {
+  leaders: ServiceAnchors,
+): ReadonlyMap<string, readonly PlacedPool[]> {
   const { alive, held } = indexHolders(situation)
   const all = alive.flatMap(director => [...poolsOf(director).values()].map(pool => ({ director, pool })))
-  const placed = new Map<string, Placed[]>()
+  const placed = new Map<string, PlacedPool[]>()
   for (const [key, sides] of Map.groupBy(all, ({ pool, director }) =>
     translateKey(pool.key, alive[0] ?? director, situation),
   )) {

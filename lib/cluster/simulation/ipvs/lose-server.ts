@@ -1,7 +1,15 @@
-import type { ServiceCourse } from './course.ts'
-import type { Placed } from './holders.ts'
-import { failChecks, isOverloaded, serve } from './outcome.ts'
-import { addressesOf, countOpen, hasFlows, hasHealthCheck, isDown, isServing, type Member } from './pool.ts'
+import type { PredictedServiceImpact } from './course.ts'
+import type { PlacedPool } from './holders.ts'
+import { failChecks, isOverloaded, predictOutcome } from './outcome.ts'
+import {
+  addressesOf,
+  countOpen,
+  hasFlows,
+  hasHealthCheck,
+  isDown,
+  isServing,
+  type SimulatedServer,
+} from './pool.ts'
 import { timeToNotice } from './timing.ts'
 
 /**
@@ -9,19 +17,19 @@ import { timeToNotice } from './timing.ts'
  * `isBlind` says whether the health checks of a real server are broken.
  */
 export function loseServer(
-  placed: Placed,
+  placed: PlacedPool,
   addresses: ReadonlySet<string>,
-  isBlind: (member: Member) => boolean = () => false,
-): ServiceCourse {
+  isBlind: (member: SimulatedServer) => boolean = () => false,
+): PredictedServiceImpact {
   const { director, pool } = placed
-  const isLost = ({ address }: Member) => addresses.has(address)
-  const isChecked = (member: Member) => hasHealthCheck(member) && !isBlind(member)
+  const isLost = ({ address }: SimulatedServer) => addresses.has(address)
+  const isChecked = (member: SimulatedServer) => hasHealthCheck(member) && !isBlind(member)
   const lost = pool.members.filter(isLost)
   const serving = lost.filter(isServing)
-  const { after: before, outcome: was } = serve(pool)
+  const { after: before, outcome: was } = predictOutcome(pool)
   const { pool: rest, quorum } = failChecks(pool, each => isLost(each) && isChecked(each))
-  const result = serve(rest)
-  const course: ServiceCourse = {
+  const result = predictOutcome(rest)
+  const course: PredictedServiceImpact = {
     key: pool.key,
     vip: pool.vip,
     director: director.name,
@@ -61,8 +69,11 @@ export function loseServer(
  * Predicts what happens to the UDP flows of the lost real servers. ip_vs_in() only gives up an entry if its real server has
  * left the table. Weight 0 moves no entry.
  */
-function findFlows({ director: { kernel }, pool }: Placed, lost: readonly Member[]): ServiceCourse['flows'] {
-  const isMarked = ({ address, entries }: Member) =>
+function findFlows(
+  { director: { kernel }, pool }: PlacedPool,
+  lost: readonly SimulatedServer[],
+): PredictedServiceImpact['flows'] {
+  const isMarked = ({ address, entries }: SimulatedServer) =>
     pool.vip === undefined && entries > 0 && kernel?.sample?.flows.some(([each]) => each === address)
   const used = lost.filter(
     each =>

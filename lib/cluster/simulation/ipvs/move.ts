@@ -14,10 +14,10 @@ import type {
   VipFailoverResult,
   VirtualServerConnections,
 } from '@lvs/checks/simulation'
-import type { ServiceCourse } from './course.ts'
+import type { PredictedServiceImpact } from './course.ts'
 import { gatewaysOf } from './gateways.ts'
-import type { Leaders } from './holders.ts'
-import { failChecks, isOverloaded, serve } from './outcome.ts'
+import type { ServiceAnchors } from './holders.ts'
+import { failChecks, isOverloaded, predictOutcome } from './outcome.ts'
 import {
   addressesOf,
   countOpen,
@@ -26,9 +26,9 @@ import {
   hasHealthCheck,
   isDown,
   isServing,
-  type Member,
   poolsOf,
   type SimulatedPool,
+  type SimulatedServer,
 } from './pool.ts'
 import { timeToAdmit, timeToNotice } from './timing.ts'
 import { translateKey } from './twins.ts'
@@ -47,11 +47,11 @@ interface Move {
 export function moveServices(
   before: SimulatedCluster,
   course: FailoverResult,
-  leaders: Leaders = new Map(),
-): ServiceCourse[] {
+  leaders: ServiceAnchors = new Map(),
+): PredictedServiceImpact[] {
   const moves = course.vips.flatMap(each => findMove(each, before, course.after) ?? [])
   if (moves.length === 0) return []
-  const found = new Map<string, ServiceCourse>()
+  const found = new Map<string, PredictedServiceImpact>()
   const add = (key: string, move: Move, mayStay?: true) => {
     if (!found.has(key)) found.set(key, { ...moveService(key, move, before), mayStay })
   }
@@ -73,7 +73,7 @@ export function moveServices(
     for (const key of listKeys((from ?? move.to).model, undefined))
       if (!leaders.has(key)) add(key, move, isSure ? undefined : true)
   }
-  for (const parted of findParted(course, leaders, found)) found.set(parted.key, parted)
+  for (const parted of listSeparatedFromGateway(course, leaders, found)) found.set(parted.key, parted)
   return [...found.values()]
 }
 
@@ -90,7 +90,11 @@ function findMove(
   return to && { from, to, course }
 }
 
-function moveService(key: string, { from, to, course }: Move, before: SimulatedCluster): ServiceCourse {
+function moveService(
+  key: string,
+  { from, to, course }: Move,
+  before: SimulatedCluster,
+): PredictedServiceImpact {
   const earlier = before.directors.find(({ name }) => name === to.name)
   const own = translateKey(key, to, before)
   // A reload adds this virtual server, so the table cannot have it yet.
@@ -99,7 +103,7 @@ function moveService(key: string, { from, to, course }: Move, before: SimulatedC
   const pool = poolsOf(isNew ? { model: to.model } : to).get(own)
   const place = { key, vip: (old ?? pool)?.vip, director: to.name }
   if (pool === undefined) {
-    const { after = [], outcome: was } = old ? serve(old) : {}
+    const { after = [], outcome: was } = old ? predictOutcome(old) : {}
     const broken = old && from?.kernel && countOpen(old.members)
     const lost = { outcome: 'missing', cause: 'not configured' } as const
     return { ...place, from: from?.name, before: after, was, after: [], ...lost, broken }
@@ -127,11 +131,11 @@ function listKeys(model: DescribedModel, vip: string | undefined): readonly stri
  * Lists the NAT services whose VIP and gateway end up on different directors.
  * With NAT, the responses must pass the director that has the VIP, so the gateway of the real servers must be there too.
  */
-function findParted(
+function listSeparatedFromGateway(
   { after, vips }: FailoverResult,
-  leaders: Leaders,
-  moved: ReadonlyMap<string, ServiceCourse>,
-): ServiceCourse[] {
+  leaders: ServiceAnchors,
+  moved: ReadonlyMap<string, PredictedServiceImpact>,
+): PredictedServiceImpact[] {
   if (after.directors.every(({ model }) => gatewaysOf(model).size === 0)) return []
   const courseOf = new Map(vips.flatMap(each => [each.instance, ...each.vips].map(name => [name, each])))
   return after.directors.flatMap(director =>
@@ -153,8 +157,8 @@ function findGateway(
   own: VipFailoverResult,
   gateways: readonly string[],
   courseOf: ReadonlyMap<string, VipFailoverResult>,
-): ServiceCourse['gateway'] {
-  let parted: ServiceCourse['gateway']
+): PredictedServiceImpact['gateway'] {
+  let parted: PredictedServiceImpact['gateway']
   for (const address of gateways) {
     const { before = [], after = [] } = courseOf.get(address) ?? {}
     if (own.before.length > 0 && !before.some(name => own.before.includes(name))) continue
@@ -167,16 +171,16 @@ function findGateway(
 function cutOff(
   pool: SimulatedPool,
   director: string,
-  gateway: ServiceCourse['gateway'],
-  moved: ServiceCourse | undefined,
-): ServiceCourse {
-  const { after, outcome } = serve(pool)
+  gateway: PredictedServiceImpact['gateway'],
+  moved: PredictedServiceImpact | undefined,
+): PredictedServiceImpact {
+  const { after, outcome } = predictOutcome(pool)
   const { from, before = after, was = outcome } = moved ?? {}
   // The other director can translate the answers of connections that it has copies of, so their number is unknown.
   return { key: pool.key, vip: pool.vip, director, from, before, after, was, outcome: 'no way back', gateway }
 }
 
-type Effects = Omit<ServiceCourse, 'key' | 'vip' | 'director'>
+type Effects = Omit<PredictedServiceImpact, 'key' | 'vip' | 'director'>
 
 /**
  * Predicts what the clients of a virtual server get from another director. `old` is undefined if no director had them.
@@ -187,12 +191,12 @@ function takeOver(
   next: DirectorPool,
   started: SecondsRange | undefined,
 ): Effects {
-  const { after: before = [], outcome: was } = old ? serve(old.pool) : {}
+  const { after: before = [], outcome: was } = old ? predictOutcome(old.pool) : {}
   const isUnchecked = started !== undefined || next.pool.block.haSuspend
   const { pool, ...first } = isUnchecked
     ? beginChecks(old?.pool, next, started)
-    : compare(old?.pool, next.pool)
-  const result = serve(pool)
+    : findUndrainedServers(old?.pool, next.pool)
+  const result = predictOutcome(pool)
   const isFull =
     result.outcome === 'served' && old && isOverloaded(pool, old.pool) && !isOverloaded(old.pool, old.pool)
   const losses = old === undefined ? { broken: 0 } : countLosses(old, next, started !== undefined)
@@ -208,14 +212,17 @@ function takeOver(
   }
 }
 
-type First = { readonly pool: SimulatedPool } & Pick<ServiceCourse, 'wrong' | 'noticed' | 'cause' | 'quorum'>
+type PoolAtTakeover = { readonly pool: SimulatedPool } & Pick<
+  PredictedServiceImpact,
+  'wrong' | 'noticed' | 'cause' | 'quorum'
+>
 
 /**
  * Lists the drained real servers that the new director would use. It runs its own health checks, so its table counts.
  * But it does not know that somebody has drained a real server.
  */
-function compare(old: SimulatedPool | undefined, pool: SimulatedPool): First {
-  const isDrained = (member: Member) =>
+function findUndrainedServers(old: SimulatedPool | undefined, pool: SimulatedPool): PoolAtTakeover {
+  const isDrained = (member: SimulatedServer) =>
     old !== undefined && member.real !== undefined && member.weight === 0 && !isDown(member, old)
   const drained = new Set(addressesOf(old?.members.filter(isDrained) ?? []))
   for (const { address } of old?.members.filter(isServing) ?? []) drained.delete(address)
@@ -231,13 +238,13 @@ function beginChecks(
   old: SimulatedPool | undefined,
   next: DirectorPool,
   started: SecondsRange | undefined,
-): First {
+): PoolAtTakeover {
   const configured = poolsOf({ model: next.director.model }).get(next.pool.key) ?? next.pool
   if (next.pool.isMissing && started === undefined) return { pool: next.pool }
   const dead = new Set(old && addressesOf(old.members.filter(each => isDown(each, old))))
-  const isDead = (member: Member) => dead.has(member.address) && hasHealthCheck(member)
+  const isDead = (member: SimulatedServer) => dead.has(member.address) && hasHealthCheck(member)
   const settled = failChecks(configured, isDead)
-  const isAdmitted = (member: Member) => !hasAlpha(member)
+  const isAdmitted = (member: SimulatedServer) => !hasAlpha(member)
   const isGuessed = started !== undefined || next.director.table === undefined
   const early = (isGuessed ? configured.members.filter(isAdmitted) : next.pool.members).filter(
     each => isServing(each) && !each.isSorry,
@@ -258,7 +265,7 @@ function beginChecks(
     : { ...settled, noticed, cause, wrong: addressesOf(wrong) }
 }
 
-type Losses = Pick<ServiceCourse, 'broken' | 'young' | 'loss'>
+type Losses = Pick<PredictedServiceImpact, 'broken' | 'young' | 'loss'>
 type Uncopied = Readonly<Record<'idle' | 'busy', number>>
 
 /** The minimum number of ended connections that shows a failing sync. Single copies can get lost. */
@@ -269,7 +276,7 @@ const tolerance = 0.1
 /** Counts the established connections of a virtual server that break if another director gets their packets. */
 function countLosses(old: DirectorPool, next: DirectorPool, isStarting: boolean): Losses {
   const uncopied = countUncopied(old, next, isStarting)
-  const isLeft = ({ address, real }: Member): boolean =>
+  const isLeft = ({ address, real }: SimulatedServer): boolean =>
     isLoopbackAddress(address) ||
     ((old.director.addresses.includes(address) || real?.notifiesDown === true) &&
       next.pool.members.every(each => each.address !== address))

@@ -2,15 +2,15 @@
 
 import { sumOf } from '@lvs/checks/core'
 import { findScheduler } from '@lvs/checks/parsers'
-import type { ServiceCourse } from './course.ts'
-import { addressesOf, countOpen, isServing, type Member, type SimulatedPool } from './pool.ts'
+import type { PredictedServiceImpact } from './course.ts'
+import { addressesOf, countOpen, isServing, type SimulatedPool, type SimulatedServer } from './pool.ts'
 
-type ClientResult = Pick<ServiceCourse, 'after' | 'outcome' | 'cause'>
+type ClientResult = Pick<PredictedServiceImpact, 'after' | 'outcome' | 'cause'>
 
 const known = new WeakMap<SimulatedPool, ClientResult>()
 
 /** Predicts what new clients get from a virtual server. */
-export function serve(pool: SimulatedPool): ClientResult {
+export function predictOutcome(pool: SimulatedPool): ClientResult {
   return known.getOrInsertComputed(pool, schedule)
 }
 
@@ -40,7 +40,7 @@ function findRefusal(pool: SimulatedPool): 'some refused' | 'unknown' | undefine
   if (idle.length === 0) return undefined
   // All clients of one VIP have the same real server. Which one that is depends on the history of the table.
   if (hashes === 'VIP' && pool.vip !== undefined) return 'unknown'
-  const wasUsed = ({ hadWeight, entries, real }: Member) =>
+  const wasUsed = ({ hadWeight, entries, real }: SimulatedServer) =>
     hadWeight || entries > 0 || (real?.weight ?? 0) > 0
   return !skipsUnused || idle.some(wasUsed) ? 'some refused' : 'unknown'
 }
@@ -54,9 +54,9 @@ export function isOverloaded(pool: SimulatedPool, load: SimulatedPool): boolean 
   if (isLimitedByWeight && (countOpen(load.members) ?? 0) >= weights + serving.length) return true
   // For uthreshold, the kernel also counts the connections that have ended.
   const entries = countEntries(load)
-  const limitOf = ({ real }: Member) => real?.upper || Number.POSITIVE_INFINITY
+  const limitOf = ({ real }: SimulatedServer) => real?.upper || Number.POSITIVE_INFINITY
   if (!lacksFallback(pool)) return entries >= sumOf(serving, limitOf)
-  const shareOf = ({ weight = 0 }: Member) =>
+  const shareOf = ({ weight = 0 }: SimulatedServer) =>
     hashes === 'client' ? weight / weights : pool.vip === undefined ? 1 / serving.length : 1
   return serving.some(each => entries * shareOf(each) >= limitOf(each))
 }
@@ -71,9 +71,9 @@ export function countEntries({ members }: SimulatedPool): number {
  */
 export function failChecks(
   pool: SimulatedPool,
-  isFailing: (member: Member) => boolean,
-): { readonly pool: SimulatedPool; readonly quorum?: ServiceCourse['quorum'] } {
-  const withdraw = (member: Member): Member => ({
+  isFailing: (member: SimulatedServer) => boolean,
+): { readonly pool: SimulatedPool; readonly quorum?: PredictedServiceImpact['quorum'] } {
+  const withdraw = (member: SimulatedServer): SimulatedServer => ({
     ...member,
     hadWeight: isServing(member) || member.hadWeight,
     weight: member.real?.inhibitOnFailure && member.weight !== undefined ? 0 : undefined,
@@ -95,7 +95,7 @@ export function failChecks(
  * Sums the weights that count for the quorum.
  * keepalived uses its own weights, and does not see those that somebody has set with ipvsadm.
  */
-function weigh(members: readonly Member[]): number {
+function weigh(members: readonly SimulatedServer[]): number {
   return members.reduce((sum, { real, weight }) => {
     if (real === undefined || weight === undefined || (weight === 0 && real.inhibitOnFailure)) return sum
     return sum + (real.dynamicWeight ? weight : real.weight)

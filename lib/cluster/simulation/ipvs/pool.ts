@@ -22,7 +22,7 @@ export interface SimulatedPool {
   /** True if the IPVS table lacks the virtual server. */
   readonly isMissing: boolean
   /** The servers of the table in its order, then the other configured ones. */
-  readonly members: readonly Member[]
+  readonly members: readonly SimulatedServer[]
   readonly load?: VirtualServerConnections
 }
 
@@ -33,7 +33,7 @@ export interface DirectorPool {
 }
 
 /** A real server or sorry server of a `SimulatedPool`. */
-export interface Member {
+export interface SimulatedServer {
   readonly address: string
   /** Absent for a sorry server, and for a real server that was added by hand. */
   readonly real?: DescribedRealServer
@@ -110,7 +110,10 @@ function findEmptyMark(key: string, rows: ReadonlyMap<string, TableRow>): TableR
 }
 
 /** Returns the table entries that keepalived makes if all health checks pass. */
-function assumeHealthy(block: DescribedVirtualServer, reals: readonly DescribedRealServer[]): Member[] {
+function assumeHealthy(
+  block: DescribedVirtualServer,
+  reals: readonly DescribedRealServer[],
+): SimulatedServer[] {
   const sum = sumOf(reals, ({ weight }) => weight)
   const isSorry = block.sorryServer !== undefined && (sum === 0 || sum < block.quorum + block.hysteresis)
   return [
@@ -135,7 +138,7 @@ export function idleWeightOfSorry(block: DescribedVirtualServer): 0 | undefined 
   return sorry?.inhibit && !isTwin ? 0 : undefined
 }
 
-function listSorry({ sorryServer }: DescribedVirtualServer, weight?: number): Member[] {
+function listSorry({ sorryServer }: DescribedVirtualServer, weight?: number): SimulatedServer[] {
   return sorryServer === undefined
     ? []
     : [{ address: sorryServer.address, isSorry: true, weight, hadWeight: weight === 1, entries: 0 }]
@@ -146,10 +149,10 @@ function joinRow(
   reals: readonly DescribedRealServer[],
   row: TableRow | undefined,
   open: readonly number[] | undefined,
-): Member[] {
+): SimulatedServer[] {
   const byAddress = Map.groupBy(reals, ({ address }) => address)
   const sorry = block.sorryServer
-  const present = (row?.servers ?? []).map(([address, port, , weight, entries], at): Member => {
+  const present = (row?.servers ?? []).map(([address, port, , weight, entries], at): SimulatedServer => {
     const same =
       row?.hasSorryTwin && weight > 0 && address === sorry?.address ? [] : (byAddress.get(address) ?? [])
     const isSorry = sorry?.address === address && (same.length === 0 || sorry.port === port)
@@ -175,17 +178,17 @@ export function hasFlows({ key, vip, block }: SimulatedPool): boolean {
 }
 
 /** True for a DNS service (port 53). Resolvers use a new source port for each query. */
-export function isForNames(key: string): boolean {
+export function isDnsServiceKey(key: string): boolean {
   return key.endsWith(':53')
 }
 
 /** True if the server gets new clients. */
-export function isServing({ weight = 0 }: Member): boolean {
+export function isServing({ weight = 0 }: SimulatedServer): boolean {
   return weight > 0
 }
 
 /** True if the health check of the server fails: keepalived has removed it, or has set its weight to 0. */
-export function isDown({ real, weight }: Member, pool: SimulatedPool): boolean {
+export function isDown({ real, weight }: SimulatedServer, pool: SimulatedPool): boolean {
   if (real === undefined || real.checkers.length === 0 || pool.isMissing) return false
   // The sorry server replaces healthy real servers too.
   if (weight === undefined) return !pool.members.some(each => each.isSorry && isServing(each))
@@ -193,13 +196,13 @@ export function isDown({ real, weight }: Member, pool: SimulatedPool): boolean {
 }
 
 /** Lists the addresses of the servers. They are sorted, because the order of the kernel changes whenever a real server returns. */
-export function addressesOf(members: readonly Member[]): string[] {
+export function addressesOf(members: readonly SimulatedServer[]): string[] {
   const all = unique(members.map(({ address }) => address))
   return all.sort((one, other) => one.length - other.length || (one < other ? -1 : 1))
 }
 
 /** Counts the established connections. Returns undefined if they are unknown. */
-export function countOpen(members: readonly Member[]): number | undefined {
+export function countOpen(members: readonly SimulatedServer[]): number | undefined {
   let sum = 0
   for (const { open, weight } of members) {
     if (open === undefined && weight !== undefined) return undefined
@@ -208,11 +211,11 @@ export function countOpen(members: readonly Member[]): number | undefined {
   return sum
 }
 
-export function hasHealthCheck({ real }: Member): boolean {
+export function hasHealthCheck({ real }: SimulatedServer): boolean {
   return (real?.checkers.length ?? 0) > 0
 }
 
 /** True if a health check has `alpha`, so the real server must pass it before it gets clients. */
-export function hasAlpha({ real }: Member): boolean {
+export function hasAlpha({ real }: SimulatedServer): boolean {
   return real?.checkers.some(({ alpha }) => alpha) === true
 }

@@ -2,7 +2,7 @@
 
 import type { DescribedChecker } from '@lvs/checks/parsers'
 import type { SecondsRange } from '@lvs/checks/simulation'
-import type { Member } from './pool.ts'
+import type { SimulatedServer } from './pool.ts'
 
 /**
  * Returns how long the health checks need to find that these real servers are dead, or undefined if the times of a check are
@@ -10,7 +10,7 @@ import type { Member } from './pool.ts'
  * `first` names the setting that gives the longest wait for the next run.
  */
 export function timeToNotice(
-  members: readonly Member[],
+  members: readonly SimulatedServer[],
   first: 'delayLoop' | 'warmup' = 'delayLoop',
 ): SecondsRange | undefined {
   let last: SecondsRange | undefined
@@ -32,7 +32,7 @@ function timeToFail(checker: DescribedChecker, wait: number | undefined): Second
 
 /** Returns how long it takes, with alpha, until the first of these real servers has passed all its health checks. */
 export function timeToAdmit(
-  members: readonly Member[],
+  members: readonly SimulatedServer[],
   first: 'delayLoop' | 'warmup',
 ): SecondsRange | undefined {
   const max = members.reduce((soonest, { real }) => {

@@ -1,15 +1,15 @@
 /** Lists the differences between the outlines of the loaded and the new keepalived.conf. */
 
 import { parseAddress, unique } from '@lvs/checks/core'
-import type { Entry, Outline } from './outline.ts'
+import type { Outline, OutlineEntry } from './outline.ts'
 
 /** A keyword or a block that two configurations do not have in the same way. */
 export interface Difference {
   /** The enclosing blocks, the outermost first. They are those of the new file. */
-  readonly within: readonly Entry[]
+  readonly within: readonly OutlineEntry[]
   /** All lines with this keyword, or the block, or the line of a list. One side may be empty. */
-  readonly before: readonly Entry[]
-  readonly after: readonly Entry[]
+  readonly before: readonly OutlineEntry[]
+  readonly after: readonly OutlineEntry[]
 }
 
 /** keepalived has two names for these settings. */
@@ -39,9 +39,9 @@ export function compareOutlines(
   return compareGroups(groupEntries(before, nameOld), groupEntries(after, nameNew), [])
 }
 
-type Groups = ReadonlyMap<string, readonly Entry[]>
+type Groups = ReadonlyMap<string, readonly OutlineEntry[]>
 
-function compareGroups(old: Groups, current: Groups, within: readonly Entry[]): Difference[] {
+function compareGroups(old: Groups, current: Groups, within: readonly OutlineEntry[]): Difference[] {
   return unique([...old.keys(), ...current.keys()]).flatMap(key => {
     const [before = [], after = []] = [old.get(key), current.get(key)]
     const head = after[0] ?? before[0]
@@ -50,12 +50,12 @@ function compareGroups(old: Groups, current: Groups, within: readonly Entry[]): 
     const isOnBothSides = before.length > 0 && after.length > 0
     if (block === undefined || !(isOnBothSides || (name === '' && collection.test(keyword))))
       return [{ within, before, after }]
-    const open = (entries: readonly Entry[]) => groupEntries(entries.flatMap(each => each[3] ?? []))
+    const open = (entries: readonly OutlineEntry[]) => groupEntries(entries.flatMap(each => each[3] ?? []))
     return compareGroups(open(before), open(after), [...within, head])
   })
 }
 
-function formatEntries(entries: readonly Entry[]): string {
+function formatEntries(entries: readonly OutlineEntry[]): string {
   return JSON.stringify(entries.map(([, ...rest]) => rest))
 }
 

@@ -2,7 +2,7 @@
 
 import { isNewer } from '@lvs/checks/parsers'
 import type { Difference } from './compare-outlines.ts'
-import type { Entry } from './outline.ts'
+import type { OutlineEntry } from './outline.ts'
 
 /** The effects that a reload can have on a setting, the worst first. */
 export const effects = [
@@ -48,7 +48,8 @@ export function findEffect({ within, before, after }: Difference, version: strin
     !isNewer(fixed.get(keyword), version)
   ) {
     // Only the first line counts.
-    const read = ([first]: readonly Entry[]) => first && `${first[1] || usualTables[keyword]} ${first[2]}`
+    const read = ([first]: readonly OutlineEntry[]) =>
+      first && `${first[1] || usualTables[keyword]} ${first[2]}`
     if (read(before) !== read(after)) return 'refused'
   }
   return atStart.test(keyword) ? 'ignored until a restart' : 'changed in place'

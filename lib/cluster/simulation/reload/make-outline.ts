@@ -1,7 +1,7 @@
 import { checksumOfSecret } from '@lvs/checks/core'
 import type { ParsedSyntax } from '@lvs/checks/parsers'
 import { listPublicLines, type PublicLine } from '#parsers/keepalived/public-lines.ts'
-import type { Entry, Outline } from './outline.ts'
+import type { Outline, OutlineEntry } from './outline.ts'
 
 /**
  * Builds the outline of a parsed file, without its secrets.
@@ -11,7 +11,7 @@ export function makeOutline(
   trees: ParsedSyntax['trees'],
   digest: (secret: string) => string = checksumOfSecret,
 ): Outline {
-  const toEntry = ({ keyword, whole, shown, block }: PublicLine): Entry => {
+  const toEntry = ({ keyword, whole, shown, block }: PublicLine): OutlineEntry => {
     const checksum: string = whole === shown ? '' : digest(whole)
     return block === undefined ? [keyword, shown, checksum] : [keyword, shown, checksum, block.map(toEntry)]
   }

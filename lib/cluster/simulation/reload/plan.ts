@@ -10,14 +10,14 @@ import { type Director, identifyInstance } from '@lvs/checks/simulation'
 import { compareOutlines, type Difference } from './compare-outlines.ts'
 import { type DefectName, listDefects } from './defects.ts'
 import { findEffect, type ReloadEffect } from './effects.ts'
-import type { Entry, Outline, Outlined } from './outline.ts'
+import type { DescribedOutline, Outline, OutlineEntry } from './outline.ts'
 import { planServices, type ServicePlan } from './services.ts'
 
 /** A configuration without its secrets. */
 export interface Configuration {
   readonly model: DescribedModel
   /** Absent: only the model is known. */
-  readonly outline?: Outlined | undefined
+  readonly outline?: DescribedOutline | undefined
 }
 
 interface NewFile extends Configuration {
@@ -32,7 +32,7 @@ export interface Edit extends Difference {
 }
 
 /** An instance of the new file, and the loaded one that it follows. */
-interface Succession {
+interface InstanceMatch {
   readonly instance: DescribedInstance
   /** Absent if the instance is new. */
   readonly predecessor?: DescribedInstance
@@ -59,7 +59,7 @@ export interface ReloadPlan {
   /** What was compared. With `not the virtual servers` or `only the model`, other keywords may differ too. */
   readonly compared: 'all' | 'not the virtual servers' | 'only the model'
   /** This field and the following ones describe the new file, even if keepalived does not load it. */
-  readonly instances: readonly Succession[]
+  readonly instances: readonly InstanceMatch[]
   readonly movedVips: readonly MovedVip[]
   readonly services: readonly ServicePlan[]
   readonly defects: readonly DefectName[]
@@ -99,7 +99,7 @@ export function planReload(
  * Matches each new instance with a loaded one.
  * keepalived ignores the names, but people mean the same instance if it has the same name or VIP.
  */
-function matchInstances(loaded: DescribedModel, next: DescribedModel): Succession[] {
+function matchInstances(loaded: DescribedModel, next: DescribedModel): InstanceMatch[] {
   const identify = (instance: DescribedInstance) => identifyInstance(instance, loaded.global.version)
   const known = new Map(loaded.instances.map(each => [identify(each), each]))
   const kept = new Set(next.instances.map(identify))
@@ -121,7 +121,7 @@ function matchInstances(loaded: DescribedModel, next: DescribedModel): Successio
  * Lists the VIPs that go from one instance to another, while both continue.
  * One may add the address before the other removes it.
  */
-function listMovedVips(successions: readonly Succession[]): MovedVip[] {
+function listMovedVips(successions: readonly InstanceMatch[]): MovedVip[] {
   const kept = successions.flatMap(({ instance, predecessor, isRemade }) =>
     predecessor === undefined || isRemade ? [] : { instance, predecessor },
   )
@@ -150,7 +150,7 @@ function chooseLines({ model, outline }: Configuration, compared: ReloadPlan['co
 
 function* listEdits(
   differences: readonly Difference[],
-  instances: readonly Succession[],
+  instances: readonly InstanceMatch[],
   services: readonly ServicePlan[],
   version: string,
 ): Generator<Edit> {
@@ -232,7 +232,7 @@ function outlineModel({ global, instances, syncGroups, virtualServers }: Describ
   ]
 }
 
-function outlineInstance(instance: DescribedInstance): Entry {
+function outlineInstance(instance: DescribedInstance): OutlineEntry {
   const { authentication, vips } = instance
   const listVips = (isExcluded: boolean) =>
     vips.flatMap(({ address, prefix, excluded }) =>
@@ -260,11 +260,11 @@ function outlineInstance(instance: DescribedInstance): Entry {
   ])
 }
 
-function outlineTrackers(owner: Pick<DescribedInstance, 'trackScripts' | 'trackInterfaces'>): Entry[] {
+function outlineTrackers(owner: Pick<DescribedInstance, 'trackScripts' | 'trackInterfaces'>): OutlineEntry[] {
   return [toList('track_script', owner.trackScripts), toList('track_interface', owner.trackInterfaces)]
 }
 
-function outlineServer(block: DescribedVirtualServer): Entry {
+function outlineServer(block: DescribedVirtualServer): OutlineEntry {
   const { persistence, sorryServer: sorry } = block
   const targets = block.targets.map(each => ({
     value:
@@ -293,22 +293,29 @@ function outlineServer(block: DescribedVirtualServer): Entry {
   ])
 }
 
-function outlineChecker({ type, address, port, timeout, subject, virtualHost }: DescribedChecker): Entry {
+function outlineChecker({
+  type,
+  address,
+  port,
+  timeout,
+  subject,
+  virtualHost,
+}: DescribedChecker): OutlineEntry {
   const lines = { connect_ip: address, connect_port: port, connect_timeout: timeout }
   return toBlock(type, '', toLines({ ...lines, path: subject, virtualhost: virtualHost }))
 }
 
-function toBlock(keyword: string, name: string, entries: Outline): Entry {
+function toBlock(keyword: string, name: string, entries: Outline): OutlineEntry {
   return [keyword, name, '', entries]
 }
 
-function toList(keyword: string, lines: readonly { readonly value: string }[]): Entry {
-  const entries = lines.map(({ value }): Entry => ['', value, ''])
+function toList(keyword: string, lines: readonly { readonly value: string }[]): OutlineEntry {
+  const entries = lines.map(({ value }): OutlineEntry => ['', value, ''])
   return toBlock(keyword, '', entries)
 }
 
-function toLines(settings: Readonly<Record<string, Value>>): Entry[] {
-  return Object.entries(settings).flatMap(([keyword, value]): Entry[] =>
+function toLines(settings: Readonly<Record<string, Value>>): OutlineEntry[] {
+  return Object.entries(settings).flatMap(([keyword, value]): OutlineEntry[] =>
     value === undefined || value === false ? [] : [[keyword, value === true ? '' : `${value}`, '']],
   )
 }

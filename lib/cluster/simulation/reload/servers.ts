@@ -1,10 +1,10 @@
 /** Predicts the state of one real server after a reload of keepalived. */
 
 import type { DescribedChecker, DescribedRealServer } from '@lvs/checks/parsers'
-import { isServing, type Member } from '../ipvs/pool.ts'
+import { isServing, type SimulatedServer } from '../ipvs/pool.ts'
 
 /** A real server of one service after a reload. */
-export interface ServerPlan extends Member {
+export interface ServerPlan extends SimulatedServer {
   readonly real: DescribedRealServer
   /** True if keepalived counts the server for the quorum. */
   readonly isAlive: boolean
@@ -22,8 +22,8 @@ export interface ServerPlan extends Member {
 }
 
 /** The same real server before the reload. */
-export interface Former {
-  readonly member: Member
+export interface ServerBeforeReload {
+  readonly member: SimulatedServer
   readonly loaded: DescribedRealServer
   readonly isDown: boolean
   /** True if the sorry server stands in for it, so the table does not show its state. */
@@ -37,7 +37,7 @@ export interface Former {
  */
 export function planServer(
   real: DescribedRealServer,
-  former: Former | undefined,
+  former: ServerBeforeReload | undefined,
   isKnown: boolean,
 ): ServerPlan {
   const { address, weight, checkers } = real

@@ -7,11 +7,11 @@ import {
   idleWeightOfSorry,
   isDown,
   isServing,
-  type Member,
   poolsOf,
   type SimulatedPool,
+  type SimulatedServer,
 } from '../ipvs/pool.ts'
-import { type Former, planServer, type ServerPlan } from './servers.ts'
+import { planServer, type ServerBeforeReload, type ServerPlan } from './servers.ts'
 
 /** What a reload does to one service in the kernel. */
 export interface ServicePlan {
@@ -25,9 +25,9 @@ export interface ServicePlan {
   readonly isRemade?: boolean
   readonly servers: readonly ServerPlan[]
   /** The real servers that leave the kernel. */
-  readonly removed: readonly Member[]
+  readonly removed: readonly SimulatedServer[]
   /** The real servers that somebody has added with ipvsadm. They stay. */
-  readonly strangers: readonly Member[]
+  readonly strangers: readonly SimulatedServer[]
   /** Only if the reload loses the quorum. */
   readonly quorum?: { readonly weight: number; readonly needed: number }
 }
@@ -106,7 +106,7 @@ function planService(
   }
 }
 
-function listFormers(pool: SimulatedPool | undefined): Former[] {
+function listFormers(pool: SimulatedPool | undefined): ServerBeforeReload[] {
   if (pool === undefined) return []
   const isReplaced = isReplacedBySorry(pool)
   // With a quorum of 1, only the death of all real servers calls the sorry server.

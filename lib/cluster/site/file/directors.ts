@@ -24,7 +24,7 @@ import type { Failure } from '@lvs/checks/probe'
 import { listAllServers } from '#parsers/keepalived/all-servers.ts'
 import type { Description } from '#wire/description/description.ts'
 import type { FloatingAddress } from '#wire/layout.ts'
-import { Refusal } from '../options/refusal.ts'
+import { UserError } from '../options/refusal.ts'
 import { toSiteKey } from './service-key.ts'
 import type { Site, SiteDirector } from './site.ts'
 
@@ -33,7 +33,7 @@ export interface DirectorSource {
   readonly given: SiteDirector
   /** The model of its description, or else that of its copy. Without both, it is empty. */
   readonly model: DescribedModel
-  readonly copy?: Copy
+  readonly copy?: ConfigCopy
   readonly description?: Description
   /** The age of the description in seconds, if it is from an earlier run. */
   readonly age?: number
@@ -48,7 +48,7 @@ export interface DirectorSource {
 }
 
 /** A copy of keepalived.conf on the monitoring host. */
-export interface Copy {
+export interface ConfigCopy {
   readonly path: string
   readonly model: DescribedModel
   /** Milliseconds since the epoch. */
@@ -183,9 +183,10 @@ export function listVirtualServices(directors: readonly Director[]): VirtualServ
         if (known === undefined || (lacksQuestions(known) && !lacksQuestions(block)))
           found.set(key, { key, service, block })
         if (found.size > serviceLimit)
-          throw new Refusal(`${name} has more than ${serviceLimit} services, many of them in ${block.name}`, [
-            fix('Use smaller ranges of addresses'),
-          ])
+          throw new UserError(
+            `${name} has more than ${serviceLimit} services, many of them in ${block.name}`,
+            [fix('Use smaller ranges of addresses')],
+          )
       }
     }
   }
@@ -214,7 +215,7 @@ export function listFloating({ vips }: Pick<Site, 'vips'>): FloatingAddress[] {
 }
 
 /** The addresses that move between the directors, by keepalived or by a script. */
-export function listMoving(directors: readonly Pick<Director, 'model'>[], site: Site): string[] {
+export function listMovingAddresses(directors: readonly Pick<Director, 'model'>[], site: Site): string[] {
   return [...directors.flatMap(listOwnVips), ...listFloating(site).map(({ address }) => address)]
 }
 

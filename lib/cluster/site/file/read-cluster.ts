@@ -7,7 +7,7 @@ import type { Deadline } from '@lvs/plugin'
 import { decodeSavedText, hidePassword, joinWords, quote, quoteWord } from '@lvs/plugin/text'
 import { parseTypedHost, type TypedHost } from '#core/typed-host.ts'
 import type { DirectorsOptions } from '../options/directors-options.ts'
-import { quotePath, Refusal } from '../options/refusal.ts'
+import { quotePath, UserError } from '../options/refusal.ts'
 import { isFile, isKeepalivedConfig, isSiteFile, locateCopy, siteEnding } from '../options/typed-words.ts'
 import { type DirectorSource, objectName, undescribed } from './directors.ts'
 import { readCopy } from './read-copy.ts'
@@ -65,15 +65,15 @@ export async function readSiteFile(path: string, probes: Probes): Promise<Site> 
   const content = await probes.readFile(path, siteLimit)
   if (!content.ok) {
     const other = content.kind === 'missing' ? await suggestSiteFile(path, probes) : undefined
-    throw new Refusal(content.text, other ?? content.hint)
+    throw new UserError(content.text, other ?? content.hint)
   }
   const home = probes.environment('HOME')
   const text: string = decodeSavedText(content.value)
   try {
     return readSiteForChecks(text, path, home.ok ? home.value : undefined)
   } catch (error) {
-    if (!(error instanceof Refusal && isKeepalivedConfig(text))) throw error
-    throw new Refusal(`${quotePath(path)} is a configuration of keepalived, not a site file`, [
+    if (!(error instanceof UserError && isKeepalivedConfig(text))) throw error
+    throw new UserError(`${quotePath(path)} is a configuration of keepalived, not a site file`, [
       fix('Name this file without --site, or write a site file', 'lvs-checks init lvs1 lvs2 --ssh'),
     ])
   }
@@ -92,10 +92,10 @@ async function listDirectors(
 ): Promise<readonly TypedDirector[]> {
   const words: TypedDirector[] = await Promise.all(config.map(word => readWord(word, probes)))
   if (directors !== undefined && config.length > 0)
-    throw new Refusal(
+    throw new UserError(
       `the site file names the directors already: remove ${joinWords(config.map(each => quote(each)))} from the command line`,
     )
-  if (ids.length > config.length) throw new Refusal('--config-id is given more often than --config')
+  if (ids.length > config.length) throw new UserError('--config-id is given more often than --config')
   return (
     directors?.map(director => ({ director })) ??
     words.map((word, at) => ({ ...word, director: { ...word.director, 'config-id': ids[at] } }))
@@ -121,7 +121,10 @@ async function addCopy(
     fix('Paths in a site file are relative to its directory'),
     fix('To ask the director instead, remove config. For a path on the director, use file'),
   ]
-  throw new Refusal(copy.text, copy.kind !== 'missing' ? copy.hint : folder === undefined ? undefined : hint)
+  throw new UserError(
+    copy.text,
+    copy.kind !== 'missing' ? copy.hint : folder === undefined ? undefined : hint,
+  )
 }
 
 const fileEnding: RegExp = /\.(?:conf|cfg|ya?ml)$/
@@ -132,7 +135,7 @@ const fileEnding: RegExp = /\.(?:conf|cfg|ya?ml)$/
  */
 async function readWord(word: string, probes: Probes): Promise<TypedDirector> {
   if (await isSiteFile(word, probes))
-    throw new Refusal(`${quote(word)} is a second site file`, [fix('Use one site file in each call')])
+    throw new UserError(`${quote(word)} is a second site file`, [fix('Use one site file in each call')])
   const copy = locateCopy(word)
   if (await isFile(copy.config, probes)) return { director: copy }
   const typed: TypedHost | undefined = fileEnding.test(word) ? undefined : parseTypedHost(word)
@@ -143,7 +146,7 @@ async function readWord(word: string, probes: Probes): Promise<TypedDirector> {
   const advice: string | undefined = adviseWord(word)
   const about = await probes.describeFile(copy.config)
   if (advice === undefined || about.ok || about.kind !== 'missing') return { director: copy }
-  throw new Refusal(`${quote(hidePassword(word))} is neither a host nor a file`, [fix(advice)])
+  throw new UserError(`${quote(hidePassword(word))} is neither a host nor a file`, [fix(advice)])
 }
 
 /** Returns advice for a word that looks like a mistyped host, or undefined if it is probably meant as a path. */
@@ -167,12 +170,12 @@ function addLogins(site: Site, words: readonly TypedDirector[]): Site {
   const hosts: TypedHost[] = words.flatMap(({ typed }) => typed ?? [])
   const [user = site.ssh.user, other] = new Set(hosts.flatMap(each => each.user ?? []))
   if (other !== undefined)
-    throw new Refusal(`all directors need the same user for ssh, not ${user} and ${other}`, [
+    throw new UserError(`all directors need the same user for ssh, not ${user} and ${other}`, [
       fix('Remove the users, and give each host its User in ~/.ssh/config'),
     ])
   const twice = hosts.find(one => hosts.some(({ host, port }) => host === one.host && port !== one.port))
   if (twice !== undefined)
-    throw new Refusal(`each director needs an address of its own, but several have ${twice.host}`, [
+    throw new UserError(`each director needs an address of its own, but several have ${twice.host}`, [
       fix('Give each director a name in ~/.ssh/config, with HostName and Port, and use these names'),
     ])
   const agent = site[site.transport]
@@ -190,5 +193,5 @@ function addLogins(site: Site, words: readonly TypedDirector[]): Site {
 /** Throws if the value of --cluster is invalid. */
 export function validateClusterName(cluster: string | undefined): void {
   if (cluster !== undefined && !clusterName.test(cluster))
-    throw new Refusal(`--cluster: ${quote(cluster)} is not a name of at most 40 letters, digits, _ and -`)
+    throw new UserError(`--cluster: ${quote(cluster)} is not a name of at most 40 letters, digits, _ and -`)
 }

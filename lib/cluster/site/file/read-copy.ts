@@ -11,7 +11,7 @@ import {
 import { type Outcome, type Probes, parseCompleteConfig, readModel, success } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { withoutSecrets } from '#parsers/keepalived/without-secrets.ts'
-import { type Copy, type DirectorSource, listPathParts } from './directors.ts'
+import { type ConfigCopy, type DirectorSource, listPathParts } from './directors.ts'
 import type { SiteDirector } from './site.ts'
 
 /** Reads a copy of keepalived.conf as its director does, with the @ID lines that are meant for it. */
@@ -20,7 +20,7 @@ export async function readCopy(
   director: SiteDirector,
   probes: Probes,
   deadline: Deadline,
-): Promise<Outcome<Copy>> {
+): Promise<Outcome<ConfigCopy>> {
   const { 'config-id': given } = director
   const files = await probes.configFiles(path, given, deadline, unknownVersion, 'unknown')
   if (!files.ok) return files

@@ -12,16 +12,16 @@ import {
   visit,
 } from 'yaml'
 import * as z from 'zod'
-import { Refusal } from '../options/refusal.ts'
+import { UserError } from '../options/refusal.ts'
 import { type Site, siteSchema } from './site.ts'
-import { adapt } from './site-adapt.ts'
+import { coerceSiteValue } from './site-adapt.ts'
 import {
   explainUnknown,
   explainValue,
   findSkippable,
   type Path,
   removeSetting,
-  type Shape,
+  type SiteSchemaNode,
 } from './site-shape.ts'
 import { separateTraffic } from './site-traffic.ts'
 import {
@@ -61,14 +61,14 @@ export function readSiteForChecks(text: string, file: string, home?: string): Si
   const document = parse(yaml, lines)
   const mistyped: PlacedMistake[] = findMistyped(document)
   const lineOf = ({ at }: PlacedMistake): number => lines.linePos(at).line
-  const locate = ({ at, problem, hint }: PlacedMistake): Refusal => {
+  const locate = ({ at, problem, hint }: PlacedMistake): UserError => {
     const { line, col } = lines.linePos(at)
-    return new Refusal(`${file}:${line}:${col}: ${problem}`, hint)
+    return new UserError(`${file}:${line}:${col}: ${problem}`, hint)
   }
   // A mistyped text or a pasted character is the likely cause of any other mistake in its line.
   const pasted: PlacedMistake[] = findPasted(yaml, lines.lineStarts)
   const causes: PlacedMistake[] = [...mistyped, ...pasted]
-  const refuse = (mistake: PlacedMistake): Refusal =>
+  const refuse = (mistake: PlacedMistake): UserError =>
     locate(causes.find(each => lineOf(each) === lineOf(mistake)) ?? mistake)
   const place = (path: Path, problem: string): PlacedMistake => ({
     at: placeOf(document, path),
@@ -89,7 +89,7 @@ export function readSiteForChecks(text: string, file: string, home?: string): Si
   const doubt = (path: Path, problem: string): void => {
     if (doubts.length < maxNotes) doubts.push(place(path, problem))
   }
-  const value: unknown = adapt(written, readShape(), [], {
+  const value: unknown = coerceSiteValue(written, readShape(), [], {
     folder: dirname(file),
     home,
     doubt,
@@ -108,7 +108,7 @@ export function readSiteForChecks(text: string, file: string, home?: string): Si
   }
 }
 
-function formatNote({ message, hint = [] }: Refusal): string {
+function formatNote({ message, hint = [] }: UserError): string {
   return [message, ...hint.map(formatAction)].join('. ')
 }
 
@@ -125,14 +125,14 @@ function moveTraffic(site: Site): Site {
   }
 }
 
-let shape: Shape | undefined
+let shape: SiteSchemaNode | undefined
 
-function readShape(): Shape {
-  shape ??= JSON.parse(JSON.stringify(z.toJSONSchema(siteSchema, { io: 'input' }))) as Shape
+function readShape(): SiteSchemaNode {
+  shape ??= JSON.parse(JSON.stringify(z.toJSONSchema(siteSchema, { io: 'input' }))) as SiteSchemaNode
   return shape
 }
 
-function toValue(document: Document, refuse: (mistake: PlacedMistake) => Refusal): unknown {
+function toValue(document: Document, refuse: (mistake: PlacedMistake) => UserError): unknown {
   keepSpelling(document)
   const at: number | undefined = findRepeatedKey(document)
   const hint = [fix('Write this name once, with the lines of both below it')]
@@ -148,9 +148,9 @@ function toValue(document: Document, refuse: (mistake: PlacedMistake) => Refusal
 /** Validates the value against the schema. Invalid settings that may be skipped are removed from the value. */
 function validate(
   value: unknown,
-  refuse: (issue: z.core.$ZodIssue) => Refusal,
-): { readonly site: Site; readonly skipped: readonly Refusal[] } {
-  const skipped: Refusal[] = []
+  refuse: (issue: z.core.$ZodIssue) => UserError,
+): { readonly site: Site; readonly skipped: readonly UserError[] } {
+  const skipped: UserError[] = []
   for (;;) {
     const read = siteSchema.safeParse(value)
     if (read.success) return { site: read.data, skipped }
@@ -212,7 +212,7 @@ function refuseExcess(yaml: string, file: string): void {
   const parser = new Parser()
   const refuse = (problem: string, hint: Hint) => {
     const before = yaml.slice(0, parser.offset).split('\n')
-    return new Refusal(`${file}:${before.length}:${before.at(-1)?.length}: ${problem}`, hint)
+    return new UserError(`${file}:${before.length}:${before.at(-1)?.length}: ${problem}`, hint)
   }
   let tokens = 0
   let references = 0

@@ -18,7 +18,7 @@ import { file, type Option, type OptionTable, type OptionValueType } from '@lvs/
 import { commonOptions } from '@lvs/plugin/runner'
 import { failoverOptions } from '../options/failover-options.ts'
 import { clusterOptions } from '../options/options.ts'
-import { type Path, type Shape, shapeBelow } from './site-shape.ts'
+import { type Path, type SiteSchemaNode, shapeBelow } from './site-shape.ts'
 import { percentWithUnit, readSeconds, typedText, Unquoted } from './site-typing.ts'
 import { doubtText } from './site-values.ts'
 
@@ -38,7 +38,12 @@ interface SiteContext {
  * empty line as the default. The schema refuses what remains wrong.
  * @throws Refusal
  */
-export function adapt(value: unknown, shape: Shape | undefined, path: Path, context: SiteContext): unknown {
+export function coerceSiteValue(
+  value: unknown,
+  shape: SiteSchemaNode | undefined,
+  path: Path,
+  context: SiteContext,
+): unknown {
   // With an alias, a value can contain itself.
   if (shape === undefined) return value
   if (shape.anyOf !== undefined) return adaptOption(value, path, context)
@@ -47,25 +52,31 @@ export function adapt(value: unknown, shape: Shape | undefined, path: Path, cont
     return [value]
       .flat()
       .flatMap(each => splitItems(each, shape.items))
-      .map((each, at) => adapt(each, shape.items, [...path, at], context))
+      .map((each, at) => coerceSiteValue(each, shape.items, [...path, at], context))
   if (text !== undefined) return adaptText(text, value, shape, path, context)
   if (shape.type !== 'object' || Array.isArray(value)) return value ?? undefined
   return Object.fromEntries(
     Object.entries(value ?? {})
-      .map(([key, each]) => [key, adapt(each, shapeBelow(shape, key), [...path, key], context)])
+      .map(([key, each]) => [key, coerceSiteValue(each, shapeBelow(shape, key), [...path, key], context)])
       .filter(([, each]) => each !== undefined),
   )
 }
 
 /** Splits `admins, ops` into two items, unless an item may contain a comma. */
-function splitItems(item: unknown, { pattern, allOf = [] }: Shape = {}): unknown[] {
+function splitItems(item: unknown, { pattern, allOf = [] }: SiteSchemaNode = {}): unknown[] {
   if (typeof item !== 'string' || !item.includes(',')) return [item]
   const patterns: string[] = [pattern, ...allOf.map(each => each.pattern)].flatMap(each => each ?? [])
   if (patterns.every(each => new RegExp(each).test('a=b,c'))) return [item]
   return item.split(',').map(each => each.trim())
 }
 
-function adaptText(text: string, value: unknown, shape: Shape, path: Path, context: SiteContext): unknown {
+function adaptText(
+  text: string,
+  value: unknown,
+  shape: SiteSchemaNode,
+  path: Path,
+  context: SiteContext,
+): unknown {
   switch (shape.type) {
     case 'number':
     case 'integer':
@@ -109,14 +120,14 @@ function readEnabled(text: string): { readonly enabled: boolean } | string {
 }
 
 /** The options of some checks, and whether these run on the monitoring host. */
-interface Receiver {
+interface OptionTarget {
   readonly tables: readonly OptionTable[]
   readonly isLocal: boolean
 }
 
-const service: Receiver = { tables: [httpOptions, tcpOptions, dnsOptions, udpOptions], isLocal: true }
-const hostCheck: Receiver = { tables: [directorOptions, realServerOptions], isLocal: true }
-const receivers = new Map<unknown, Receiver>([
+const service: OptionTarget = { tables: [httpOptions, tcpOptions, dnsOptions, udpOptions], isLocal: true }
+const hostCheck: OptionTarget = { tables: [directorOptions, realServerOptions], isLocal: true }
+const receivers = new Map<unknown, OptionTarget>([
   ['check_vip_service', service],
   ['check_vip_ping', { tables: [pingOptions], isLocal: true }],
   ['check_lvs_cluster', { tables: [clusterOptions], isLocal: true }],

@@ -4,15 +4,17 @@ import { isDeepStrictEqual } from 'node:util'
 import type { State } from '@lvs/plugin'
 import { commonOptions, defaultsOf, type Parsed, parseOptions } from '@lvs/plugin/runner'
 import { dropSwitchedOff, writeOption } from '../options/call.ts'
-import { type AskingOption, askingOptions, clusterOptions } from '../options/options.ts'
+import { type CollectionOption, clusterOptions, collectionOptions } from '../options/options.ts'
 import type { Site } from './site.ts'
 
 const table = { ...commonOptions, ...clusterOptions }
 
-/** Parses each option of `askingOptions` that the site file has, to its value or its error. */
-function parseShared(site: Site): { readonly name: AskingOption; readonly parsed: Parsed<typeof table> }[] {
+/** Parses each option of `collectionOptions` that the site file has, to its value or its error. */
+function parseShared(
+  site: Site,
+): { readonly name: CollectionOption; readonly parsed: Parsed<typeof table> }[] {
   const written = dropSwitchedOff(site.options.check_lvs_cluster)
-  return askingOptions.flatMap(name => {
+  return collectionOptions.flatMap(name => {
     const value = written[name]
     if (value === undefined) return []
     try {

@@ -7,23 +7,23 @@ import type * as z from 'zod'
 export type Path = readonly PropertyKey[]
 
 /** A part of the JSON Schema of the site file. */
-export interface Shape {
+export interface SiteSchemaNode {
   readonly type?: string
-  readonly properties?: Readonly<Record<string, Shape>>
+  readonly properties?: Readonly<Record<string, SiteSchemaNode>>
   readonly required?: readonly string[]
-  readonly additionalProperties?: Shape | false
-  readonly items?: Shape
-  readonly anyOf?: readonly Shape[]
-  readonly allOf?: readonly Shape[]
+  readonly additionalProperties?: SiteSchemaNode | false
+  readonly items?: SiteSchemaNode
+  readonly anyOf?: readonly SiteSchemaNode[]
+  readonly allOf?: readonly SiteSchemaNode[]
   readonly enum?: readonly string[]
   readonly pattern?: string
   readonly format?: string
 }
 
 export function shapeBelow(
-  { properties, additionalProperties, items }: Shape,
+  { properties, additionalProperties, items }: SiteSchemaNode,
   key: PropertyKey,
-): Shape | undefined {
+): SiteSchemaNode | undefined {
   if (typeof key === 'number') return items
   return properties?.[String(key)] ?? (additionalProperties || undefined)
 }
@@ -34,7 +34,7 @@ export interface SiteMistake {
   readonly hint?: Hint
 }
 
-export function explainUnknown(key: string, path: Path, whole: Shape): SiteMistake {
+export function explainUnknown(key: string, path: Path, whole: SiteSchemaNode): SiteMistake {
   const { properties = {} } = shapeAt(path, whole)
   const names = Object.keys(properties)
   if (names.some(name => key.startsWith(`${name}:`))) return { problem: 'write a space after the colon' }
@@ -57,7 +57,7 @@ const kinds: Readonly<Record<string, string>> = {
 
 const counted: Readonly<Record<string, string>> = { string: 'character', array: 'item' }
 
-export function explainValue(issue: z.core.$ZodIssue, value: unknown, whole: Shape): string {
+export function explainValue(issue: z.core.$ZodIssue, value: unknown, whole: SiteSchemaNode): string {
   if (issue.code === 'invalid_value')
     return `${quote(String(value))} is unknown, ${advise(String(value), issue.values.map(String))}`
   if (issue.code === 'invalid_union') return 'expected a text, a number, a list of texts, yes or no'
@@ -79,15 +79,15 @@ export function explainValue(issue: z.core.$ZodIssue, value: unknown, whole: Sha
   return `expected ${kinds[type] ?? `settings, such as ${first}: ${typeof value === 'string' && value.length <= 40 ? value : '…'}`}`
 }
 
-function shapeAt(path: Path, whole: Shape): Shape {
-  return path.reduce<Shape>((shape, key) => shapeBelow(shape, key) ?? {}, whole)
+function shapeAt(path: Path, whole: SiteSchemaNode): SiteSchemaNode {
+  return path.reduce<SiteSchemaNode>((shape, key) => shapeBelow(shape, key) ?? {}, whole)
 }
 
 /**
  * The settings that only name things, or shape the generated files.
  * A mistake in one of them must not end the monitoring, so the checks skip it. `*` stands for each entry.
  */
-const withoutVerdict: readonly (readonly string[])[] = [
+const skippableSettings: readonly (readonly string[])[] = [
   ...['cluster', 'real-servers.*', 'vips.*.name', 'directors.*.copy', 'system', 'systems'],
   ...[
     'existing-hosts',
@@ -105,7 +105,7 @@ const withoutVerdict: readonly (readonly string[])[] = [
 ].map(each => each.split('.'))
 
 /** Returns the settings to skip because of an issue, or undefined if a check result may depend on one of them. */
-export function findSkippable(issue: z.core.$ZodIssue, whole: Shape): Path[] | undefined {
+export function findSkippable(issue: z.core.$ZodIssue, whole: SiteSchemaNode): Path[] | undefined {
   const found: (Path | undefined)[] =
     issue.code === 'unrecognized_keys'
       ? issue.keys.map(key => (isHarmless(key, issue.path, whole) ? [...issue.path, key] : undefined))
@@ -114,7 +114,7 @@ export function findSkippable(issue: z.core.$ZodIssue, whole: Shape): Path[] | u
 }
 
 function findSetting(path: Path): Path | undefined {
-  const setting = withoutVerdict.find(
+  const setting = skippableSettings.find(
     keys => keys.length <= path.length && keys.every((key, at) => key === '*' || key === path[at]),
   )
   return setting && path.slice(0, setting.length)
@@ -123,7 +123,7 @@ function findSetting(path: Path): Path | undefined {
 /** Unknown keys that are only remarks. Any other unknown key may be a setting with a wrong name or a wrong indentation. */
 const remark = /^(?:comments?|desc|description|notes?|owner|version|x-.*)$/i
 
-function isHarmless(key: string, path: Path, whole: Shape): boolean {
+function isHarmless(key: string, path: Path, whole: SiteSchemaNode): boolean {
   if (findSetting(path) !== undefined || remark.test(key)) return true
   const near: string | undefined = nearest(key, Object.keys(shapeAt(path, whole).properties ?? {}))
   return near !== undefined && findSetting([...path, near]) !== undefined

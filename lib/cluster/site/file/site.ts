@@ -1,7 +1,7 @@
 import { families, parseAddress } from '@lvs/checks/core'
 import { protocols } from '@lvs/checks/parsers'
 import * as z from 'zod'
-import type { Refusal } from '../options/refusal.ts'
+import type { UserError } from '../options/refusal.ts'
 import { normalizeSiteKey } from './service-key.ts'
 import { nrpe, ssh } from './site-agents.ts'
 import { type TrafficEntries, traffic } from './site-traffic.ts'
@@ -362,7 +362,7 @@ export type Site = z.output<typeof siteSchema> & {
   /** Advice about doubtful and skipped settings. Each sentence begins with its place in the file. */
   readonly notes?: readonly string[]
   /** The first mistake in a setting that no check result depends on. The checks skip that setting, but generated files need it. */
-  readonly skipped?: Refusal
+  readonly skipped?: UserError
   /** The `traffic` settings of websites and services. `websites` and `services` lack the entries that only have `traffic`. */
   readonly trafficEntries?: TrafficEntries
   /** Set if only the option ssh of check_lvs_cluster selects ssh. `against nrpe`: the file has `transport: nrpe` too. */
@@ -370,7 +370,7 @@ export type Site = z.output<typeof siteSchema> & {
 }
 export type SiteOptions = z.output<typeof options>
 export type SiteDirector = z.output<typeof director>
-export type SiteQuestion = z.output<typeof question>
+export type SiteNotifySettings = z.output<typeof question>
 export type SiteWebsite = z.output<typeof website>
 export type SiteVip = z.output<typeof vip>
 export type SiteService = z.output<typeof service>

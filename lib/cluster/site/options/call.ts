@@ -4,25 +4,27 @@ import type { AnyMode, Check } from '@lvs/checks/runtime'
 import type { Option, OptionTable } from '@lvs/plugin'
 import { commonOptions, textsOf } from '@lvs/plugin/runner'
 
-export type Value = true | string | readonly string[]
+export type CallOptionValue = true | string | readonly string[]
 
 /** A call of a check: its options by their long names, with the texts of their values, or true for a flag. */
 export interface Call {
   readonly check: string
   /** The flag that selects the mode, without dashes. Default: the first mode. */
   readonly mode?: string
-  readonly options: Readonly<Record<string, Value>>
+  readonly options: Readonly<Record<string, CallOptionValue>>
 }
 
 /** Removes the flags that a site file has switched off. */
-export function dropSwitchedOff(options: Readonly<Record<string, Value | false>> = {}): Call['options'] {
+export function dropSwitchedOff(
+  options: Readonly<Record<string, CallOptionValue | false>> = {},
+): Call['options'] {
   return Object.fromEntries(
     Object.entries(options).flatMap(([name, value]) => (value === false ? [] : [[name, value]])),
   )
 }
 
 /** The values of a repeatable option. */
-export function valuesOf(value: Value = []): string[] {
+export function valuesOf(value: CallOptionValue = []): string[] {
   return [value].flat().map(String)
 }
 
@@ -30,7 +32,7 @@ export function valuesOf(value: Value = []): string[] {
 export type Checks = ReadonlyMap<string, Check>
 
 /** The parts of a check that its calls depend on. */
-export type Called = Pick<Check, 'name' | 'modes'>
+export type CallableCheck = Pick<Check, 'name' | 'modes'>
 
 /**
  * Returns the check of a call.
@@ -43,7 +45,7 @@ export function checkOf({ check: name }: Call, checks: Checks): Check {
 }
 
 /** The words of the command line after the name of the check. */
-export function wordsOf(call: Call, check: Called): string[] {
+export function wordsOf(call: Call, check: CallableCheck): string[] {
   return [...modeWordsOf(check, modeOf(check, call.mode)), ...optionWordsOf(call, check)]
 }
 
@@ -65,20 +67,20 @@ export function commandOf(call: Call, checks: Checks): string[] {
 }
 
 /** The words of wordsOf() without the flag that selects the mode. */
-export function optionWordsOf(call: Call, check: Called): string[] {
+export function optionWordsOf(call: Call, check: CallableCheck): string[] {
   const mode = modeOf(check, call.mode)
   return Object.entries(call.options).flatMap(([name, value]) =>
     writeOption(name, optionOf(check, mode, name), value),
   )
 }
 
-export function readCall(check: Called, argv: readonly string[]): Call {
+export function readCall(check: CallableCheck, argv: readonly string[]): Call {
   const chosen = check.modes.find(({ flag }) => flag !== undefined && argv.includes(`--${flag}`))
   const mode = chosen ?? check.modes[0]
   const rest = argv.filter(word => mode.flag === undefined || word !== `--${mode.flag}`)
   const read = textsOf({ ...commonOptions, ...mode.options }, rest, mode.positional)
   if (!read.ok) throw new RangeError(read.problem)
-  const options: Record<string, Value> = {}
+  const options: Record<string, CallOptionValue> = {}
   for (const { name, value } of read.given) {
     const { type } = optionOf(check, mode, name)
     const before = options[name]
@@ -89,13 +91,13 @@ export function readCall(check: Called, argv: readonly string[]): Call {
   return { check: check.name, ...(mode === check.modes[0] ? {} : { mode: mode.flag }), options }
 }
 
-export function modeOf(check: Called, flag: string | undefined): AnyMode {
+export function modeOf(check: CallableCheck, flag: string | undefined): AnyMode {
   const mode = flag === undefined ? check.modes[0] : check.modes.find(each => each.flag === flag)
   if (mode === undefined) throw new RangeError(`${check.name} has no mode --${flag}`)
   return mode
 }
 
-export function optionOf(check: Called, mode: AnyMode, name: string): Option {
+export function optionOf(check: CallableCheck, mode: AnyMode, name: string): Option {
   const tables: readonly OptionTable[] = [mode.options, commonOptions]
   const option = tables.find(table => Object.hasOwn(table, name))?.[name]
   if (option === undefined) throw new RangeError(`${check.name} has no option --${name}`)
@@ -103,7 +105,7 @@ export function optionOf(check: Called, mode: AnyMode, name: string): Option {
 }
 
 /** Writes an option as command-line words, with its short form if it has one. */
-export function writeOption(name: string, option: Option, given: Value): string[] {
+export function writeOption(name: string, option: Option, given: CallOptionValue): string[] {
   const bare = option.short === undefined ? `--${name}` : `-${option.short}`
   if (option.type === 'flag') {
     if (given !== true) throw new RangeError(`--${name} takes no value: use true`)
@@ -128,6 +130,6 @@ export function writeOption(name: string, option: Option, given: Value): string[
 }
 
 /** The flag that selects a mode. The first mode needs none. */
-export function modeWordsOf(check: Called, mode: AnyMode): string[] {
+export function modeWordsOf(check: CallableCheck, mode: AnyMode): string[] {
   return mode === check.modes[0] ? [] : [`--${mode.flag}`]
 }

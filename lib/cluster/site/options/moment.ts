@@ -3,24 +3,24 @@
 import type { OptionValueType } from '@lvs/plugin'
 
 /** A minute or a second, in milliseconds since the epoch. `to` is not a part of it. */
-export interface Span {
+export interface TypedTimeSpan {
   readonly from: number
   readonly to: number
 }
 
 /** A parsed time: returns the latest matching span that is not after `now`. With a date, it may lie in the future. */
-export type Moment = (now: number) => Span
+export type TimeResolver = (now: number) => TypedTimeSpan
 
-export const moment: OptionValueType<Moment> = {
+export const moment: OptionValueType<TimeResolver> = {
   placeholder: 'TIME',
   expected: "a time such as 03:12, '20 min ago', 'yesterday 23:50' or '2026-12-28 23:50'",
   example: '03:12',
   parse(text) {
-    const read: Reading = readPastedTime(text)
+    const read: TimeParseResult = readPastedTime(text)
     return typeof read === 'object' ? now => findSpan(read, now) : readAge(text)
   },
   advise(text) {
-    const read: Reading = readPastedTime(text)
+    const read: TimeParseResult = readPastedTime(text)
     return typeof read === 'string' ? read : undefined
   },
 }
@@ -29,7 +29,7 @@ const day: number = 86_400_000
 const units: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000, d: day }
 
 /** Parses a relative time such as `20 min ago`. */
-function readAge(text: string): Moment | undefined {
+function readAge(text: string): TimeResolver | undefined {
   const pattern: RegExp = /^(\d{1,4}) ?([smhd]|(?:sec|second|min|minute|hour|day)s?) ago$/
   const [, number, name = ''] = pattern.exec(text.trim().toLowerCase()) ?? []
   const unit: number | undefined = units[name.charAt(0)]
@@ -41,7 +41,7 @@ function readAge(text: string): Moment | undefined {
   }
 }
 
-function findSpan({ clock, hasSeconds, offset, day: named }: PastedTime, now: number): Span {
+function findSpan({ clock, hasSeconds, offset, day: named }: PastedTime, now: number): TypedTimeSpan {
   const offsetAt = offset === undefined ? localOffset : () => offset
   const today: number = Math.floor((now + offsetAt(now)) / day) * day
   const times: number[] = listMidnights(named, today).flatMap(each => listInstants(each + clock, offsetAt))
@@ -78,7 +78,7 @@ export function writeMoment(time: number): string {
 }
 
 /** Formats a span as `2026-12-29 03:12`, with the seconds if they were typed. */
-export function formatSpan({ from, to }: Span): string {
+export function formatSpan({ from, to }: TypedTimeSpan): string {
   const local = new Date(from + localOffset(from)).toISOString().replace('T', ' ')
   return local.slice(0, to - from > 1000 ? 16 : 19)
 }
@@ -120,7 +120,7 @@ interface CalendarDay {
 }
 
 /** The parsed time; or the reason if the text has several meanings; or undefined if it is not a time. */
-type Reading = PastedTime | string | undefined
+type TimeParseResult = PastedTime | string | undefined
 
 const clockPattern: RegExp =
   /(?:^|[ _]|(?<=\d|day)t|(?<=\/\d{4}):)(\d\d?):(\d\d)(?::(\d\d)(?:[.,]\d{1,9})?)?(?: ?([ap]m))?(?: ?([+-]\d\d(?::?\d\d)?|z|utc|msk|[a-z]{2,3}t))?(?= |$)/
@@ -144,7 +144,7 @@ const zones: Readonly<Record<string, readonly number[]>> = {
 const hourMs: number = 3_600_000
 const maxTextLength: number = 100
 
-function readPastedTime(written: string): Reading {
+function readPastedTime(written: string): TimeParseResult {
   const text: string = written.slice(0, maxTextLength).trim().toLowerCase().replace(/\s+/g, ' ')
   const [whole = '', hours, minutes, seconds, half, zone] = clockPattern.exec(text) ?? []
   const [hour = 0, minute = 0, second = 0] = [hours, minutes, seconds ?? 0].map(Number)

@@ -10,7 +10,7 @@ import type { Layout } from '#wire/layout.ts'
 export const monitoringSystems = ['nagios', 'icinga2'] as const
 
 /** What the generated files of a monitoring system were made for. */
-export interface Generated {
+export interface GeneratedFingerprint {
   readonly format: (typeof monitoringSystems)[number]
   /** One hash for each part of the cluster. For a large cluster: `-`, and one hash for all. */
   readonly hashes: string
@@ -21,12 +21,12 @@ const maxHashes = 200
 const hashLength = 4
 
 /** The value of `--generated`. */
-export function writeGenerated(format: Generated['format'], layout: Layout): string {
+export function writeGenerated(format: GeneratedFingerprint['format'], layout: Layout): string {
   const hashes = listParts(layout).map(hash).toSorted()
   return `${format}:${hashes.length > maxHashes ? `-${hash(hashes.join(''))}` : hashes.join('')}`
 }
 
-export function readGenerated(text: string): Generated | undefined {
+export function readGenerated(text: string): GeneratedFingerprint | undefined {
   const [, name, hashes = ''] = /^(\w+):(-?(?:[\da-z]{4})*)$/.exec(text) ?? []
   const format = monitoringSystems.find(each => each === name)
   return format && { format, hashes }
@@ -37,7 +37,7 @@ export function readGenerated(text: string): Generated | undefined {
  * For a large cluster, it is only known whether it differs.
  */
 export function compareGenerated(
-  { format, hashes }: Generated,
+  { format, hashes }: GeneratedFingerprint,
   layout: Layout,
 ): { readonly added: readonly string[]; readonly removed: number } | undefined {
   if (writeGenerated(format, layout) === `${format}:${hashes}`) return undefined

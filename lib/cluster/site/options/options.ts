@@ -25,7 +25,7 @@ import {
   validateSshOptions,
 } from './directors-options.ts'
 import { moment } from './moment.ts'
-import { type Generated, readGenerated } from './monitored.ts'
+import { type GeneratedFingerprint, readGenerated } from './monitored.ts'
 import { sharedOption } from './sharing.ts'
 
 /** The value of `--memory`. It may be empty, because Icinga 2 passes an empty text if a function returns nothing. */
@@ -50,7 +50,7 @@ const hostsInDowntime: OptionValueType<readonly string[]> = {
   },
 }
 
-const generatedFiles: OptionValueType<Generated> = {
+const generatedFiles: OptionValueType<GeneratedFingerprint> = {
   placeholder: 'FORMAT:HASHES',
   expected: 'the value that lvs-checks objects has written',
   example: 'nagios:0a1b',
@@ -350,7 +350,7 @@ export type StatusOptions = Values<typeof statusOptions>
  * The options that decide which hosts and checks are queried, and how.
  * The others only have an effect on the process of a generated service.
  */
-export const askingOptions = [
+export const collectionOptions = [
   'ssh',
   'ssh-option',
   'check-nrpe',
@@ -364,7 +364,7 @@ export const askingOptions = [
   'use-ipv4',
   'use-ipv6',
 ] as const
-export type AskingOption = (typeof askingOptions)[number]
+export type CollectionOption = (typeof collectionOptions)[number]
 
 /** True if the options are those of a generated service, which a monitoring system runs repeatedly. */
 export function isService({ shared, generated, previous }: ClusterOptions): boolean {

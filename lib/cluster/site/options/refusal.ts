@@ -3,7 +3,7 @@ import { explainSystemError } from '@lvs/checks/probe'
 import { listSome, nearest, quote } from '@lvs/plugin/text'
 
 /** An error for the user, thrown if a command cannot continue. Its message says why, in one sentence without a full stop. */
-export class Refusal extends Error {
+export class UserError extends Error {
   /** What to do about it. */
   readonly hint: Hint | undefined
   /** What the monitoring system reported. */
@@ -17,12 +17,12 @@ export class Refusal extends Error {
 }
 
 /** Returns the error for a failed system call: `cannot write '/etc/x': permission denied`. */
-export function refuseAfter(action: string, path: string, error: unknown): Refusal {
-  if (error instanceof Refusal) return error
+export function refuseAfter(action: string, path: string, error: unknown): UserError {
+  if (error instanceof UserError) return error
   const { text, hint } = explainSystemError(`cannot ${action} ${quotePath(path)}`, error, () => [
     fix('Run this as root'),
   ])
-  return new Refusal(text, hint)
+  return new UserError(text, hint)
 }
 
 export function quotePath(path: string): string {
@@ -39,14 +39,15 @@ export function refuseUnknown(
   const all = unique(known)
   const unknown = [...names].find(name => !all.includes(name))
   if (unknown === undefined) return
-  if (all.length === 0) throw new Refusal(`${setting}: the cluster has none, so ${unknown} is unknown`, hint)
+  if (all.length === 0)
+    throw new UserError(`${setting}: the cluster has none, so ${unknown} is unknown`, hint)
   const near = nearest(unknown, all)
   const advice = near === undefined ? `expected one of ${listSome(all)}` : `did you mean ${near}?`
-  throw new Refusal(`${setting}: the cluster does not have ${unknown}, ${advice}`, hint)
+  throw new UserError(`${setting}: the cluster does not have ${unknown}, ${advice}`, hint)
 }
 
-export function refuseWithoutDirector(): Refusal {
-  return new Refusal('no director is given', [
+export function refuseWithoutDirector(): UserError {
+  return new UserError('no director is given', [
     fix('Name each director, on the command line or in the site file'),
   ])
 }

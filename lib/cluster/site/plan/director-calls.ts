@@ -44,7 +44,7 @@ export function optionsOfLeader(
   // This key of the description came with the same version.
   const isKnown = description?.model.global.dynamicInterfaces !== undefined
   if (!isKnown && tracked.length > 0 && tracked.every(({ value }) => declared.includes(value)))
-    return excuse('check_lvs_director', ['script-failed'], site)
+    return disableRules('check_lvs_director', ['script-failed'], site)
   return isKnown || (description === undefined && !isForRun) ? { 'leader-script': declared } : {}
 }
 
@@ -64,7 +64,7 @@ export function callOfDescription(given: SiteDirector, site: Site): string[] {
 }
 
 /** Returns the option `state` that switches some rules off. The states of the site file stay. */
-export function excuse(check: string, rules: readonly string[], site: Site): Call['options'] {
+export function disableRules(check: string, rules: readonly string[], site: Site): Call['options'] {
   return {
     state: [...rules.map(rule => `${rule}=ok`), ...valuesOf(dropSwitchedOff(site.options[check]).state)],
   }

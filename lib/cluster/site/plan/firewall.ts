@@ -3,7 +3,7 @@ import { type Call, valuesOf } from '../options/call.ts'
 
 /** The checks with the option --firewall. */
 export const firewallReaders: readonly string[] = ['check_lvs_director', 'check_lvs_realserver']
-const excuse = 'firewall-unreadable=ok'
+const ignoreUnreadable = 'firewall-unreadable=ok'
 
 /**
  * Adds --firewall to a call, so that the agent reads the firewall.
@@ -13,12 +13,15 @@ export function withFirewall(call: Call, site: Pick<Site, 'firewall' | 'options'
   const { check, options } = call
   const firewall: boolean = site.firewall && site.options[check]?.firewall !== false
   if (!firewall || !firewallReaders.includes(check) || options.firewall !== undefined) return call
-  return { ...call, options: { ...options, firewall: true, state: [excuse, ...valuesOf(options.state)] } }
+  return {
+    ...call,
+    options: { ...options, firewall: true, state: [ignoreUnreadable, ...valuesOf(options.state)] },
+  }
 }
 
 /** The call as it was before withFirewall(). */
 export function withoutFirewall(call: Call): Call {
   const { firewall: _, state, ...options } = call.options
   const [first, ...states] = valuesOf(state)
-  return first === excuse ? { ...call, options: { ...options, state: states } } : call
+  return first === ignoreUnreadable ? { ...call, options: { ...options, state: states } } : call
 }

@@ -4,7 +4,7 @@ import { type DescribedModel, defaultConfigs } from '@lvs/checks/parsers'
 import type { Director } from '../file/directors.ts'
 import type { Site } from '../file/site.ts'
 import type { Call } from '../options/call.ts'
-import { excuse, optionsOfFile, optionsOfLeader } from './director-calls.ts'
+import { disableRules, optionsOfFile, optionsOfLeader } from './director-calls.ts'
 import type { RealServerHost } from './hosts.ts'
 import type { PlanService } from './plan.ts'
 import { callsOf } from './real-server-calls.ts'
@@ -66,7 +66,7 @@ export function servicesWithoutKeepalived(
   site: Site,
 ): PlanService[] {
   const plan = (name: string, check: string, excused: readonly string[]): PlanService =>
-    checkOnDirector(director, name, check, site, excused.length > 0 ? excuse(check, excused, site) : {})
+    checkOnDirector(director, name, check, site, excused.length > 0 ? disableRules(check, excused, site) : {})
   // Only check_ipvs_drift reports an empty table.
   return [
     checkAgent(director.name),
@@ -145,6 +145,6 @@ function readOwnFile(director: Director, rule: string, site: Site): Call['option
   return {
     config: defaultConfigs[0],
     ...optionsOfFile(check, director, site),
-    ...excuse(check, [rule], site),
+    ...disableRules(check, [rule], site),
   }
 }

@@ -5,11 +5,11 @@ import { proxyOptions } from '@lvs/checks/options'
 import { findOwnServers } from '@lvs/checks/parsers'
 import { namesOf } from '#core/lists.ts'
 import { gatewaysOf } from '#simulation/ipvs/gateways.ts'
-import { type Director, listMoving, serversOf, type VirtualService } from '../file/directors.ts'
+import { type Director, listMovingAddresses, serversOf, type VirtualService } from '../file/directors.ts'
 import type { Site, SiteService, SiteVip } from '../file/site.ts'
 import { findSshPort, narrowToHost } from '../file/ssh-login.ts'
 import { type Call, dropSwitchedOff, valuesOf } from '../options/call.ts'
-import { Refusal } from '../options/refusal.ts'
+import { UserError } from '../options/refusal.ts'
 import { callOfDescription } from './director-calls.ts'
 import { joinAddresses } from './dual-stack.ts'
 import type { PlanHost } from './plan.ts'
@@ -41,10 +41,10 @@ export function listRealServers(
   for (const [name, addresses] of Object.entries(named)) {
     for (const text of addresses) {
       const address = parseAddress(text)?.text
-      if (address === undefined) throw new Refusal(`real-servers: ${name}: ${text} is not an address`)
+      if (address === undefined) throw new UserError(`real-servers: ${name}: ${text} is not an address`)
       const other = names.get(address)
       if (other !== undefined)
-        throw new Refusal(`real-servers: ${address} belongs to both ${other} and ${name}`)
+        throw new UserError(`real-servers: ${address} belongs to both ${other} and ${name}`)
       names.set(address, name)
     }
   }
@@ -92,7 +92,7 @@ export function listVips(
   const named = [...indexVips(site)].flatMap(([key, { ping = true }]) =>
     ping && parseAddress(key) ? key : [],
   )
-  const addresses = new Set([...listMoving(directors, site), ...balanced, ...asked, ...named])
+  const addresses = new Set([...listMovingAddresses(directors, site), ...balanced, ...asked, ...named])
   return [...addresses].filter(address => !address.startsWith('fe80:'))
 }
 
@@ -218,7 +218,7 @@ export function planHosts(
   ]
   for (const [one, other] of groupAlike(hosts, ({ name }) => name))
     if (other !== undefined)
-      throw new Refusal(
+      throw new UserError(
         `the ${one.alias} and the ${other.alias} have the same name, ${one.name}`,
         one.kind === 'director' && other.kind === 'director'
           ? [fix('Name each director: NAME=FILE on the command line, or name: in the site file')]

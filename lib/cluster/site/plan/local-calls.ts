@@ -19,7 +19,7 @@ import { optionsOfFile } from './director-calls.ts'
 import { withFirewall } from './firewall.ts'
 import { listBoundServices } from './listeners.ts'
 import type { DirectRequest, Plan, PlanHost, PlanService } from './plan.ts'
-import { isQuestion, keyOfCall } from './questions.ts'
+import { isDnsOrUdpCall, keyOfCall } from './questions.ts'
 import { callService, endpointOf, type VipEndpoint } from './virtual-services.ts'
 
 /**
@@ -160,7 +160,7 @@ function redirect(call: Call, vip: string, address: string): Call {
   } = kept
   const usesTls = options.ssl !== undefined || options.certificate !== undefined
   const place: Call['options'] =
-    call.mode === 'tcp' || isQuestion(call)
+    call.mode === 'tcp' || isDnsOrUdpCall(call)
       ? { hostname: address, ...(usesTls && { sni: options.sni ?? hostname }) }
       : { 'IP-address': address, hostname }
   // The database on a standby is a replica until the failover.

@@ -1,5 +1,5 @@
 import { familyOf, type Protocol, parseAddress } from '@lvs/checks/core'
-import { type Director, listMoving, type VirtualService } from '../file/directors.ts'
+import { type Director, listMovingAddresses, type VirtualService } from '../file/directors.ts'
 import { parseSiteKey } from '../file/service-key.ts'
 import type { Site } from '../file/site.ts'
 
@@ -14,7 +14,7 @@ export function listUnbalanced(
   balanced: readonly VirtualService[],
   site: Site,
 ): Partial<Record<'local' | 'lost', VirtualService[]>> {
-  const vips = new Set(listMoving(directors, site))
+  const vips = new Set(listMovingAddresses(directors, site))
   const balancedVips = new Set(balanced.map(({ service }) => service.kind === 'address' && service.address))
   const keys = new Set(balanced.map(({ key }) => key))
   const services = Object.entries(site.services).flatMap(([key, { check }]): VirtualService[] => {

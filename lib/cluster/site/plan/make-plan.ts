@@ -17,7 +17,7 @@ import {
 import type { Site } from '../file/site.ts'
 import { describeSkippedOptions } from '../file/site-options.ts'
 import { type Call, dropSwitchedOff } from '../options/call.ts'
-import { Refusal, refuseWithoutDirector } from '../options/refusal.ts'
+import { refuseWithoutDirector, UserError } from '../options/refusal.ts'
 import { adviseJoins, adviseNames, adviseOptions, adviseServices } from './advice.ts'
 import { withFirewall } from './firewall.ts'
 import {
@@ -40,8 +40,16 @@ import {
 import { addLocalCalls, planStandby } from './local-calls.ts'
 import { listUnbalanced } from './local-services.ts'
 import { findMismatches, findOverridden } from './mismatches.ts'
-import type { Advice, Plan, PlanGroup, PlanHost, PlanQuestion, PlanReminder, PlanService } from './plan.ts'
-import { findWhyUnasked, isQuestion, protocolOf, refuseOtherProtocol } from './questions.ts'
+import type {
+  Advice,
+  Plan,
+  PlanAlarmServices,
+  PlanGroup,
+  PlanHost,
+  PlanReminder,
+  PlanService,
+} from './plan.ts'
+import { findWhyUnasked, isDnsOrUdpCall, protocolOf, refuseOtherProtocol } from './questions.ts'
 import { indexModels } from './real-server-calls.ts'
 import { callService, endpointOf, findPath } from './virtual-services.ts'
 
@@ -174,7 +182,7 @@ export function makePlan(
 function planWhole(options: Call['options'], hosts: readonly PlanHost[], site: Site): PlanService {
   const host = `${site.cluster}-cluster`
   if (hosts.some(({ name }) => name === host))
-    throw new Refusal(`the name ${host} is reserved for the whole cluster`, [
+    throw new UserError(`the name ${host} is reserved for the whole cluster`, [
       fix('Use another name in the site file'),
     ])
   const call = { check: 'check_lvs_cluster', options }
@@ -192,7 +200,7 @@ function completeService({ call, ...service }: PlanService, site: Site): PlanSer
   const url = site['notes-url']?.replace(/[\s"<>`]/g, encodeURIComponent)
   const general = Object.entries(dropSwitchedOff(site.options[call.check])).filter(
     // The call of a service has chosen those that fit its mode, and that it has not switched off.
-    ([name]) => call.check !== 'check_vip_service' || (!isQuestion(call) && name in call.options),
+    ([name]) => call.check !== 'check_vip_service' || (!isDnsOrUdpCall(call) && name in call.options),
   )
   const complete: Call = { ...call, options: { ...Object.fromEntries(general), ...call.options } }
   return {
@@ -246,7 +254,7 @@ function refuseDuplicates(services: readonly PlanService[]): void {
     const names = namesOf(own)
     const duplicate = names.find((name, at) => names.indexOf(name) < at)
     if (duplicate !== undefined)
-      throw new Refusal(`two services of ${host} have the same name, ${duplicate}`, [
+      throw new UserError(`two services of ${host} have the same name, ${duplicate}`, [
         fix('Give one of them another address in the site file, or use check: none'),
       ])
   }
@@ -275,7 +283,7 @@ function planAlarms(
  * Plans the services that notify about the whole cluster.
  * Those about clients always do, because the single checks depend on hosts and acknowledgements that may hide an outage.
  */
-function planQuestions(whole: PlanService, options: Call['options'], site: Site): PlanQuestion[] {
+function planQuestions(whole: PlanService, options: Call['options'], site: Site): PlanAlarmServices[] {
   const asked = site.alarms === 'cluster' ? (['clients', 'redundancy'] as const) : (['clients'] as const)
   return asked.map(about => {
     const { contacts, period, check: pace } = site.notify[about] ?? {}

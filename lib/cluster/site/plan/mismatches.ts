@@ -5,7 +5,7 @@ import { listAllServers } from '#parsers/keepalived/all-servers.ts'
 import {
   type Director,
   listFloating,
-  listMoving,
+  listMovingAddresses,
   serversOf,
   type VirtualService,
   vipsOf,
@@ -14,7 +14,7 @@ import { parseSiteKey } from '../file/service-key.ts'
 import type { Site } from '../file/site.ts'
 import { dropSwitchedOff } from '../options/call.ts'
 import type { ClusterOptions } from '../options/options.ts'
-import { Refusal, refuseUnknown } from '../options/refusal.ts'
+import { refuseUnknown, UserError } from '../options/refusal.ts'
 import type { Mismatch, PlanHost, PlanService } from './plan.ts'
 
 /**
@@ -31,7 +31,7 @@ export function findMismatches(
   const toAddresses = (texts: readonly string[]) => texts.map(text => parseAddress(text)?.text ?? text)
   const blocks = directors.flatMap(({ model }) => listAllServers(model))
   const vips = new Set([
-    ...listMoving(directors, site),
+    ...listMovingAddresses(directors, site),
     ...services.flatMap(({ key, service }) =>
       service.kind === 'address' ? service.address : (site.services[key]?.address ?? []),
     ),
@@ -45,7 +45,7 @@ export function findMismatches(
   const addHint = (mismatch: Mismatch): Mismatch =>
     hint === undefined
       ? mismatch
-      : { ...mismatch, refusal: new Refusal(mismatch.refusal.message, hint), mayFloat: true }
+      : { ...mismatch, refusal: new UserError(mismatch.refusal.message, hint), mayFloat: true }
   const namedServers = toAddresses(Object.values(site['real-servers']).flat())
   const hostNames = namesOf(hosts)
   const serverNames = hosts.flatMap(each =>
@@ -72,7 +72,7 @@ function refuseUnknownServers(named: readonly string[], blocks: readonly Virtual
   const known = new Set(blocks.flatMap(serversOf).map(({ address }) => address))
   const missing: string[] = named.filter(each => !known.has(each))
   if (missing.length > 0 && blocks.some(({ origin }) => origin === 'table'))
-    throw new Refusal(
+    throw new UserError(
       `the real ${plural(missing.length, 'server', 'servers')} ${withVerb(missing, 'is', 'are', 3)} missing from the IPVS table`,
       [
         inspect(
@@ -90,11 +90,11 @@ function refuseUnknownServices(
   site: Site,
 ): void {
   const { services } = site
-  const vips = listMoving(directors, site)
+  const vips = listMovingAddresses(directors, site)
   const names = Object.keys(services)
   const bare = names.find(name => vips.includes(name))
   if (bare !== undefined)
-    throw new Refusal(`services: ${bare} has no port`, [
+    throw new UserError(`services: ${bare} has no port`, [
       fix(`Write "${formatEndpoint(bare, 80)}", for example`),
     ])
   const keys = known.map(({ key }) => key)
@@ -112,12 +112,12 @@ function refuseUnclearFloating(directors: readonly Director[], site: Site): void
   for (const { address, instance } of listFloating(site)) {
     const owner = instances.find(each => vipsOf(each).includes(address))
     if (owner !== undefined)
-      throw new Refusal(`vips: ${address} is not floating, but a VIP of ${owner.name}`, [
+      throw new UserError(`vips: ${address} is not floating, but a VIP of ${owner.name}`, [
         fix('Remove floating: true'),
       ])
     if (instance !== undefined) refuseUnknown(`vips: ${address}: instance`, [instance], names)
     else if (directors.some(({ model }) => model.instances.length > 1))
-      throw new Refusal(`vips: the floating address ${address} may follow any of several instances`, [
+      throw new UserError(`vips: the floating address ${address} may follow any of several instances`, [
         fix(`Name one, for example instance: ${names[0]}`),
       ])
   }
@@ -154,7 +154,7 @@ function refuseUnknownPreferences(
   if (unknown === undefined) return
   const weighted = unique(trackers.flatMap(({ name, weight }) => (weight === 0 ? [] : name)))
   const advice = weighted.length === 0 ? '' : `, ${advise(unknown, weighted)}`
-  throw new Refusal(`${setting}: no director tracks ${quote(unknown)}${advice}`, [
+  throw new UserError(`${setting}: no director tracks ${quote(unknown)}${advice}`, [
     fix('Use the name that the tracker has in keepalived.conf, or remove this preference'),
   ])
 }
@@ -170,7 +170,7 @@ function refuseUnknownScripts(
   const unknown = scripts.find(each => !tracked.includes(each))
   if (unknown === undefined) return
   const advice = tracked.length === 0 ? '' : `, ${advise(unknown, tracked)}`
-  throw new Refusal(`${setting}: no director tracks the script ${quote(unknown)}${advice}`, [
+  throw new UserError(`${setting}: no director tracks the script ${quote(unknown)}${advice}`, [
     fix('Use the name of its vrrp_script in keepalived.conf'),
   ])
 }
@@ -195,7 +195,7 @@ function attempt(refuse: () => void, about?: Omit<Mismatch, 'refusal'>): Mismatc
     refuse()
     return []
   } catch (error) {
-    if (error instanceof Refusal) return [{ ...about, refusal: error }]
+    if (error instanceof UserError) return [{ ...about, refusal: error }]
     throw error
   }
 }

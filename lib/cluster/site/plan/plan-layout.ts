@@ -25,7 +25,7 @@ import type { Call } from '../options/call.ts'
 import { keyForClients } from './address-index.ts'
 import { listConfiguredInstances, listServices } from './layout.ts'
 import type { Plan, PlanHost } from './plan.ts'
-import { isQuestion, keyOfCall, usesUdp } from './questions.ts'
+import { isDnsOrUdpCall, keyOfCall, usesUdp } from './questions.ts'
 import { findHostName } from './virtual-services.ts'
 
 /**
@@ -123,7 +123,7 @@ function addRequests(
       const isCommon = others.every(each => JSON.stringify(each) === JSON.stringify(checks))
       return isCommon ? { ...server, checks } : server
     })
-    if (isQuestion(call)) return { ...service, servers, question: describeQuestion(call) }
+    if (isDnsOrUdpCall(call)) return { ...service, servers, question: describeQuestion(call) }
     const sendsProxyHeader = Object.keys(proxyOptions).some(name => name in call.options) || undefined
     const request = service.scheduler === undefined ? undefined : describeCall(call)
     const onlyConnects = (call.mode === 'tcp' && !(call.options.expect ?? call.options.protocol)) || undefined

@@ -1,8 +1,8 @@
-import type { WhyUnasked } from '#wire/layout.ts'
+import type { NoRequestReason } from '#wire/layout.ts'
 import type { KeyParts } from '../file/service-key.ts'
-import type { SiteQuestion } from '../file/site.ts'
+import type { SiteNotifySettings } from '../file/site.ts'
 import type { Call } from '../options/call.ts'
-import type { Refusal } from '../options/refusal.ts'
+import type { UserError } from '../options/refusal.ts'
 import type { Sharing } from '../options/sharing.ts'
 
 /** What to monitor in a cluster, as plain data. nagios.ts, icinga2.ts and nrpe.ts write it in their own formats. */
@@ -15,11 +15,11 @@ export interface Plan {
   readonly planLater?: (host: string) => readonly PlanService[] | undefined
   readonly advice: readonly Advice[]
   /** The UDP services that get no request, by their keys in the site file. */
-  readonly unasked: Readonly<Record<string, WhyUnasked>>
+  readonly unasked: Readonly<Record<string, NoRequestReason>>
   /** The service for the whole cluster, on a host of its own that is always up. */
   readonly whole?: PlanService
   /** The services Clients and Redundancy, on the same host. */
-  readonly questions: readonly PlanQuestion[]
+  readonly questions: readonly PlanAlarmServices[]
   /** The service on that host that compares the directors with each other, and with the generated files. */
   readonly configuration?: PlanService
   /** The service on that host that tests the standbys, unless the service Redundancy notifies about them. */
@@ -35,7 +35,7 @@ export interface Plan {
 
 /** The site file asks for something that the plan cannot do. */
 export interface Mismatch {
-  readonly refusal: Refusal
+  readonly refusal: UserError
   /** Services and VIPs of the site file that no director has. They are checked anyway. */
   readonly lost?: readonly KeyParts[]
   /** True if a script may move the lost address. The hint of the refusal says how to declare it. */
@@ -45,13 +45,13 @@ export interface Mismatch {
 }
 
 /** The services for one value of `check_lvs_cluster --about`. */
-export interface PlanQuestion extends Pick<SiteQuestion, 'contacts' | 'period'> {
+export interface PlanAlarmServices extends Pick<SiteNotifySettings, 'contacts' | 'period'> {
   /** The main one, then those with a number. */
   readonly services: readonly PlanService[]
 }
 
 /** A service that repeats its notification. */
-export interface PlanReminder extends PlanService, Pick<SiteQuestion, 'contacts' | 'period'> {
+export interface PlanReminder extends PlanService, Pick<SiteNotifySettings, 'contacts' | 'period'> {
   /** Seconds between two notifications. */
   readonly repeat: number
 }

@@ -16,16 +16,16 @@ import {
 import type { PublicQuestion } from '@lvs/checks/parsers'
 import { findPublicQuestion } from '#parsers/keepalived/public-question.ts'
 import type { KnownChecker } from '#parsers/keepalived/without-secrets.ts'
-import type { WhyUnasked } from '#wire/layout.ts'
+import type { NoRequestReason } from '#wire/layout.ts'
 import { lacksQuestions, type VirtualService } from '../file/directors.ts'
 import { parseSiteKey } from '../file/service-key.ts'
 import type { Site, SiteOptions, SiteService } from '../file/site.ts'
 import { type Call, dropSwitchedOff } from '../options/call.ts'
-import { Refusal } from '../options/refusal.ts'
+import { UserError } from '../options/refusal.ts'
 
 type Options = Call['options']
 
-export const whyUnasked: Readonly<Record<WhyUnasked, string>> = {
+export const whyUnasked: Readonly<Record<NoRequestReason, string>> = {
   'no question': 'no DNS_CHECK or UDP_CHECK shows what to ask',
   secret: 'the payload of the UDP_CHECK may contain a password',
   'older agent': 'the agents of the directors are too old to describe the health check',
@@ -36,7 +36,7 @@ export const whyUnasked: Readonly<Record<WhyUnasked, string>> = {
  * request is unknown. The site file takes precedence over the health checks.
  * `general` holds the options of the site file for every call of this check.
  */
-export function callQuestion(
+export function makeDnsOrUdpCall(
   virtual: VirtualService,
   { vip, port }: { readonly vip: string; readonly port: number },
   given: SiteService,
@@ -145,12 +145,12 @@ export function usesUdp({ check, options }: SiteService): boolean {
   return check === 'udp' || (check === 'dns' && options?.transport !== 'tcp')
 }
 
-export function isQuestion({ check, mode }: Call): boolean {
+export function isDnsOrUdpCall({ check, mode }: Call): boolean {
   return check === 'check_vip_service' && (mode === 'dns' || mode === 'udp')
 }
 
 export function protocolOf(call: Call): 'TCP' | 'UDP' {
-  return isQuestion(call) && call.options.transport !== 'tcp' ? 'UDP' : 'TCP'
+  return isDnsOrUdpCall(call) && call.options.transport !== 'tcp' ? 'UDP' : 'TCP'
 }
 
 /** Returns the key of the service that a call tests, as formatService() writes it. */
@@ -158,7 +158,7 @@ export function keyOfCall(vip: string, call: Call): string {
   return `${protocolOf(call)} ${formatEndpoint(vip, Number(call.options.port))}`
 }
 
-export function findWhyUnasked(virtual: VirtualService): WhyUnasked {
+export function findWhyUnasked(virtual: VirtualService): NoRequestReason {
   if (lacksQuestions(virtual.block)) return 'older agent'
   return listQuestions(virtual).some(({ kind }) => kind === 'secret') ? 'secret' : 'no question'
 }
@@ -183,7 +183,7 @@ export function refuseOtherProtocol({ services }: Site): void {
     const own: string = parts.protocol === undefined ? 'tcp' : 'udp'
     const asked: string = String(options?.transport ?? (check === 'udp' ? check : own))
     if (asked !== own)
-      throw new Refusal(
+      throw new UserError(
         `services: ${key} is a ${own.toUpperCase()} service, but its settings ask for ${asked}`,
         [fix(`Use the key "${endpoint}" for TCP, and "${endpoint}/udp" for UDP`)],
       )

@@ -7,7 +7,7 @@ import { hideInChecker, type KnownChecker } from '#parsers/keepalived/without-se
 import type { VirtualService } from '../file/directors.ts'
 import type { SiteOptions, SiteService } from '../file/site.ts'
 import { type Call, dropSwitchedOff } from '../options/call.ts'
-import { callQuestion } from './questions.ts'
+import { makeDnsOrUdpCall } from './questions.ts'
 
 /** The HTTP statuses to keep accepting if `expect` is set, which replaces the rule that each status below 400 is valid. */
 const usualStatuses: readonly number[] = [200, 204, 301, 302, 303, 307, 308]
@@ -35,7 +35,7 @@ export function callService(
   given: SiteService = {},
   general: SiteOptions = {},
 ): Call | undefined {
-  const asking = callQuestion(service, endpoint, given, general)
+  const asking = makeDnsOrUdpCall(service, endpoint, given, general)
   if (asking !== undefined)
     return { ...asking, options: { ...chooseTargets(service, endpoint, given), ...asking.options } }
   const isTcp: boolean = service.service.kind === 'fwmark' || service.block.protocol === 'TCP'

@@ -32,7 +32,7 @@ const section = z.object({
   seen: time.optional(),
 })
 /** The settings from one source. */
-export type Section = TypeOf<typeof section>
+export type SettingsSection = TypeOf<typeof section>
 
 export const maxSections: number = 60
 export const sectionsSchema = z.array(section).max(maxSections)
@@ -51,7 +51,7 @@ export const hostPastSchema = z.object({
   /** The saved sections. In a snapshot, only those of a director that does not respond. */
   sections: sectionsSchema.optional(),
 })
-export type HostPast = TypeOf<typeof hostPastSchema>
+export type HostSettingsHistory = TypeOf<typeof hostPastSchema>
 
 export const goodSnapshotSchema = z.object({
   time,
@@ -72,4 +72,4 @@ export const pastSchema = z.object({
    */
   onsets: onsetsSchema,
 })
-export type SettingsPast = TypeOf<typeof pastSchema>
+export type SettingsHistory = TypeOf<typeof pastSchema>

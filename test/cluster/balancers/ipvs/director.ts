@@ -10,7 +10,7 @@ import { success } from '../../../../lib/checks/probe/outcome.ts'
 import { followConnections } from '../../../../lib/cluster/balancers/ipvs/traffic.ts'
 import { defaultLimits } from '../../../../lib/cluster/balancers/traffic/judge.ts'
 import type { ServerTraffic } from '../../../../lib/cluster/balancers/traffic/select.ts'
-import type { Verdict } from '../../../../lib/cluster/balancers/traffic/verdict.ts'
+import type { TrafficVerdict } from '../../../../lib/cluster/balancers/traffic/verdict.ts'
 import { AbortableSignal } from '../../../../lib/plugin/run/signal.ts'
 import { makePool } from '../../../checks/balancers/trees.ts'
 import { makeRandom } from '../../../oracle/predictions/random.ts'
@@ -42,7 +42,7 @@ export async function lookAt(
   read: () => Connection[],
   files: Map<string, string>,
   oneIn?: number,
-): Promise<{ readonly sent: ServerTraffic[]; readonly verdict: Verdict | undefined }> {
+): Promise<{ readonly sent: ServerTraffic[]; readonly verdict: TrafficVerdict | undefined }> {
   const time: number = Date.now()
   const describeFile = async () => success({ inode: 1 }) as never
   const probes = { ...deafProbes, store: makeStore(files), describeFile }
@@ -63,7 +63,7 @@ export async function lookAt(
 }
 
 /** `web2 slow 4000` */
-export function describeVerdict(verdict: Verdict | undefined): string | undefined {
+export function describeVerdict(verdict: TrafficVerdict | undefined): string | undefined {
   const [first] = verdict?.outliers ?? []
   return first && `${first.server.name} ${verdict?.kind} ${first.seen.failure?.kind ?? first.seen.ms}`
 }
@@ -90,7 +90,7 @@ export class Director {
     this.#random = makeRandom(seed)
   }
 
-  async lookAfter(seconds: number): Promise<Verdict | undefined> {
+  async lookAfter(seconds: number): Promise<TrafficVerdict | undefined> {
     vi.setSystemTime(Date.now() + seconds * 1000)
     const time: number = Date.now()
     const servers = [21, 22].map(

@@ -14,7 +14,7 @@ import { loadVisits } from '../../../../lib/checks/balancers/traffic/visitors/vi
 import type { Pool } from '../../../../lib/checks/balancers/tree.ts'
 import { success } from '../../../../lib/checks/probe/outcome.ts'
 import { defaultLimits, judgePool } from '../../../../lib/cluster/balancers/traffic/judge.ts'
-import type { Verdict } from '../../../../lib/cluster/balancers/traffic/verdict.ts'
+import type { TrafficVerdict } from '../../../../lib/cluster/balancers/traffic/verdict.ts'
 import { AbortableSignal } from '../../../../lib/plugin/run/signal.ts'
 import { makePool } from '../../../checks/balancers/trees.ts'
 import { makeRandom } from '../../../oracle/predictions/random.ts'
@@ -33,7 +33,7 @@ export const error = { status: 500, failure: { kind: 'status', code: 500 } } as 
 const servers = ['app1', 'app2']
 const keys = ['app', ...servers.map(each => keyOfServer('app', each))]
 
-export function judgeBoth(pool: Pool, limits = defaultLimits): Verdict | undefined {
+export function judgeBoth(pool: Pool, limits = defaultLimits): TrafficVerdict | undefined {
   return judgePool(pool, { kind: 'failed', limits }) ?? judgePool(pool, { kind: 'slow', limits })
 }
 
@@ -68,7 +68,7 @@ export class Clients {
     this.#counts = new Map()
   }
 
-  async look(): Promise<Verdict | undefined> {
+  async look(): Promise<TrafficVerdict | undefined> {
     const reading = this.#read()
     await vi.runAllTimersAsync()
     const traffic = await reading
@@ -78,7 +78,7 @@ export class Clients {
   }
 
   /** One after each pause. */
-  async looks(count: number, seconds: number): Promise<(Verdict | undefined)[]> {
+  async looks(count: number, seconds: number): Promise<(TrafficVerdict | undefined)[]> {
     const all = []
     for (let number = 0; number < count; number++) {
       this.wait(seconds)

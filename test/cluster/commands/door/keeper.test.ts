@@ -9,7 +9,7 @@ import { arpingArguments } from '../../../../lib/checks/parsers/arp/arping.ts'
 import { ping } from '../../../../lib/checks/probe/net/ping.ts'
 import { failure } from '../../../../lib/checks/probe/outcome.ts'
 import { findRights } from '../../../../lib/cluster/commands/door/fixed-commands.ts'
-import { obeyOrders } from '../../../../lib/cluster/commands/door/orders.ts'
+import { serveWorkerRequests } from '../../../../lib/cluster/commands/door/orders.ts'
 import { parseRequest } from '../../../../lib/cluster/commands/door/reader.ts'
 import { startDeadline } from '../../../../lib/plugin/run/clock.ts'
 import { root } from '../../../../scripts/build/bundle.ts'
@@ -99,7 +99,7 @@ describe('the orders of a reader', () => {
         socket.end('Name: HAProxy\n')
       })
     await using haproxy = createServer(answer).listen(join(folder.path, 'stats'))
-    await using keeper = createServer(obeyOrders).listen(join(folder.path, 'keeper'))
+    await using keeper = createServer(serveWorkerRequests).listen(join(folder.path, 'keeper'))
     await Promise.all([once(haproxy, 'listening'), once(keeper, 'listening')])
     symlinkSync('stats', join(folder.path, 'link'))
     symlinkSync('.', join(folder.path, 'folder'))
@@ -123,7 +123,7 @@ describe('the orders of a reader', () => {
     using folder = makeFolder()
     const killed = Promise.withResolvers<void>()
     const path: string = join(folder.path, 'keeper')
-    await using keeper = createServer(socket => obeyOrders(socket, killed.resolve)).listen(path)
+    await using keeper = createServer(socket => serveWorkerRequests(socket, killed.resolve)).listen(path)
     await once(keeper, 'listening')
     const channel = connect(path)
     channel.write('1 limit 0.01\n2 limit 3600\n')

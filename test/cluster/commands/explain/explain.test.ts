@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { explain } from '../../../../lib/cluster/commands/explain/explain.ts'
-import { ordersOfWork } from '../../../../lib/cluster/commands/explain/order-of-work.ts'
+import { troubleshootingGuides } from '../../../../lib/cluster/commands/explain/order-of-work.ts'
 import { checks } from '../../../support/contract.ts'
 import { commandsOf, explainedRules, pages } from './steps.ts'
 
@@ -11,7 +11,7 @@ describe('lvs-checks explain', () => {
   test('without arguments: lists the checks and the objects', () => {
     const { exitCode, stdout } = runExplain()
     expect(exitCode).toBe(0)
-    for (const word of [...checks.map(({ name }) => name), ...Object.keys(ordersOfWork)])
+    for (const word of [...checks.map(({ name }) => name), ...Object.keys(troubleshootingGuides)])
       expect(stdout).toContain(`  ${word} `)
   })
 
@@ -34,9 +34,9 @@ describe('lvs-checks explain', () => {
     },
   )
 
-  test.each(Object.keys(ordersOfWork))('%s shows the order of work', word => {
+  test.each(Object.keys(troubleshootingGuides))('%s shows the order of work', word => {
     const { exitCode, stdout } = runExplain(word)
-    const order = ordersOfWork[word]
+    const order = troubleshootingGuides[word]
     expect(exitCode).toBe(0)
     const places = (order?.stages ?? []).map(({ name }, at) => stdout.indexOf(`\n${at + 1}. ${name}\n`))
     expect(places.every(place => place > 0)).toBe(true)
@@ -60,7 +60,7 @@ describe('lvs-checks explain', () => {
   })
 
   test('no rule has the name of an object or of a check', () => {
-    const words = [...Object.keys(ordersOfWork), ...checks.map(({ name }) => name)]
+    const words = [...Object.keys(troubleshootingGuides), ...checks.map(({ name }) => name)]
     expect(rules.filter(({ rule }) => words.includes(rule))).toEqual([])
   })
 })

@@ -1,12 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { listSystems } from '../../../../lib/checks/core/systems.ts'
-import { ordersOfWork } from '../../../../lib/cluster/commands/explain/order-of-work.ts'
+import { troubleshootingGuides } from '../../../../lib/cluster/commands/explain/order-of-work.ts'
 import type { Step } from '../../../../lib/cluster/commands/explain/remedy.ts'
 import { readCall, variants } from '../../../support/contract.ts'
 import { hidesHarm } from '../../../support/hint.ts'
 import { commandsOf, explainedRules, fillIn, unknownPlaceholders } from './steps.ts'
 
-const orders = Object.values(ordersOfWork).flatMap(({ stages }) => stages.flatMap(({ steps }) => steps))
+const orders = Object.values(troubleshootingGuides).flatMap(({ stages }) =>
+  stages.flatMap(({ steps }) => steps),
+)
 const confirming: readonly Step[] = [...explainedRules.flatMap(({ remedy }) => remedy.confirm), ...orders]
 const fixing: readonly Step[] = explainedRules.flatMap(({ remedy }) => remedy.fix)
 const commands = commandsOf([...confirming, ...fixing])

@@ -1,10 +1,17 @@
 import { describe, expect, test } from 'vitest'
-import type { Host } from '../../../../lib/cluster/commands/permissions/grants.ts'
-import type { Lacks } from '../../../../lib/cluster/commands/permissions/lacks.ts'
+import type { GrantHost } from '../../../../lib/cluster/commands/permissions/grants.ts'
+import type { MissingAccess } from '../../../../lib/cluster/commands/permissions/lacks.ts'
 import { renderReport } from '../../../../lib/cluster/commands/permissions/permissions.ts'
 
-const nothing: Lacks = { programs: [], refusals: [], unseen: [], closed: [], noLog: false, processes: false }
-const debian: Host = {
+const nothing: MissingAccess = {
+  programs: [],
+  refusals: [],
+  unseen: [],
+  closed: [],
+  noLog: false,
+  processes: false,
+}
+const debian: GrantHost = {
   account: { name: 'nagios', uid: 102, gid: 105, group: 'nagios', groups: [105] },
   isRoot: true,
   family: 'debian',
@@ -17,13 +24,13 @@ const closedTo = (gid: number, isOpenToGroup = false, isWritableByGroup = false)
   barriers: [{ path: secret, lacks: 'r', gid, isOpenToGroup, isWritableByGroup } as const],
 })
 
-function commandsFor(lacks: Partial<Lacks>): string[] {
+function commandsFor(lacks: Partial<MissingAccess>): string[] {
   const { stdout } = renderReport({ ...nothing, ...lacks }, debian, 4)
   return stdout.split('\n').filter(line => line !== '' && !line.startsWith('#'))
 }
 
 test('bare Debian: one line installs programs, one opens the privileged helper, and no file changes', () => {
-  const lacks: Lacks = {
+  const lacks: MissingAccess = {
     ...nothing,
     programs: ['arping'],
     door: { program: '/usr/lib/nagios/plugins/lvs-checks', allow: ['log=/var/log/my vrrp.log'] },

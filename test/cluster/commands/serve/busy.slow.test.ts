@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'
-import { maxGoodbyeMs, pauseNagios } from '../../../../lib/cluster/commands/serve/nagios/pause.ts'
+import { maxDisconnectMs, pauseNagios } from '../../../../lib/cluster/commands/serve/nagios/pause.ts'
 import { startBusyNagios } from '../../../integration/monitoring-systems/busy-nagios.ts'
 import { startServe } from '../../../integration/monitoring-systems/serve.ts'
 import { soak } from '../../../integration/soak/play.ts'
@@ -46,7 +46,10 @@ need(
     await using serve = await startServe({ nagios })
     process.kill(nagios.pid(), 'SIGSTOP')
     const ended = serve.end('SIGTERM')
-    const hasEnded = await Promise.race([ended.then(() => true), sleep(maxGoodbyeMs, false, { ref: false })])
+    const hasEnded = await Promise.race([
+      ended.then(() => true),
+      sleep(maxDisconnectMs, false, { ref: false }),
+    ])
     process.kill(nagios.pid(), 'SIGCONT')
     await ended
     expect(hasEnded).toBe(true)

@@ -2,8 +2,8 @@ import { mkdirSync, readFileSync } from 'node:fs'
 import { createServer, type Socket } from 'node:net'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { maxGoodbyeMs } from '../../../../lib/cluster/commands/serve/nagios/pause.ts'
-import { busyMs } from '../../../../lib/cluster/commands/serve/nagios/query-socket.ts'
+import { maxDisconnectMs } from '../../../../lib/cluster/commands/serve/nagios/pause.ts'
+import { busyNagiosTimeoutMs } from '../../../../lib/cluster/commands/serve/nagios/query-socket.ts'
 import { startServe } from '../../../integration/monitoring-systems/serve.ts'
 import { runBinary } from '../../../support/binary.ts'
 import { makeFolder } from '../../../support/temporary.ts'
@@ -15,7 +15,9 @@ describe('lvs-checks serve', () => {
       new URL('../../../../packaging/systemd/lvs-checks@.service', import.meta.url),
       'utf8',
     )
-    expect(Number(/^TimeoutStopSec=(\d+)$/m.exec(unit)?.[1]) * 1000).toBeGreaterThan(busyMs + maxGoodbyeMs)
+    expect(Number(/^TimeoutStopSec=(\d+)$/m.exec(unit)?.[1]) * 1000).toBeGreaterThan(
+      busyNagiosTimeoutMs + maxDisconnectMs,
+    )
   })
 
   test('reports a directory that cannot be made', async () => {

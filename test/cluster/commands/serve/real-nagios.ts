@@ -1,12 +1,12 @@
 import { join } from 'node:path'
 import { expect } from 'vitest'
-import { askNagios } from '../../../../lib/cluster/commands/serve/nagios/query-socket.ts'
+import { queryNagios } from '../../../../lib/cluster/commands/serve/nagios/query-socket.ts'
 import type { BusyNagios } from '../../../integration/monitoring-systems/busy-nagios.ts'
 import { until } from '../../../support/until.ts'
 
 export const socketOf = (nagios: BusyNagios) => join(nagios.folder, 'rw/nagios.qh')
 export const ask = async (nagios: BusyNagios, question: string) =>
-  (await askNagios(socketOf(nagios), question)) ?? ''
+  (await queryNagios(socketOf(nagios), question)) ?? ''
 
 /** Waits until each service has had a new result that matches its pattern, which begins with the state. */
 export async function expectResults(nagios: BusyNagios, patterns: readonly RegExp[]): Promise<void> {

@@ -1,7 +1,11 @@
 import { expect, test } from 'vitest'
 import { failure } from '../../../../lib/checks/probe/outcome.ts'
 import type { LastResult } from '../../../../lib/cluster/commands/setup/proof/prove.ts'
-import { type Agent, awaitResults, prove } from '../../../../lib/cluster/commands/setup/proof/prove.ts'
+import {
+  type AgentToVerify,
+  awaitResults,
+  verifyAgents,
+} from '../../../../lib/cluster/commands/setup/proof/prove.ts'
 import { deafProbes, makeStore } from '../../../support/probes.ts'
 
 test('only a new OK proves an agent', async () => {
@@ -13,7 +17,7 @@ test('only a new OK proves an agent', async () => {
     { ...good, host: 'old', time: now - 1 },
     { ...good, host: 'silent', state: 3, output: 'no answer' },
   ]
-  const agents: Agent[] = ['good', 'old', 'silent', 'lost', 'former'].map(name => ({
+  const agents: AgentToVerify[] = ['good', 'old', 'silent', 'lost', 'former'].map(name => ({
     name,
     address: name,
     mayLackService: name === 'former' || name === 'silent',
@@ -32,7 +36,7 @@ test('only a new OK proves an agent', async () => {
 
 test('an earlier result that cannot be removed fails the proof', async () => {
   const store = { ...makeStore(), remove: async () => failure('denied', 'read-only') }
-  const { failures } = await prove(
+  const { failures } = await verifyAgents(
     {
       format: 'nagios',
       source: '/missing.cfg',

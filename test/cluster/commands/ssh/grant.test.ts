@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { planCommands } from '../../../../lib/cluster/commands/permissions/grants.ts'
-import { type Lacks, neededPrograms } from '../../../../lib/cluster/commands/permissions/lacks.ts'
+import { type MissingAccess, neededPrograms } from '../../../../lib/cluster/commands/permissions/lacks.ts'
 import { grantFunctions } from '../../../../lib/cluster/commands/ssh/host-steps.ts'
 import { quoteWord } from '../../../../lib/plugin/text/shell-word.ts'
 import { type Run, runProgram } from '../../../support/binary.ts'
@@ -17,7 +17,7 @@ ${lines.map(line => `grant ${quoteWord(line)}`).join('\n')}`
   return await runProgram(['sh', '-c', script])
 }
 
-const lacks: Lacks = {
+const lacks: MissingAccess = {
   programs: neededPrograms,
   door: { program: '/usr/lib/nagios/plugins/lvs-checks', allow: ["table=/run/it's here"] },
   refusals: [],

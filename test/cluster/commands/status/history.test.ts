@@ -6,7 +6,7 @@ import type { Probes } from '../../../../lib/checks/probe/probes.ts'
 import { parts } from '../../../../lib/checks/registry.ts'
 import { runStatus } from '../../../../lib/cluster/commands/status/command.ts'
 import { runWhatIf } from '../../../../lib/cluster/commands/what-if/command.ts'
-import { type Recording, recordSnapshot } from '../../../../lib/cluster/history.ts'
+import { type RecordOptions, recordSnapshot } from '../../../../lib/cluster/history.ts'
 import { historyLimits } from '../../../../lib/cluster/wire/history.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import { makeStore, probesThatAnswer } from '../../../support/probes.ts'
@@ -52,7 +52,7 @@ const nothing = probesThatAnswer(failure('missing', 'it does not exist'))
 function makeHost(files: Map<string, string> = new Map()) {
   const store = makeStore(files)
   const root: Probes = { ...nothing, storesOfMonitoring: async () => [store] }
-  const add = (snapshot: Snapshot, time: number, site = siteFile, recording?: Recording) =>
+  const add = (snapshot: Snapshot, time: number, site = siteFile, recording?: RecordOptions) =>
     recordSnapshot(
       { ...snapshot, began: time - 1000, ended: time },
       { site, config: [], 'ssh-option': [] },

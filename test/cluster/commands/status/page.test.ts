@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { addRuns, maxRuns, type Runs } from '../../../../lib/cluster/commands/status/page/board.ts'
+import { addRuns, type ChartSamples, maxRuns } from '../../../../lib/cluster/commands/status/page/board.ts'
 import { toneOf } from '../../../../lib/cluster/commands/status/page/symbols.ts'
 import { listForecasts } from '../../../../lib/cluster/predict/outlook/forecasts.ts'
 import type { Report } from '../../../../lib/cluster/wire/answer.ts'
@@ -147,7 +147,7 @@ test('a fault moves no cluster on the first screen, but its full page comes firs
 
 test('--every forgets old runs, and clusters that are gone', () => {
   const board = boardOf(healthy)
-  let runs: Runs = addRuns(new Map(), [boardOf(rename(healthy, 'gone'))])
+  let runs: ChartSamples = addRuns(new Map(), [boardOf(rename(healthy, 'gone'))])
   for (let run = 0; run < 2 * maxRuns; run++) runs = addRuns(runs, [board])
   expect([...runs].map(([name, { length }]) => [name, length])).toEqual([['shop', maxRuns]])
 })

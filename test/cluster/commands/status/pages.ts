@@ -3,9 +3,9 @@ import { findProgram } from '../../../../lib/checks/probe/programs/command.ts'
 import { makeStatus } from '../../../../lib/cluster/commands/status/output/status.ts'
 import {
   addRuns,
-  type Board,
-  makeBoard,
-  type Runs,
+  type ChartSamples,
+  type ClusterDashboard,
+  makeClusterDashboard,
 } from '../../../../lib/cluster/commands/status/page/board.ts'
 import { renderPage } from '../../../../lib/cluster/commands/status/page/page.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
@@ -18,8 +18,8 @@ export function readTwoVips(name: 'healthy' | 'shop-down'): Snapshot {
   )
 }
 
-export function boardOf(facts: Snapshot): Board {
-  return makeBoard(makeStatus(facts))
+export function boardOf(facts: Snapshot): ClusterDashboard {
+  return makeClusterDashboard(makeStatus(facts))
 }
 
 /** The page of one run. */
@@ -29,7 +29,10 @@ export function renderClusters(first: Snapshot, ...others: readonly Snapshot[]):
 
 /** The page that --every writes after these runs of one cluster. */
 export function renderRuns(earlier: readonly Snapshot[], last: Snapshot): string {
-  const runs = [...earlier, last].reduce<Runs>((all, each) => addRuns(all, [boardOf(each)]), new Map())
+  const runs = [...earlier, last].reduce<ChartSamples>(
+    (all, each) => addRuns(all, [boardOf(each)]),
+    new Map(),
+  )
   return renderPage([boardOf(last)], { every: 30, staleAfter: 120, runs })
 }
 

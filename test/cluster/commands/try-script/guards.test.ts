@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { mayStop } from '../../../../lib/cluster/commands/try-script/command.ts'
+import { mayStopKeepalived } from '../../../../lib/cluster/commands/try-script/command.ts'
 import { askKey } from '../../../support/restricted-key.ts'
 
 const root: string = join(import.meta.dirname, '../../../..')
@@ -32,5 +32,5 @@ test.each([
   ['/etc/keepalived/check', '# stop keepalived\nsystemctl restart nginx >>/var/log/keepalived.log', false],
   ['/usr/bin/test ! -e /etc/keepalived/stop', '', false],
 ])('%s with %j may stop keepalived: %s', (call, source, expected) => {
-  expect(mayStop(call.split(' '), source)).toBe(expected)
+  expect(mayStopKeepalived(call.split(' '), source)).toBe(expected)
 })

@@ -3,7 +3,7 @@
 import type { SourceReport } from '../../../../lib/checks/balancers/source.ts'
 import type { Traffic } from '../../../../lib/checks/balancers/traffic/traffic.ts'
 import { undescribed } from '../../../../lib/cluster/site/file/directors.ts'
-import type { Report, TrackerState, View } from '../../../../lib/cluster/wire/answer.ts'
+import type { HostView, Report, TrackerState } from '../../../../lib/cluster/wire/answer.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import {
   addCollectionError,
@@ -40,7 +40,7 @@ function addGap(snapshot: Snapshot, host: string, check: string, subject: string
   return changeReport(snapshot, report, { unchecked: [...(report.unchecked ?? []), gap] })
 }
 
-function* loseOnHost(snapshot: Snapshot, { host, instances = [], services }: View): Generator<Loss> {
+function* loseOnHost(snapshot: Snapshot, { host, instances = [], services }: HostView): Generator<Loss> {
   const silent: Snapshot = {
     ...snapshot,
     reports: snapshot.reports.filter(
@@ -59,7 +59,7 @@ function* loseOnHost(snapshot: Snapshot, { host, instances = [], services }: Vie
 
   // The problems of a host may come from the sources below, and would vanish with them.
   if (snapshot.reports.some(each => each.host === host && each.state !== 'OK')) return
-  const lose = (source: string, check: string, change: Partial<View>): Loss => ({
+  const lose = (source: string, check: string, change: Partial<HostView>): Loss => ({
     kind: `unreadable ${source}`,
     subject: host,
     apply: () => addGap(changeView(snapshot, host, change), host, check, `the ${source}`),
@@ -83,7 +83,7 @@ function* loseOnHost(snapshot: Snapshot, { host, instances = [], services }: Vie
 }
 
 /** These parts of a view come from the facts of one check. */
-const partsOfCheck: Readonly<Record<string, Partial<View>>> = {
+const partsOfCheck: Readonly<Record<string, Partial<HostView>>> = {
   check_ipvs_drift: { table: undefined, kernel: undefined, counters: undefined, forwarded: undefined },
   check_lvs_director: { instances: undefined },
   check_lvs_realserver: { services: undefined, programs: undefined, served: undefined },
@@ -142,7 +142,7 @@ function* loseLogs(snapshot: Snapshot): Generator<Loss> {
     Array.isArray(all) ? all.filter(({ source }) => source !== 'log') : all
   const lose = (kind: string, isReadable: boolean, reason: string): Loss => {
     const sources: SourceReport[] = [{ name: 'the access log', isReadable, reason, hidesRequests: true }]
-    const views: View[] = snapshot.views.map(view => ({
+    const views: HostView[] = snapshot.views.map(view => ({
       ...view,
       ...(hasLog(view.served) && { sources }),
       programs: view.programs?.map(each => (hasLog(each) ? { ...each, sources } : each)),

@@ -1,11 +1,11 @@
 /** Reads and changes raw snapshots. */
 
-import type { Report, SentProblem, View } from '../../../../lib/cluster/wire/answer.ts'
+import type { HostView, Report, SentProblem } from '../../../../lib/cluster/wire/answer.ts'
 import type { CollectionError } from '../../../../lib/cluster/wire/collection-error.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
 import { worst } from '../../../../lib/plugin/result/state.ts'
 
-export function listHolders({ views }: Snapshot): View[] {
+export function listHolders({ views }: Snapshot): HostView[] {
   return views.filter(({ instances }) => instances?.some(({ held }) => held.length > 0))
 }
 
@@ -18,7 +18,7 @@ export function replaceKey<Whole, Value>(
   return JSON.parse(JSON.stringify(whole, (name, value) => (name === key && value ? change(value) : value)))
 }
 
-export function changeView(snapshot: Snapshot, host: string, change: Partial<View>): Snapshot {
+export function changeView(snapshot: Snapshot, host: string, change: Partial<HostView>): Snapshot {
   return {
     ...snapshot,
     views: snapshot.views.map(each => (each.host === host ? { ...each, ...change } : each)),

@@ -11,7 +11,7 @@ import { undescribed } from '../../../../lib/cluster/site/file/directors.ts'
 import { emptySite, type Site } from '../../../../lib/cluster/site/file/site.ts'
 import { makePlan } from '../../../../lib/cluster/site/plan/make-plan.ts'
 import { describeCluster } from '../../../../lib/cluster/site/plan/plan-layout.ts'
-import type { Report, View } from '../../../../lib/cluster/wire/answer.ts'
+import type { HostView, Report } from '../../../../lib/cluster/wire/answer.ts'
 import type { OwnDescription } from '../../../../lib/cluster/wire/description/description.ts'
 import { readDescription } from '../../../../lib/cluster/wire/description/read.ts'
 import { sourcesOf } from '../../../support/config-sources.ts'
@@ -91,8 +91,8 @@ export interface Scene {
   readonly table?: readonly TableRow[]
   /** The connections in the table have ended. */
   readonly isIdle?: boolean
-  readonly settings?: View['settings']
-  readonly igmpSenders?: View['igmpSenders']
+  readonly settings?: HostView['settings']
+  readonly igmpSenders?: HostView['igmpSenders']
   readonly version?: string
   readonly reports?: readonly Report[]
   /** Of d2: what its description has, and how its files on the disk differ from the loaded ones. */
@@ -139,7 +139,7 @@ export async function predict(
       0,
     )
   })
-  const views = names.map((host): View => {
+  const views = names.map((host): HostView => {
     const [role, held, notHeld] =
       host === 'd1' ? (['MASTER', [vip], []] as const) : (['BACKUP', [], [vip]] as const)
     const table = scene.table ?? tableOf({ 21: [1, 0], 22: [2, 0] })

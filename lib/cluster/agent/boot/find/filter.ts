@@ -5,14 +5,21 @@ import { follow, followMark, type Packet, type FirewallRule as Rule, type Rulese
 import { failure, hasNetAdmin, readFirewall } from '@lvs/checks/probe'
 import { joinSavedIptables, parseSavedNft } from '#parsers/boot/saved-rules.ts'
 import type { Boot } from '#probe/boot/boot.ts'
-import type { Effect } from '#probe/boot/effect.ts'
+import type { BootEffect } from '#probe/boot/effect.ts'
 import type { Roles } from '../roles.ts'
-import { conclude, doubtPlace, type Found, type FoundNeed, notFound, select } from '../search.ts'
+import {
+  type BootNeedResult,
+  type BootSearchResult,
+  concludeFromObstacle,
+  concludeUnparsedPlace,
+  notFound,
+  selectBootEffects,
+} from '../search.ts'
 
 /** The firewall rules that a boot loads, and the active ones. */
-export interface Filters {
+export interface BootFirewall {
   /** The files and commands that the boot loads. */
-  readonly loads: readonly Effect[]
+  readonly loads: readonly BootEffect[]
   /** The rules after a boot. undefined if the agent does not know all of them. */
   readonly saved: Ruleset | undefined
   /** The active rules. undefined if the agent may not read them. */
@@ -23,14 +30,16 @@ export interface Filters {
 
 export const topics = ['firewall', 'scripts', 'units'] as const
 /** Client addresses that no rule names. These networks are reserved for documentation. */
-const strangers = { 4: '203.0.113.251', 6: '2001:db8:ffff::fb' } as const
+const sampleClientAddresses = { 4: '203.0.113.251', 6: '2001:db8:ffff::fb' } as const
 /** Units that load rules which the agent does not read. */
 const otherLoaders = /^(?:ferm|shorewall6?|csf|firehol|SuSEfirewall2)\.service$/
 
-export async function readFilters({ usesFirewall }: Roles, boot: Boot): Promise<Filters> {
+export async function readFilters({ usesFirewall }: Roles, boot: Boot): Promise<BootFirewall> {
   const { probes, deadline } = boot.files
   const live = usesFirewall || (await hasNetAdmin(probes)) ? await readFirewall(probes, deadline) : undefined
-  const loads: Effect[] = select(boot, 'rules').filter(({ obstacle }) => obstacle === undefined)
+  const loads: BootEffect[] = selectBootEffects(boot, 'rules').filter(
+    ({ obstacle }) => obstacle === undefined,
+  )
   const started: string[] = [...boot.services.started.keys()]
   return {
     loads,
@@ -41,7 +50,7 @@ export async function readFilters({ usesFirewall }: Roles, boot: Boot): Promise<
   }
 }
 
-function load(loads: readonly Effect[]): Ruleset | undefined {
+function load(loads: readonly BootEffect[]): Ruleset | undefined {
   if (loads.some(isUncertain)) return undefined
   const textsOf = (program: string): string[] =>
     loads.flatMap(({ name, value = '' }) => (name === program ? value : []))
@@ -60,25 +69,25 @@ function load(loads: readonly Effect[]): Ruleset | undefined {
 export function findSavedRule(
   name: string,
   gives: (ruleset: Ruleset) => boolean,
-  { loads, saved, live, hasFirewalld, boot }: Filters,
-): Found {
-  const givesAlone = (effects: readonly Effect[]): boolean => gives(load(effects) ?? [])
+  { loads, saved, live, hasFirewalld, boot }: BootFirewall,
+): BootSearchResult {
+  const givesAlone = (effects: readonly BootEffect[]): boolean => gives(load(effects) ?? [])
   if (saved === undefined) {
     const place = loads.find(isUncertain)?.place ?? loads[0]?.place
-    return place === undefined ? notFound(topics) : doubtPlace(place, topics)
+    return place === undefined ? notFound(topics) : concludeUnparsedPlace(place, topics)
   }
   if (gives(saved)) {
     const giver = loads.slice(0, 20).find(each => givesAlone([each])) ?? loads[0]
     return { effect: 'restored', place: giver?.place }
   }
   const blocked = Map.groupBy(
-    select(boot, 'rules').filter(({ obstacle }) => obstacle !== undefined),
+    selectBootEffects(boot, 'rules').filter(({ obstacle }) => obstacle !== undefined),
     ({ task }) => task,
   )
   const [first] = blocked.values().find(givesAlone) ?? []
-  if (first !== undefined) return conclude(first.place, first.obstacle, topics)
+  if (first !== undefined) return concludeFromObstacle(first.place, first.obstacle, topics)
   const isCertain: boolean = live !== undefined && gives(live) && !hasFirewalld && isPlain(saved)
-  return isCertain ? conclude(undefined, { reason: 'run time', name }, topics) : notFound(topics)
+  return isCertain ? concludeFromObstacle(undefined, { reason: 'run time', name }, topics) : notFound(topics)
 }
 
 const isUnknown = ({ conditions, actions }: Rule): boolean =>
@@ -103,7 +112,7 @@ export function makePacket(
   return {
     family,
     address,
-    source: strangers[family],
+    source: sampleClientAddresses[family],
     protocol: protocol.toLowerCase(),
     ...(port && { port }),
     in: named.length > 0 ? named : others,
@@ -115,7 +124,7 @@ export function makePacket(
 }
 
 /** Finds the saved rule that redirects a VIP to this host. The firewall may deliver a VIP that no interface has. */
-export function findRedirect(vip: string, roles: Roles, filters: Filters): Found {
+export function findRedirect(vip: string, roles: Roles, filters: BootFirewall): BootSearchResult {
   const service = roles.targets.find(each => each.vip === vip)?.service
   const packet: Packet = makePacket(vip, service?.protocol ?? 'tcp', service?.port, roles)
   return findSavedRule(vip, ruleset => follow(ruleset, ['prerouting'], packet)?.how === 'redirected', filters)
@@ -125,7 +134,7 @@ export function findRedirect(vip: string, roles: Roles, filters: Filters): Found
  * Checks that a boot restores each firewall mark: each packet that gets the mark at present must get it again.
  * Without its mark, no packet reaches a virtual server.
  */
-export function findMarks(roles: Roles, filters: Filters): FoundNeed[] {
+export function findMarks(roles: Roles, filters: BootFirewall): BootNeedResult[] {
   const { instances = [], virtualServers = [] } = roles.director?.model ?? {}
   const vips: string[] = vipsOf(instances)
   const marks = virtualServers.flatMap(({ targets }) =>
@@ -151,7 +160,7 @@ export function findMarks(roles: Roles, filters: Filters): FoundNeed[] {
     const now: Packet[] = listMarked(filters.live ?? [])
     const gives = (ruleset: Ruleset): boolean =>
       now.length > 0 ? now.every(packet => isMarked(ruleset, packet)) : listMarked(ruleset).length > 0
-    const found: Found = findSavedRule(`${mark}`, gives, filters)
+    const found: BootSearchResult = findSavedRule(`${mark}`, gives, filters)
     if (found.effect !== 'restored' || filters.live !== undefined)
       return { kind: 'mark', name: `${mark}`, ...found }
     // The saved rule may be for other packets than the active one.
@@ -164,6 +173,6 @@ export function findMarks(roles: Roles, filters: Filters): FoundNeed[] {
 }
 
 /** True if the boot may skip this load, or if its rules are unknown. */
-function isUncertain({ isSure, value }: Effect): boolean {
+function isUncertain({ isSure, value }: BootEffect): boolean {
   return !isSure || value === undefined
 }

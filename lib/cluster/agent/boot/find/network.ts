@@ -12,12 +12,12 @@ import {
 } from '@lvs/checks/parsers'
 import { readDefaultRoutes, readFouPorts } from '@lvs/checks/probe'
 import type { Gap } from '@lvs/plugin'
-import { type Boot, isGiven } from '#probe/boot/boot.ts'
-import { maxFacts, type Need } from '#wire/boot.ts'
+import { type Boot, isPreexistingInterface } from '#probe/boot/boot.ts'
+import { type BootRequirement, maxFacts } from '#wire/boot.ts'
 import { tunnelNames } from '../../own-calls.ts'
 import type { Roles } from '../roles.ts'
-import { type Found, type FoundNeed, select, weighEffects } from '../search.ts'
-import { type Filters, findRedirect } from './filter.ts'
+import { type BootNeedResult, type BootSearchResult, selectBootEffects, weighEffects } from '../search.ts'
+import { type BootFirewall, findRedirect } from './filter.ts'
 
 const topics = ['network', 'scripts', 'units'] as const
 const bootedKinds = /^(?:bond|bridge|dummy|ip6tnl|ipip|macvlan|vlan)$/
@@ -38,7 +38,7 @@ export function listOwnVips({ targets, director, interfaces }: Roles): string[] 
   )
 }
 
-export async function findVips(roles: Roles, boot: Boot, filters: Filters): Promise<FoundNeed[]> {
+export async function findVips(roles: Roles, boot: Boot, filters: BootFirewall): Promise<BootNeedResult[]> {
   const vips: string[] = listOwnVips(roles)
   const routes = await readLocalRoutes(vips, boot.files.probes, boot.files.deadline)
   return vips.map(vip => {
@@ -47,7 +47,7 @@ export async function findVips(roles: Roles, boot: Boot, filters: Filters): Prom
     const isTunnelled: boolean = roles.targets.some(each => each.vip === vip && each.method === 'TUN')
     const device: string = route?.device ?? (!isTunnelled ? 'lo' : familyOf(vip) === 4 ? 'tunl0' : 'ip6tnl0')
     const isRedirected: boolean = local?.ok === true && route === undefined
-    const found: Found = findAddress([vip, route?.address ?? vip], route?.device, boot)
+    const found: BootSearchResult = findAddress([vip, route?.address ?? vip], route?.device, boot)
     const redirect =
       isRedirected && found.effect !== 'restored' ? findRedirect(vip, roles, filters) : undefined
     const isBetter: boolean = redirect?.effect === 'restored' || redirect?.obstacle?.reason === 'run time'
@@ -59,8 +59,8 @@ export async function findVips(roles: Roles, boot: Boot, filters: Filters): Prom
  * Finds the place that restores an address at boot.
  * @param device the interface that has the address at present. The same address on another one does not count
  */
-function findAddress(names: readonly string[], device: string | undefined, boot: Boot): Found {
-  const effects = select(boot, 'address', ...names, '*')
+function findAddress(names: readonly string[], device: string | undefined, boot: Boot): BootSearchResult {
+  const effects = selectBootEffects(boot, 'address', ...names, '*')
   const labels: string[] = effects.flatMap(({ isUndone, value }) => (isUndone ? [] : (value ?? [])))
   const isOn = (label: string, name: string): boolean => label === name || label.startsWith(`${name}:`)
   const own = effects
@@ -96,10 +96,10 @@ function listFacing({ targets, interfaces, gateways }: Roles): string[] {
   return unique([...vips].flatMap(vip => findDirectorFacingLinks(vip, rips, interfaces)))
 }
 
-export function findInterfaces(roles: Roles, boot: Boot): FoundNeed[] {
-  const virtual = listInterfaces(roles).filter(each => !isGiven(each))
+export function findInterfaces(roles: Roles, boot: Boot): BootNeedResult[] {
+  const virtual = listInterfaces(roles).filter(each => !isPreexistingInterface(each))
   return virtual.map(({ name, kind: type = '' }) => {
-    const effects = select(boot, 'interface', name).map(each =>
+    const effects = selectBootEffects(boot, 'interface', name).map(each =>
       bootedKinds.test(type) ? each : { ...each, isSure: false },
     )
     return { kind: 'interface', name, type, ...weighEffects(effects, topics) }
@@ -110,7 +110,7 @@ export function findInterfaces(roles: Roles, boot: Boot): FoundNeed[] {
  * Checks that a boot restores the addresses from which a director sends adverts and health checks, or at which it reaches a
  * real server.
  */
-export function findAddresses(roles: Roles, boot: Boot): FoundNeed[] {
+export function findAddresses(roles: Roles, boot: Boot): BootNeedResult[] {
   const { director, interfaces } = roles
   const facing: string[] = listFacing(roles)
   const moving = new Set([...listOwnVips(roles), ...vipsOf(director?.model.instances ?? [])])
@@ -130,11 +130,11 @@ export function findAddresses(roles: Roles, boot: Boot): FoundNeed[] {
   return [...needed].flatMap(name => {
     const [holding] = findAddressAssignments(name, interfaces)
     if (holding === undefined) return []
-    const need: Need = { kind: 'address', name, device: holding.interface.name }
-    const found: Found =
+    const need: BootRequirement = { kind: 'address', name, device: holding.interface.name }
+    const found: BootSearchResult =
       holding.address.dynamic && familyOf(name) === 4
         ? weighEffects(
-            select(boot, 'lease', holding.interface.name).filter(({ kind }) => kind === 'lease'),
+            selectBootEffects(boot, 'lease', holding.interface.name).filter(({ kind }) => kind === 'lease'),
             topics,
           )
         : findAddress([name], holding.interface.name, boot)
@@ -168,19 +168,22 @@ function listSources(
 export async function findGateways(
   { gateways, targets, interfaces, director }: Roles,
   boot: Boot,
-): Promise<FoundNeed[]> {
+): Promise<BootNeedResult[]> {
   if (director !== undefined || !targets.some(({ method }) => method === 'NAT')) return []
-  const facts: FoundNeed[] = []
+  const facts: BootNeedResult[] = []
   for (const family of new Set(gateways.map(familyOf))) {
     const routes = await readDefaultRoutes(family, boot.files.probes, boot.files.deadline)
     const shown: string = routes.ok ? JSON.stringify(routes.value) : ''
     for (const name of new Set(gateways.filter(each => shown.includes(`"${each}"`)))) {
       // Only one default route counts.
-      const rivals = select(boot, 'gateway').filter(
+      const rivals = selectBootEffects(boot, 'gateway').filter(
         each => each.name === '*' || familyOf(each.name) === family,
       )
       const effects = rivals.map(each => (each.name === name ? each : { ...each, isUndone: true as const }))
-      const found: Found = weighEffects([...effects, ...select(boot, 'mention', name)], topics)
+      const found: BootSearchResult = weighEffects(
+        [...effects, ...selectBootEffects(boot, 'mention', name)],
+        topics,
+      )
       const link = interfaces.find(each => isInNetwork(name, each))
       const mayBeLeased: boolean =
         link?.addresses.some(each => each.dynamic && each.family === family) === true

@@ -16,17 +16,22 @@ import {
 import { failure, hasNetAdmin } from '@lvs/checks/probe'
 import type { Boot } from '#probe/boot/boot.ts'
 import type { Roles } from '../roles.ts'
-import { conclude, doubtPlace, type Found, type FoundNeed } from '../search.ts'
-import { type Filters, findSavedRule, makePacket, topics } from './filter.ts'
+import {
+  type BootNeedResult,
+  type BootSearchResult,
+  concludeFromObstacle,
+  concludeUnparsedPlace,
+} from '../search.ts'
+import { type BootFirewall, findSavedRule, makePacket, topics } from './filter.ts'
 
 const maxPackets = 200
 /** The chains that container engines create again by themselves. */
-const ofEngines = /^(?:DOCKER|KUBE|CNI|NETAVARK)/
+const containerChainPattern = /^(?:DOCKER|KUBE|CNI|NETAVARK)/
 
-export async function findOpenings(roles: Roles, filters: Filters): Promise<FoundNeed[]> {
+export async function findOpenings(roles: Roles, filters: BootFirewall): Promise<BootNeedResult[]> {
   const { boot, hasFirewalld, saved, loads } = filters
   const tracks: boolean = (await boot.files.read('/proc/sys/net/ipv4/vs/conntrack'))?.trim() === '1'
-  const all = [...new Map(listJourneys(roles, tracks))].slice(0, maxPackets)
+  const all = [...new Map(listRequiredPackets(roles, tracks))].slice(0, maxPackets)
   if (hasFirewalld)
     return compareFirewalld(
       all.flatMap(([, own]) => own),
@@ -39,12 +44,12 @@ export async function findOpenings(roles: Roles, filters: Filters): Promise<Foun
     return []
   }
   if (saved === undefined) return noteDoubt('clients')
-  return all.flatMap(([name, journeys]): FoundNeed[] => {
+  return all.flatMap(([name, journeys]): BootNeedResult[] => {
     const found = journeys.flatMap(each => [
       compareNat(name, each, filters),
       compareFilter(name, each, saved, filters),
     ])
-    const facts: Found[] = found.filter(each => typeof each === 'object')
+    const facts: BootSearchResult[] = found.filter(each => typeof each === 'object')
     const open = facts.find(({ effect }) => effect !== 'restored')
     if (open === undefined && found.includes('unknown')) return noteDoubt(name)
     return (open ? [open] : facts.slice(0, 1)).map(each => ({ kind: 'filter', name, ...each }))
@@ -55,25 +60,29 @@ export async function findOpenings(roles: Roles, filters: Filters): Promise<Foun
  * Checks that a boot restores the NAT of this packet.
  * Returns undefined if no rule changes its address or port, or if the active rules are unknown.
  */
-function compareNat(name: string, { hooks, packet }: PacketToTrace, filters: Filters): Found | undefined {
+function compareNat(
+  name: string,
+  { hooks, packet }: PacketToTrace,
+  filters: BootFirewall,
+): BootSearchResult | undefined {
   const describe = (ruleset: Ruleset): string | undefined => {
     const stop = findTranslation(ruleset, hooks, packet)
-    if (stop === undefined || ofEngines.test(stop.chain.name)) return undefined
+    if (stop === undefined || containerChainPattern.test(stop.chain.name)) return undefined
     return `${stop.how} ${stop.to} ${follow(ruleset, hooks, packet)?.how}`
   }
   const { live, saved = [], loads } = filters
   const now = live && describe(live)
   if (now !== undefined) return findSavedRule(name, ruleset => describe(ruleset) === now, filters)
   if (live === undefined || describe(saved) === undefined) return undefined
-  return doubtPlace(loads[0]?.place ?? name, topics)
+  return concludeUnparsedPlace(loads[0]?.place ?? name, topics)
 }
 
 function compareFilter(
   name: string,
   { hooks, packet }: PacketToTrace,
   saved: Ruleset,
-  { live, loads }: Filters,
-): Found | 'unknown' | 'not needed' {
+  { live, loads }: BootFirewall,
+): BootSearchResult | 'unknown' | 'not needed' {
   const place: string = loads[0]?.place ?? 'the saved rules'
   const passes = (ruleset: Ruleset): boolean =>
     !isDropped(ruleset, hooks, packet) && findUndecidedRule(ruleset, hooks, packet) === undefined
@@ -88,15 +97,15 @@ function compareFilter(
   if (live !== undefined && isDropped(live, hooks, general)) return 'not needed'
   const isOpen: boolean = live !== undefined && passes(live)
   if (isDropped(saved, hooks, isOpen ? packet : general))
-    return conclude(place, { reason: 'run time', name }, topics)
-  return isOpen ? doubtPlace(place, topics) : 'unknown'
+    return concludeFromObstacle(place, { reason: 'run time', name }, topics)
+  return isOpen ? concludeUnparsedPlace(place, topics) : 'unknown'
 }
 
 /**
  * Yields the packets that the cluster needs, by name, each with the netfilter hooks that it passes.
  * @param tracks net.ipv4.vs.conntrack
  */
-function* listJourneys(
+function* listRequiredPackets(
   roles: Roles,
   tracks: boolean,
 ): Generator<readonly [string, readonly PacketToTrace[]]> {
@@ -141,7 +150,10 @@ function* listJourneys(
 }
 
 /** Compares the runtime configuration of firewalld with its permanent one. firewalld shows both, but only to root. */
-async function compareFirewalld(journeys: readonly PacketToTrace[], { files }: Boot): Promise<FoundNeed[]> {
+async function compareFirewalld(
+  journeys: readonly PacketToTrace[],
+  { files }: Boot,
+): Promise<BootNeedResult[]> {
   const mayAsk: boolean = await hasNetAdmin(files.probes)
   const list = async (...words: string[]): Promise<string[] | undefined> =>
     (mayAsk ? await files.ask('firewall-cmd', ...words, '--list-all-zones') : undefined)
@@ -166,6 +178,6 @@ async function compareFirewalld(journeys: readonly PacketToTrace[], { files }: B
   return unique(names).map(name => ({
     kind: 'filter',
     name: name === 'rule' ? 'a rich rule' : name,
-    ...conclude(undefined, { reason: 'run time', name, detail: 'firewalld' }, []),
+    ...concludeFromObstacle(undefined, { reason: 'run time', name, detail: 'firewalld' }, []),
   }))
 }

@@ -11,70 +11,84 @@ import {
   runSsWithCgroups,
 } from '@lvs/checks/probe'
 import { type Boot, ofKeepalived } from '#probe/boot/boot.ts'
-import type { Need } from '#wire/boot.ts'
+import type { BootRequirement } from '#wire/boot.ts'
 import type { OwnKeepalived, Roles } from '../roles.ts'
-import { conclude, type Found, type FoundNeed, notFound, select, weighEffects } from '../search.ts'
+import {
+  type BootNeedResult,
+  type BootSearchResult,
+  concludeFromObstacle,
+  notFound,
+  selectBootEffects,
+  weighEffects,
+} from '../search.ts'
 
 const topics = ['units', 'scripts'] as const
 const maxPorts = 200
 /** Units that start the programs of others. That such a unit starts at boot proves nothing about a program in its control group. */
-const borrowed = /^(?:cron|crond|atd|ssh|sshd|rc-local|getty@.*|user@.*)\.service$/
+const launcherUnitPattern = /^(?:cron|crond|atd|ssh|sshd|rc-local|getty@.*|user@.*)\.service$/
 
-export async function findKeepalived({ location }: OwnKeepalived, whole: Boot): Promise<FoundNeed> {
+export async function findKeepalived({ location }: OwnKeepalived, whole: Boot): Promise<BootNeedResult> {
   const boot: Boot = { ...whole, effects: whole.effects.filter(({ task }) => task !== ofKeepalived) }
   const { manager, isExtra, path } = location
-  const need: Need = { kind: 'keepalived', name: 'keepalived' }
+  const need: BootRequirement = { kind: 'keepalived', name: 'keepalived' }
   if (manager?.unit !== undefined) return { ...need, ...(await findService(manager.unit, boot)) }
   if (manager?.isContainer) return { ...need, ...(await findContainer(manager, boot)) }
   if (!isExtra) return { ...need, ...(await findService(keepalivedUnit, boot)) }
-  const starts = select(boot, 'program', 'keepalived').filter(({ value }) => value?.includes(path))
-  const found: Found = weighEffects(starts, topics)
+  const starts = selectBootEffects(boot, 'program', 'keepalived').filter(({ value }) => value?.includes(path))
+  const found: BootSearchResult = weighEffects(starts, topics)
   const obstacle =
     found.effect === 'not found' ? ({ reason: 'other file', name: path } as const) : found.obstacle
   return { ...need, ...found, obstacle }
 }
 
 /** Finds what starts a service at boot. A script of the boot, or of keepalived, may start a service that is not enabled. */
-async function findService(name: string, boot: Boot): Promise<Found> {
+async function findService(name: string, boot: Boot): Promise<BootSearchResult> {
   const [service, unit] = [await boot.services.explain(name), await boot.services.load(name)]
   const aliases = boot.services.started.values().filter(({ identity }) => identity === unit?.identity)
   const bare: string = name.replace(/\.service$/, '')
   // Only a daemon that detaches from its script outlives it.
-  const launches = select(boot, 'program', bare)
+  const launches = selectBootEffects(boot, 'program', bare)
     .filter(({ task }) => task !== name && !task.endsWith('.service'))
     .map(each => ({
       ...each,
       isSure: each.isSure && /^(?:keepalived|nginx)$/.test(bare) && /^(?:-D)?$/.test(each.value ?? ''),
     }))
-  const starts = select(boot, 'service', name, ...aliases.map(each => each.name))
-  const found: Found = weighEffects([...starts, ...(service?.obstacle || !service ? launches : [])], topics)
+  const starts = selectBootEffects(boot, 'service', name, ...aliases.map(each => each.name))
+  const found: BootSearchResult = weighEffects(
+    [...starts, ...(service?.obstacle || !service ? launches : [])],
+    topics,
+  )
   // A script that cannot run explains more than the failure of its unit.
   const flawed = boot.effects.find(
     ({ obstacle }) => obstacle?.name === service?.path && obstacle?.line !== undefined,
   )
   if (found.effect === 'restored') return found
   if (service?.obstacle !== undefined) {
-    const certain: Found = conclude(service.path, service.obstacle, topics)
+    const certain: BootSearchResult = concludeFromObstacle(service.path, service.obstacle, topics)
     return found.effect === 'not found' && found.place !== undefined
       ? { ...certain, effect: 'not found' }
       : certain
   }
   if (service !== undefined)
-    return flawed ? conclude(service.path, flawed.obstacle, []) : { ...found, topics: [] }
+    return flawed ? concludeFromObstacle(service.path, flawed.obstacle, []) : { ...found, topics: [] }
   const isTransient: boolean = (await boot.files.list('/run/systemd/transient')).includes(name)
-  return isTransient ? conclude(undefined, { reason: 'transient', name }, topics) : notFound(topics)
+  return isTransient
+    ? concludeFromObstacle(undefined, { reason: 'transient', name }, topics)
+    : notFound(topics)
 }
 
 /** Finds out from its restart policy whether a container starts at boot. Only root can read that policy. */
 async function findContainer(
   { engine, id }: Pick<KeepalivedManager, 'engine' | 'id'>,
   boot: Boot,
-): Promise<Found> {
-  if (engine === 'cri') return conclude(undefined, { reason: 'unknown form', name: 'Kubernetes' }, [])
+): Promise<BootSearchResult> {
+  if (engine === 'cri')
+    return concludeFromObstacle(undefined, { reason: 'unknown form', name: 'Kubernetes' }, [])
   const about = { name: id?.slice(0, 12) ?? 'NAME', detail: engine ?? 'docker' }
   const path = `/var/lib/docker/containers/${id}/hostconfig.json`
   const [, policy] = /"RestartPolicy":\{"Name":"([\w-]*)"/.exec((await boot.files.read(path)) ?? '') ?? []
-  if (policy === undefined) return conclude(undefined, { reason: 'unknown restart policy', ...about }, [])
+  if (policy === undefined)
+    return concludeFromObstacle(undefined, { reason: 'unknown restart policy', ...about }, [])
   if (policy === 'always' || policy === 'unless-stopped') return findService('docker.service', boot)
   // A unit or a script may start it by a name that only its engine knows.
   return { effect: 'not found', obstacle: { reason: 'no restart policy', ...about } }
@@ -84,7 +98,10 @@ async function findContainer(
  * Checks that a boot starts the program behind each service port.
  * If a service is stopped for the maintenance, its configuration files show its port.
  */
-export async function findServices({ targets, local, director }: Roles, boot: Boot): Promise<FoundNeed[]> {
+export async function findServices(
+  { targets, local, director }: Roles,
+  boot: Boot,
+): Promise<BootNeedResult[]> {
   const ports = new Map<string, { readonly port: number; readonly mayWait: boolean }>()
   for (const { vip, protocol, port } of local)
     ports.set(`${protocol} ${port}`, {
@@ -97,7 +114,7 @@ export async function findServices({ targets, local, director }: Roles, boot: Bo
   if (ports.size === 0) return []
   const owners = await listOwners(boot)
   const configured = new Map<string, Promise<string[]>>()
-  const facts: FoundNeed[] = []
+  const facts: BootNeedResult[] = []
   for (const [name, { port, mayWait }] of ports.entries().take(maxPorts)) {
     const groups: string[] = [...(owners.get(name) ?? [])].slice(0, 20)
     const own = await Promise.all(groups.map(group => findOwner(group, boot)))
@@ -139,20 +156,20 @@ async function listOwners({ files: { probes, deadline } }: Boot): Promise<Map<st
  * Checks that a boot starts the unit or container of a control group.
  * Returns undefined if the group does not show what has started the program.
  */
-async function findOwner(groups: string, boot: Boot): Promise<Found | undefined> {
+async function findOwner(groups: string, boot: Boot): Promise<BootSearchResult | undefined> {
   const unit: string = /\/([\w@.-]{1,200}\.socket)$/m.exec(groups)?.[1] ?? parseStarter(groups) ?? ''
   const container = parseContainerName(groups)
   // docker-proxy listens for a container.
   if (unit === 'docker.service') return findContainer({ engine: 'docker' }, boot)
   if (!/\.(?:service|socket)$/.test(unit)) return container && findContainer(container, boot)
-  return borrowed.test(unit) ? undefined : findService(unit, boot)
+  return launcherUnitPattern.test(unit) ? undefined : findService(unit, boot)
 }
 
 async function findByPort(
   port: number,
   configured: Map<string, Promise<string[]>>,
   boot: Boot,
-): Promise<Found> {
+): Promise<BootSearchResult> {
   const { services, files } = boot
   const socket = services.started.values().find(({ ports }) => ports.includes(port))
   if (socket !== undefined) return findService(socket.name, boot)
@@ -160,7 +177,7 @@ async function findByPort(
   const scripts: string[] = [...services.initScripts.keys()].map(
     path => `${path.slice('/etc/init.d/'.length)}.service`,
   )
-  const found: Found[] = []
+  const found: BootSearchResult[] = []
   for (const name of [...(await services.listNames()), ...scripts]) {
     if (name === keepalivedUnit || files.deadline.signal.aborted) continue
     const paths: string[] = nameSettings(name).flatMap(each => (inEtc.includes(each) ? `/etc/${each}` : []))

@@ -4,18 +4,23 @@ import { addressesOf, familyOf, uniqueBy } from '@lvs/checks/core'
 import { findDirectorFacingLinks } from '@lvs/checks/facts'
 import { findAddressAssignments } from '@lvs/checks/parsers'
 import { matches, readSockets } from '@lvs/checks/probe'
-import { type Assignment, findAssignment, readNumbers, swapSeparators } from '#parsers/boot/sysctl-files.ts'
+import {
+  findAssignment,
+  readNumbers,
+  type SysctlAssignment,
+  swapSeparators,
+} from '#parsers/boot/sysctl-files.ts'
 import { type Boot, ofKeepalived } from '#probe/boot/boot.ts'
-import type { Effect } from '#probe/boot/effect.ts'
+import type { BootEffect } from '#probe/boot/effect.ts'
 import { sysctlConf } from '#probe/boot/sysctl.ts'
 import type { Roles } from '../roles.ts'
 import {
-  conclude,
-  doubtPlace,
-  type Found,
-  type FoundNeed,
+  type BootNeedResult,
+  type BootSearchResult,
+  concludeFromObstacle,
+  concludeUnparsedPlace,
   notFound,
-  select,
+  selectBootEffects,
   weighEffects,
 } from '../search.ts'
 import { listInterfaces, listOwnVips } from './network.ts'
@@ -29,7 +34,7 @@ interface BootValue {
   readonly place?: string
 }
 
-export async function findSettings(roles: Roles, boot: Boot): Promise<FoundNeed[]> {
+export async function findSettings(roles: Roles, boot: Boot): Promise<BootNeedResult[]> {
   const isBuiltIn: boolean = !(await listModules(boot)).has('ip_vs')
   const isEarly: boolean = isBuiltIn || boot.modules.keys().some(name => /^(?:ip_vs|xt_ipvs)/.test(name))
   const facts = (await listSettings(roles, boot)).flatMap(setting => {
@@ -45,12 +50,14 @@ export async function findSettings(roles: Roles, boot: Boot): Promise<FoundNeed[
  * Checks that a boot loads ip_vs_ftp, if it is loaded at present.
  * keepalived loads ip_vs, and IPVS its schedulers, but nothing loads the FTP helper.
  */
-export async function findModules({ director }: Roles, boot: Boot): Promise<FoundNeed[]> {
+export async function findModules({ director }: Roles, boot: Boot): Promise<BootNeedResult[]> {
   const name = 'ip_vs_ftp'
   if (!director?.model.virtualServers.length || !(await listModules(boot)).has(name)) return []
   const place = boot.modules.get(name)
   const found =
-    place === undefined ? weighEffects(select(boot, 'module', name), topics) : conclude(place, undefined, [])
+    place === undefined
+      ? weighEffects(selectBootEffects(boot, 'module', name), topics)
+      : concludeFromObstacle(place, undefined, [])
   return [{ kind: 'module', name, ...found }]
 }
 
@@ -67,49 +74,55 @@ function findSetting(
   setting: Sysctl,
   isEarly: boolean,
   boot: Boot,
-): (Found & { readonly name?: string }) | undefined {
+): (BootSearchResult & { readonly name?: string }) | undefined {
   const fits = ({ value }: BootValue): boolean =>
     value === setting.value || setting.alike?.includes(value) === true
   // The keys of IPVS only exist with its module.
   const loading = new Set([
     ofKeepalived,
-    ...select(boot, 'module', 'ip_vs').flatMap(each => (each.isSure ? each.task : [])),
+    ...selectBootEffects(boot, 'module', 'ip_vs').flatMap(each => (each.isSure ? each.task : [])),
   ])
-  const writes: Effect[] = select(boot, 'setting')
+  const writes: BootEffect[] = selectBootEffects(boot, 'setting')
     .filter(({ name }) =>
       [setting.key, setting.alias, setting.ofInterface].some(key => key && matches(name, key)),
     )
     .map(each => (isEarly || loading.has(each.task) ? each : { ...each, isSure: false }))
-  const running: Effect[] = writes.filter(({ obstacle }) => obstacle === undefined)
-  const files: readonly Assignment[] = isEarly ? boot.assignments : []
+  const running: BootEffect[] = writes.filter(({ obstacle }) => obstacle === undefined)
+  const files: readonly SysctlAssignment[] = isEarly ? boot.assignments : []
   const possible: BootValue[] = predict(setting, files, running)
   const [good, bad] = [possible.find(fits), possible.find(each => !fits(each))]
   if (bad === undefined)
     return good?.place === undefined ? undefined : { effect: 'restored', place: good.place }
-  if (good !== undefined) return doubtPlace(bad.place ?? good.place ?? '', topics)
+  if (good !== undefined) return concludeUnparsedPlace(bad.place ?? good.place ?? '', topics)
   const word: string = setting.key.split('/').at(-1) ?? ''
   const [mention] = [word, swapSeparators(setting.key), ...(isEarly ? [] : ['ip_vs'])]
-    .flatMap(each => select(boot, 'mention', each))
+    .flatMap(each => selectBootEffects(boot, 'mention', each))
     .filter(each => !each.obstacle)
-  const weaken = (found: Found): Found => (mention === undefined ? found : { ...found, effect: 'not found' })
-  const prevented: Effect[] = writes.filter(({ obstacle }) => obstacle)
+  const weaken = (found: BootSearchResult): BootSearchResult =>
+    mention === undefined ? found : { ...found, effect: 'not found' }
+  const prevented: BootEffect[] = writes.filter(({ obstacle }) => obstacle)
   for (const blocked of Map.groupBy(prevented, ({ task }) => task).values()) {
     const [fixed, ...others] = predict(setting, files, [...running, ...blocked])
     if (fixed && [fixed, ...others].every(fits))
-      return weaken(conclude(fixed.place, blocked[0]?.obstacle, topics))
+      return weaken(concludeFromObstacle(fixed.place, blocked[0]?.obstacle, topics))
   }
   const early = predict(setting, boot.assignments, running).find(fits)
-  if (early) return weaken(conclude(early.place, { reason: 'no module', name: 'ip_vs' }, topics))
+  if (early) return weaken(concludeFromObstacle(early.place, { reason: 'no module', name: 'ip_vs' }, topics))
   const whole = predict(setting, [...boot.assignments, ...boot.ofSysctlConf], running).find(fits)
   const isLinked: boolean = boot.assignments.some(({ place }) => place.includes('/99-sysctl.conf:'))
-  if (whole && !isLinked) return conclude(whole.place, { reason: 'not read', name: sysctlConf }, topics)
+  if (whole && !isLinked)
+    return concludeFromObstacle(whole.place, { reason: 'not read', name: sysctlConf }, topics)
   if (bad.place === undefined) return mention ? weighEffects([mention], topics) : notFound(topics)
   const obstacle = { reason: 'other value', name: bad.place, detail: bad.value } as const
-  return { name: swapSeparators(bad.key), ...weaken(conclude(bad.place, obstacle, topics)) }
+  return { name: swapSeparators(bad.key), ...weaken(concludeFromObstacle(bad.place, obstacle, topics)) }
 }
 
 /** Returns all values that a sysctl may have after a boot. Scripts run after sysctl.d, but in any order. */
-function predict(setting: Sysctl, files: readonly Assignment[], writes: readonly Effect[]): BootValue[] {
+function predict(
+  setting: Sysctl,
+  files: readonly SysctlAssignment[],
+  writes: readonly BootEffect[],
+): BootValue[] {
   const { key, alias = key, ofInterface, initial } = setting
   const read = (keys: readonly string[], before: BootValue): BootValue[] => {
     const ofTasks = new Map<string, BootValue[]>()
@@ -135,7 +148,11 @@ function predict(setting: Sysctl, files: readonly Assignment[], writes: readonly
   return general.flatMap(one => own.map(other => (Number(other.value) > Number(one.value) ? other : one)))
 }
 
-function readFiles(key: string, { initial }: Sysctl, files: readonly Assignment[]): BootValue | undefined {
+function readFiles(
+  key: string,
+  { initial }: Sysctl,
+  files: readonly SysctlAssignment[],
+): BootValue | undefined {
   const { value: written = '', place } = findAssignment(key, files, matches) ?? {}
   const value = readNumbers(written, initial.split(' ').length)
   return value === undefined ? undefined : { key, value, place }
@@ -171,8 +188,8 @@ const ofIpvs: Readonly<Record<string, string>> = {
 async function listSettings(roles: Roles, boot: Boot): Promise<Sysctl[]> {
   const all = [
     ...(await listArp(roles, boot)),
-    ...(await listFilters(roles, boot)),
-    ...(await listSwitches(roles, boot)),
+    ...(await listRpFilterSysctls(roles, boot)),
+    ...(await listForwardingAndBindSysctls(roles, boot)),
   ]
   if (roles.director?.model.virtualServers.length)
     for (const [name, initial] of Object.entries(ofIpvs)) {
@@ -217,7 +234,7 @@ async function listArp(roles: Roles, boot: Boot): Promise<Sysctl[]> {
  * Returns the rp_filter settings that must not become strict.
  * A strict rp_filter drops what comes out of a tunnel, and asymmetric traffic of a director.
  */
-async function listFilters(roles: Roles, boot: Boot): Promise<Sysctl[]> {
+async function listRpFilterSysctls(roles: Roles, boot: Boot): Promise<Sysctl[]> {
   const instances = roles.director?.model.instances ?? []
   // For use_vmac, keepalived sets it by itself.
   const ofDirector = instances.some(({ useVmac }) => useVmac)
@@ -230,7 +247,7 @@ async function listFilters(roles: Roles, boot: Boot): Promise<Sysctl[]> {
   return live.filter(({ value }) => value !== '1').map(each => ({ ...each, alike: ['0', '2'] }))
 }
 
-async function listSwitches({ director, local }: Roles, boot: Boot): Promise<Sysctl[]> {
+async function listForwardingAndBindSysctls({ director, local }: Roles, boot: Boot): Promise<Sysctl[]> {
   if (director === undefined) return []
   const { instances, virtualServers } = director.model
   const vips = instances.flatMap(each =>

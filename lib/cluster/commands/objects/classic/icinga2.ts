@@ -3,7 +3,6 @@ import type { Checks } from '#site/options/call.ts'
 import type { Plan } from '#site/plan/plan.ts'
 import { icingaString } from '../write/escape.ts'
 import {
-  quiet,
   renderAgentCall,
   renderCall,
   renderHost,
@@ -12,6 +11,7 @@ import {
   renderNotes,
   renderParents,
   renderTemplates,
+  suppressingDependencyLines,
 } from '../write/icinga2.ts'
 import { assign, literal, object, variable } from '../write/icinga2-syntax.ts'
 import { aboutVipHost, listHostGroups, prefixOf, type SharedService, shareServices } from './plan.ts'
@@ -41,10 +41,12 @@ export function renderClassicIcinga2(plan: Plan, site: Site, checks: Checks): st
   // In Icinga 2.13, one available parent is enough. So each service has only one.
   const renderDependency = (name: string, comparison: string, lines: readonly string[]): string => {
     const where = `assign where "${prefix}-nrpe" in service.templates && service.name ${comparison} "NRPE"`
-    return object('Dependency', `${prefix}-${name}`, [...lines, ...quiet, where], 'apply').replace(
-      ' {',
-      ' to Service {',
-    )
+    return object(
+      'Dependency',
+      `${prefix}-${name}`,
+      [...lines, ...suppressingDependencyLines, where],
+      'apply',
+    ).replace(' {', ' to Service {')
   }
   return [
     '// Hosts. If Icinga has a host of the same name, delete its definition here. Your notification rules must then cover it.\n',

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
 import { fix } from '@lvs/checks/core'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import type { Format } from '../files.ts'
 import type { ObjectsOptions } from '../options.ts'
 
@@ -16,11 +16,11 @@ const configDirectory: RegExp = /^\/etc\/(?:nagios|naemon|icinga)|\/nagios\/etc\
  */
 export function validateClassicOptions(format: Format, { out, main, verify, remove }: ObjectsOptions): void {
   if (!['nagios', 'icinga2', 'nrpe'].includes(format))
-    throw new Refusal('--classic is for nagios, icinga2 and nrpe')
+    throw new UserError('--classic is for nagios, icinga2 and nrpe')
   if (main !== undefined || verify || remove)
-    throw new Refusal('--classic excludes --main, --verify and --remove: you install its files yourself')
+    throw new UserError('--classic excludes --main, --verify and --remove: you install its files yourself')
   if (out === undefined || configDirectory.test(resolve(out)))
-    throw new Refusal('--classic writes files for several hosts, so it needs a directory of its own', [
+    throw new UserError('--classic writes files for several hosts, so it needs a directory of its own', [
       fix('Use -o lvs. The output then shows how to install each file'),
     ])
 }

@@ -6,7 +6,7 @@ import {
   type VirtualService,
 } from '#site/file/directors.ts'
 import type { Site, SiteService } from '#site/file/site.ts'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import { listVips } from '#site/plan/hosts.ts'
 import { asksForPage, findPath } from '#site/plan/virtual-services.ts'
 import type { ObjectsOptions } from '../options.ts'
@@ -29,7 +29,7 @@ export function toClassicCluster(
   family: DistributionFamily,
 ): Cluster {
   if (allowedHosts(site).length === 0)
-    throw new Refusal('NRPE must know the monitoring host', [fix('Add --monitoring with its address')])
+    throw new UserError('NRPE must know the monitoring host', [fix('Add --monitoring with its address')])
   const directors = nameDirectors(sources)
   const balanced: VirtualService[] = listVirtualServices(directors)
   const known: string[] = listVips(directors, balanced, site)

@@ -11,7 +11,7 @@ import { findNagiosMain } from './verify-nagios.ts'
  * What the files of an earlier run contain.
  * The new files must keep these names, because the user's own objects and the history refer to them.
  */
-export interface Earlier {
+export interface EarlierOutput {
   /** The hosts in the files of this cluster. */
   readonly hosts: ReadonlySet<string>
   /** How the services in these files reach the agents. undefined without such files. */
@@ -26,7 +26,7 @@ export interface Earlier {
 type OutputPlace = Pick<Publication, 'cluster' | 'format' | 'main'> & { readonly folder: string | undefined }
 
 /** Reads the files of an earlier run, and the configuration around them. It skips files that this user cannot read. */
-export function readEarlier(target: OutputPlace): Earlier {
+export function readEarlierOutput(target: OutputPlace): EarlierOutput {
   const { folder, cluster, format } = target
   const inFolder = readAll(folder === undefined ? [] : listFiles(folder), format)
   const hosts = [...inFolder].flatMap(([path, text]) => {
@@ -40,7 +40,7 @@ export function readEarlier(target: OutputPlace): Earlier {
     return { hosts: new Set(hosts), sudoUsers, needsCommand: () => false }
   }
   if (format !== 'nagios' && format !== 'icinga2') return { hosts: new Set(hosts), needsCommand: () => false }
-  const texts = [...inFolder.values(), ...readAll(listAround(target), format).values()]
+  const texts = [...inFolder.values(), ...readAll(listMonitoringConfigFiles(target), format).values()]
   const transport = findTransport(texts, cluster, format)
   return { hosts: new Set(hosts), transport, needsCommand: findNeededCommands(texts, format) }
 }
@@ -53,7 +53,7 @@ function findTransport(
   texts: readonly string[],
   cluster: string,
   format: keyof typeof syntax,
-): Earlier['transport'] {
+): EarlierOutput['transport'] {
   const template = new RegExp(`^(?: +name +|template Host ")lvs-${cluster}-host(?:$|")`, 'm')
   const [, name] = syntax[format].agent.exec(texts.find(text => template.test(text)) ?? '') ?? []
   return name === undefined ? undefined : name === 'NRPE' ? 'nrpe' : 'ssh'
@@ -79,7 +79,10 @@ const syntax = {
  * Release 0.1.0 generated commands with these names, and two definitions would keep the monitoring system from starting.
  * So a name stays if an earlier run defined it or an object uses it, but no other file defines it.
  */
-function findNeededCommands(texts: readonly string[], format: keyof typeof syntax): Earlier['needsCommand'] {
+function findNeededCommands(
+  texts: readonly string[],
+  format: keyof typeof syntax,
+): EarlierOutput['needsCommand'] {
   const { definition, use, printed } = syntax[format]
   const find = (pattern: RegExp, where: readonly string[]): Set<string | undefined> =>
     new Set(where.flatMap(text => [...text.matchAll(pattern)].map(([, name]) => name)))
@@ -96,7 +99,7 @@ function findNeededCommands(texts: readonly string[], format: keyof typeof synta
 }
 
 /** Returns the files that the monitoring system reads. Those of Icinga 2 are in the directory of its main file. */
-function listAround({ format, main }: OutputPlace): string[] {
+function listMonitoringConfigFiles({ format, main }: OutputPlace): string[] {
   if (format === 'icinga2') return listFiles(dirname(main ?? usualIcingaMain), 8)
   const path = main ?? findNagiosMain()
   return path === undefined ? [] : listIncluded(readText(path), resolve(path))

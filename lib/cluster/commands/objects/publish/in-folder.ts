@@ -2,7 +2,7 @@ import { closeSync, constants, openSync, readlinkSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import { fix } from '@lvs/checks/core'
 import { codeOf } from '@lvs/plugin/text'
-import { quotePath, Refusal, refuseAfter } from '#site/options/refusal.ts'
+import { quotePath, refuseAfter, UserError } from '#site/options/refusal.ts'
 
 /**
  * Runs a step on a file through the descriptor of its directory. Root may write in a directory of another user: if that user
@@ -17,7 +17,7 @@ export function inFolderOf<T>(path: string, step: (place: string, folder: number
     const opened = `/proc/self/fd/${descriptor}`
     const real = readlinkSync(opened)
     if (real !== folder)
-      throw new Refusal(`${quotePath(folder)} leads to ${quotePath(real)}`, [
+      throw new UserError(`${quotePath(folder)} leads to ${quotePath(real)}`, [
         fix('Replace the symbolic link by a directory'),
       ])
     return step(`${opened}/${basename(path)}`, descriptor)
@@ -31,7 +31,7 @@ function open(folder: string): number {
     return openSync(folder, constants.O_RDONLY | constants.O_DIRECTORY)
   } catch (error) {
     if (codeOf(error) === 'ENOTDIR')
-      throw new Refusal(`${quotePath(folder)} is not a directory`, [fix('Use another one')])
+      throw new UserError(`${quotePath(folder)} is not a directory`, [fix('Use another one')])
     throw refuseAfter('open', folder, error)
   }
 }

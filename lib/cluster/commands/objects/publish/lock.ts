@@ -4,7 +4,7 @@ import { fix } from '@lvs/checks/core'
 import { pause } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { codeOf } from '@lvs/plugin/text'
-import { quotePath, Refusal } from '#site/options/refusal.ts'
+import { quotePath, UserError } from '#site/options/refusal.ts'
 
 /** Returns a name that no other directory of this machine has. */
 export function keyOf(folder: string): string {
@@ -22,7 +22,7 @@ export async function lockFolder(folder: string, deadline: Deadline): Promise<()
     const server = await listen(`\0${keyOf(folder)}`)
     if (server !== undefined) return () => server.close()
     if (deadline.signal.aborted)
-      throw new Refusal(`another run writes to ${quotePath(folder)}`, [
+      throw new UserError(`another run writes to ${quotePath(folder)}`, [
         fix('Wait until it has finished, then run this again'),
       ])
     await pause(50, deadline)

@@ -1,5 +1,5 @@
 import type { Hint } from '@lvs/checks/core'
-import type { Refusal } from '#site/options/refusal.ts'
+import type { UserError } from '#site/options/refusal.ts'
 import type { Format, GeneratedFile } from '../files.ts'
 
 /** All files of a cluster for one monitoring system. Files of an earlier run that are not among them are removed. */
@@ -42,7 +42,7 @@ export interface PublishReport {
   readonly written: readonly string[]
   readonly unchanged: readonly string[]
   readonly removed: readonly string[]
-  readonly refused: readonly Refusal[]
+  readonly refused: readonly UserError[]
   readonly remarks: readonly string[]
   readonly verification: Verification
 }

@@ -19,19 +19,26 @@ import { dirname, relative } from 'node:path'
 import { fix } from '@lvs/checks/core'
 import type { Deadline } from '@lvs/plugin'
 import { codeOf, quoteWord, quoteWords } from '@lvs/plugin/text'
-import { quotePath, Refusal, refuseAfter } from '#site/options/refusal.ts'
+import { quotePath, refuseAfter, UserError } from '#site/options/refusal.ts'
 import { inFolderOf } from './in-folder.ts'
 import { lockFolder } from './lock.ts'
 import type { Publication, PublishReport, PublishSettings, Verification } from './publication.ts'
-import { type Change, type Destination, type Survey, stampOf, statFile, survey } from './survey.ts'
+import {
+  type Change,
+  compareOutputDirectory,
+  type Destination,
+  type DirectoryComparison,
+  stampOf,
+  statFile,
+} from './survey.ts'
 import { besideOf, removeScratch } from './temporary-files.ts'
-import type { Candidate } from './verification.ts'
+import type { StagedPublication } from './verification.ts'
 
 /** What publish() would do, without the verification. Nothing is written. */
 export function previewPublication(publication: Publication, settings: PublishSettings = {}): PublishReport {
   try {
     const folder = findFolder(publication.folder)
-    return reportOf(survey(publication, settings, folder), folder)
+    return reportOf(compareOutputDirectory(publication, settings, folder), folder)
   } catch (error) {
     return refuse(error, publication)
   }
@@ -51,7 +58,7 @@ export async function publish(
     const folder = findFolder(publication.folder)
     const unlock = await lockFolder(folder, deadline)
     try {
-      const found = survey(publication, settings, folder)
+      const found = compareOutputDirectory(publication, settings, folder)
       for (const path of found.leftovers) remove(path)
       if (found.refused.length > 0 || found.changes.length + found.removals.length === 0)
         return reportOf(found, folder)
@@ -65,7 +72,7 @@ export async function publish(
   }
 }
 
-async function replace(candidate: Candidate): Promise<PublishReport> {
+async function replace(candidate: StagedPublication): Promise<PublishReport> {
   const { survey: found, settings, folder, deadline } = candidate
   const discard = stage(found.changes)
   try {
@@ -73,11 +80,11 @@ async function replace(candidate: Candidate): Promise<PublishReport> {
       blameCopies(error, found),
     )
     if (verification.kind === 'unverified' && settings.verify === true)
-      throw new Refusal(`the new files cannot be verified: ${verification.reason}`, [
+      throw new UserError(`the new files cannot be verified: ${verification.reason}`, [
         fix('Run this without --verify, then verify them yourself', `${verification.command}`),
       ])
     if (deadline.signal.aborted)
-      throw new Refusal('this run was stopped or took too long', [fix('Run this again')])
+      throw new UserError('this run was stopped or took too long', [fix('Run this again')])
     commit(found.changes, found.removals)
     return reportOf({ ...found, remarks: [...found.remarks, ...remarks] }, folder, verification)
   } finally {
@@ -89,20 +96,20 @@ async function replace(candidate: Candidate): Promise<PublishReport> {
  * Rethrows a refusal, with a hint if copies of the generated files exist.
  * The monitoring system may reject the new files because it still reads those of a run for another directory.
  */
-function blameCopies(error: unknown, { copies }: Survey): never {
-  if (!(error instanceof Refusal) || error.hint !== undefined || copies.length === 0) throw error
+function blameCopies(error: unknown, { copies }: DirectoryComparison): never {
+  if (!(error instanceof UserError) || error.hint !== undefined || copies.length === 0) throw error
   const hint = [
     fix('An earlier run has made the same files in another place'),
     fix('Remove them', `rm ${quoteWords(copies)}`),
   ]
-  throw new Refusal(error.message, hint, error.details)
+  throw new UserError(error.message, hint, error.details)
 }
 
 /**
  * Lets the monitoring system verify the new files, and loads only the module for that system.
  * Editable files are skipped: the user installs and verifies them.
  */
-async function verify(candidate: Candidate): Promise<Verification> {
+async function verify(candidate: StagedPublication): Promise<Verification> {
   if (candidate.publication.files.some(({ isEditable }) => isEditable)) return { kind: 'unasked' }
   switch (candidate.publication.format) {
     case 'nagios':
@@ -124,30 +131,31 @@ async function verify(candidate: Candidate): Promise<Verification> {
 function findFolder(folder: string): string {
   const stats = statSync(folder, { throwIfNoEntry: false })
   if (stats === undefined)
-    throw new Refusal(`${quotePath(folder)} does not exist`, [
+    throw new UserError(`${quotePath(folder)} does not exist`, [
       fix('Create it', `mkdir -p ${quoteWord(folder)}`),
     ])
-  if (!stats.isDirectory()) throw new Refusal(`${quotePath(folder)} is not a directory`)
+  if (!stats.isDirectory()) throw new UserError(`${quotePath(folder)} is not a directory`)
   return realpathSync(folder)
 }
 
 function reportOf(
-  { changes, unchanged, removals, refused, remarks }: Survey,
+  { changes, unchanged, removals, refused, remarks }: DirectoryComparison,
   folder: string,
   verification: Verification = { kind: 'unasked' },
 ): PublishReport {
   if (refused.length > 0) return refusedReport(refused, remarks)
-  const namesOf = (places: Survey['removals']) => places.map(({ path }) => relative(folder, path))
+  const namesOf = (places: DirectoryComparison['removals']) =>
+    places.map(({ path }) => relative(folder, path))
   return { written: namesOf(changes), unchanged, removed: namesOf(removals), refused, remarks, verification }
 }
 
-function refusedReport(refused: readonly Refusal[], remarks: readonly string[] = []): PublishReport {
+function refusedReport(refused: readonly UserError[], remarks: readonly string[] = []): PublishReport {
   return { written: [], unchanged: [], removed: [], refused, remarks, verification: { kind: 'unasked' } }
 }
 
 /** Turns a refusal or a failed system call into a report. Any other error is a bug and is rethrown. */
 function refuse(error: unknown, { folder }: Publication): PublishReport {
-  if (codeOf(error) === '' && !(error instanceof Refusal)) throw error
+  if (codeOf(error) === '' && !(error instanceof UserError)) throw error
   return refusedReport([refuseAfter('write to', folder, error)])
 }
 
@@ -212,7 +220,7 @@ export function commit(changes: readonly Change[], removals: readonly Destinatio
   const all = [...changes, ...removals]
   const changed = all.find(({ path, stamp }) => stampOf(statFile(path)) !== stamp)
   if (changed !== undefined)
-    throw new Refusal(`${quotePath(changed.path)} was changed during this run`, [fix('Run this again')])
+    throw new UserError(`${quotePath(changed.path)} was changed during this run`, [fix('Run this again')])
   const done: string[] = []
   try {
     for (const { path } of all) keepOld(path)

@@ -4,7 +4,7 @@ import { type BigIntStats, type Dirent, existsSync, lstatSync, readdirSync } fro
 import { dirname, extname, join, relative } from 'node:path'
 import { fix, unique } from '@lvs/checks/core'
 import { readFile } from '@lvs/checks/probe'
-import { quotePath, Refusal } from '#site/options/refusal.ts'
+import { quotePath, UserError } from '#site/options/refusal.ts'
 import { type Format, formats, type GeneratedFile } from '../files.ts'
 import { ownerOf, readHeader, withHeader } from './header.ts'
 import { inFolderOf } from './in-folder.ts'
@@ -29,7 +29,7 @@ export interface Change extends Destination {
 const sizeLimit = 64 * 1024 * 1024
 
 /** What a run has to do in the output directory. */
-export interface Survey {
+export interface DirectoryComparison {
   readonly changes: readonly Change[]
   /** The files that are up to date, relative to the directory. */
   readonly unchanged: readonly string[]
@@ -39,7 +39,7 @@ export interface Survey {
   readonly copies: readonly string[]
   /** Temporary files of a run that was killed. */
   readonly leftovers: readonly string[]
-  readonly refused: readonly Refusal[]
+  readonly refused: readonly UserError[]
   readonly remarks: readonly string[]
 }
 
@@ -47,17 +47,21 @@ export interface Survey {
  * Compares a directory with the files that belong in it.
  * @param folder absolute, without symbolic links
  */
-export function survey(publication: Publication, settings: PublishSettings, folder: string): Survey {
+export function compareOutputDirectory(
+  publication: Publication,
+  settings: PublishSettings,
+  folder: string,
+): DirectoryComparison {
   const changes: Change[] = []
   const unchanged: string[] = []
-  const refused: Refusal[] = []
+  const refused: UserError[] = []
   for (const file of publication.files) {
     try {
       const change = compare(file, publication, settings, join(folder, file.path))
       if (change === undefined) unchanged.push(file.path)
       else changes.push(change)
     } catch (error) {
-      if (!(error instanceof Refusal)) throw error
+      if (!(error instanceof UserError)) throw error
       refused.push(error)
     }
   }
@@ -76,11 +80,11 @@ function compare(
   const stamp = stampOf(stats)
   if (stats === undefined) return { path, stamp, text, mode: file.mode ?? 0o644 }
   if (!stats.isFile())
-    throw new Refusal(`${quotePath(path)} is not a regular file`, [
+    throw new UserError(`${quotePath(path)} is not a regular file`, [
       fix('Move it away, or use another directory'),
     ])
   const content = readFile(path, sizeLimit)
-  if (!content.ok) throw new Refusal(content.text, content.hint)
+  if (!content.ok) throw new UserError(content.text, content.hint)
   const old = content.value.toString()
   refuseForeign(old, file, publication, settings, path)
   const oldMode = Number(stats.mode) & 0o7777
@@ -104,18 +108,18 @@ function refuseForeign(
   const name = quotePath(place)
   const header = readHeader(old)
   if (header === undefined)
-    throw new Refusal(`${name} was not made by lvs-checks objects`, [
+    throw new UserError(`${name} was not made by lvs-checks objects`, [
       fix('Move this file away, or use another directory'),
     ])
   const [was, is] = [ownerOf(header.cluster, header.format), ownerOf(isShared ? undefined : cluster, format)]
   if (header.format === format && header.cluster !== undefined && header.cluster !== cluster)
     throw refuseRenamed(name, header.cluster, cluster)
   if (was !== is)
-    throw new Refusal(`${name} was made for ${was}, not for ${is}`, [fix('Use another directory')])
+    throw new UserError(`${name} was made for ${was}, not for ${is}`, [fix('Use another directory')])
   if (replace || (header.isIntact && header.path === path)) return
   if (header.isIntact)
-    throw new Refusal(`${name} is a copy of ${header.path}`, [fix('Replace it: use --replace')])
-  throw new Refusal(`${name} was changed by hand`, [
+    throw new UserError(`${name} is a copy of ${header.path}`, [fix('Replace it: use --replace')])
+  throw new UserError(`${name} was changed by hand`, [
     fix(
       header.isEditable
         ? 'Use another directory and compare the files, or use --replace'
@@ -128,8 +132,8 @@ function refuseForeign(
  * Builds the refusal for a file of another cluster with the same hosts.
  * Often, a first run without a site file has made it for the cluster `lvs`.
  */
-function refuseRenamed(name: string, old: string, cluster: string): Refusal {
-  return new Refusal(`${name} was made for the cluster ${old}, which has the same hosts as ${cluster}`, [
+function refuseRenamed(name: string, old: string, cluster: string): UserError {
+  return new UserError(`${name} was made for the cluster ${old}, which has the same hosts as ${cluster}`, [
     fix(`Remove this file, or use the same name: cluster: ${old}`),
   ])
 }
@@ -141,8 +145,10 @@ function refuseRenamed(name: string, old: string, cluster: string): Refusal {
 function findObsolete(
   { files, cluster, format, removesShared }: Publication,
   folder: string,
-): Pick<Survey, 'removals' | 'copies' | 'leftovers' | 'remarks'> & { readonly renamed: Refusal[] } {
-  const renamed: Refusal[] = []
+): Pick<DirectoryComparison, 'removals' | 'copies' | 'leftovers' | 'remarks'> & {
+  readonly renamed: UserError[]
+} {
+  const renamed: UserError[] = []
   const hosts = new Set(files.flatMap(({ text }) => listHosts(text, format)))
   const removals: Destination[] = []
   const remarks: string[] = []

@@ -2,16 +2,16 @@ import { fix } from '@lvs/checks/core'
 import { type CommandResult, findProgram, runCommand } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { clean, quoteWords, shorten } from '@lvs/plugin/text'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import type { Publication, PublishSettings } from './publication.ts'
-import type { Survey } from './survey.ts'
+import type { DirectoryComparison } from './survey.ts'
 import { besideOf, nameFinalPaths } from './temporary-files.ts'
 
 /** The new files, written under temporary names and ready to be verified. */
-export interface Candidate {
+export interface StagedPublication {
   readonly publication: Publication
   readonly settings: PublishSettings
-  readonly survey: Survey
+  readonly survey: DirectoryComparison
   /** The directory of the publication, absolute and without symbolic links. */
   readonly folder: string
   readonly deadline: Deadline
@@ -24,7 +24,7 @@ export interface FileSwap {
   readonly removed: ReadonlySet<string>
 }
 
-export function swapOf({ changes, removals }: Survey): FileSwap {
+export function swapOf({ changes, removals }: DirectoryComparison): FileSwap {
   return {
     replaced: new Map(changes.map(({ path }) => [path, besideOf(path, 'new')])),
     removed: new Set(removals.map(({ path }) => path)),
@@ -32,8 +32,8 @@ export function swapOf({ changes, removals }: Survey): FileSwap {
 }
 
 /** The refusal for `--remove`. @param errors those of the monitoring system */
-export function refuseRemoval(system: string, errors: readonly string[]): Refusal {
-  return new Refusal(
+export function refuseRemoval(system: string, errors: readonly string[]): UserError {
+  return new UserError(
     `${system} rejects its configuration without the generated files`,
     [fix('Correct these errors. Remove or change your own objects that refer to the generated ones')],
     errors,
@@ -49,7 +49,7 @@ export function commandLine(...words: readonly string[]): string {
 }
 
 /** Runs the program that verifies. */
-export async function ask(
+export async function runVerifier(
   program: string,
   argv: readonly string[],
   deadline: Deadline,
@@ -57,10 +57,10 @@ export async function ask(
   const outcome = await runCommand(program, argv, deadline)
   if (outcome.ok) return outcome.value
   if (outcome.kind === 'timeout')
-    throw new Refusal(`${program} was stopped before it had verified the new files`, [
+    throw new UserError(`${program} was stopped before it had verified the new files`, [
       fix('Use a longer --timeout'),
     ])
-  throw new Refusal(`the new files cannot be verified: ${outcome.text}`, outcome.hint)
+  throw new UserError(`the new files cannot be verified: ${outcome.text}`, outcome.hint)
 }
 
 /** Returns up to 12 lines of a program's output, from the first that matches `start`, with the final paths of the new files. */

@@ -14,19 +14,19 @@ import { inspect } from '@lvs/checks/core'
 import { readFile } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
 import { clean, quoteWord, shorten } from '@lvs/plugin/text'
-import { Refusal, refuseAfter } from '#site/options/refusal.ts'
+import { refuseAfter, UserError } from '#site/options/refusal.ts'
 import type { Verification } from './publication.ts'
 import { listFolder } from './survey.ts'
 import { isTemporary, makeScratch } from './temporary-files.ts'
 import {
-  ask,
-  type Candidate,
   commandLine,
   type FileSwap,
   findId,
   isInstalled,
   linesFrom,
   refuseRemoval,
+  runVerifier,
+  type StagedPublication,
   swapOf,
 } from './verification.ts'
 
@@ -38,7 +38,7 @@ const dumpLimit = 256 * 1024 * 1024
  * Lets `icinga2 daemon -C` read the configuration as it will be. It reads its certificates and the objects of its API in
  * their usual places, and writes its reports to a temporary directory.
  */
-export async function verifyIcinga2(candidate: Candidate): Promise<Verification> {
+export async function verifyIcinga2(candidate: StagedPublication): Promise<Verification> {
   const { publication, settings, survey, folder, deadline } = candidate
   const { program = 'icinga2', constants = [] } = settings
   const { main = usualIcingaMain } = publication
@@ -64,12 +64,12 @@ export async function verifyIcinga2(candidate: Candidate): Promise<Verification>
     ...Object.entries(places).flatMap(([name, path]) => ['-D', `Configuration.${name}=${path}`]),
     ...(await ownAccount(deadline)),
   ]
-  const { exitCode, stdout, stderr } = await ask(program, argv, deadline)
+  const { exitCode, stdout, stderr } = await runVerifier(program, argv, deadline)
   const report = `${stdout}\n${stderr}`.replaceAll(to, from)
   if (exitCode !== 0) {
     const errors = linesFrom(report, /\bcritical\//)
     if (publication.files.length === 0) throw refuseRemoval('Icinga 2', errors)
-    throw new Refusal('Icinga 2 rejects the new files', undefined, errors)
+    throw new UserError('Icinga 2 rejects the new files', undefined, errors)
   }
   const paths = [...swap.replaced.keys()]
   const warnings = report
@@ -79,7 +79,7 @@ export async function verifyIcinga2(candidate: Candidate): Promise<Verification>
   // Icinga exits with 0 even if it could not compile a file.
   const unread = warnings.filter(line => line.includes('Cannot compile file'))
   if (unread.length > 0)
-    throw new Refusal(
+    throw new UserError(
       'Icinga 2 cannot read the new files',
       [inspect('Check who may read them', `ls -l ${quoteWord(folder)}`)],
       unread,
@@ -103,7 +103,7 @@ function findMain(main: string): string {
 
 /** Creates the scratch directory, and in it the directory `cache`, where only the user of Icinga can write. */
 async function makeScratchDirectory(
-  { folder, deadline }: Candidate,
+  { folder, deadline }: StagedPublication,
   program: string,
   main: string,
   defines: readonly string[],
@@ -111,7 +111,7 @@ async function makeScratchDirectory(
   let { uid, gid } = statSync(main)
   if (isRoot) {
     const expression = 'Configuration.RunAsUser + ":" + Configuration.RunAsGroup'
-    const { stdout } = await ask(program, ['console', '-e', expression, ...defines], deadline)
+    const { stdout } = await runVerifier(program, ['console', '-e', expression, ...defines], deadline)
     const [, user, group] = /^"([^":]+):([^":]+)"/m.exec(stdout) ?? []
     uid = (await findId('passwd', user, deadline)) ?? uid
     gid = (await findId('group', group, deadline)) ?? gid
@@ -129,7 +129,7 @@ async function makeScratchDirectory(
  */
 async function ownAccount(deadline: Deadline): Promise<string[]> {
   if (isRoot) return []
-  const group = (await ask('id', ['-gn'], deadline)).stdout.trim()
+  const group = (await runVerifier('id', ['-gn'], deadline)).stdout.trim()
   return ['-D', `Configuration.RunAsUser=${userInfo().username}`, '-D', `Configuration.RunAsGroup=${group}`]
 }
 

@@ -2,20 +2,20 @@ import { chmodSync, existsSync, realpathSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { fix, type Hint, listSystems, orElse, systems } from '@lvs/checks/core'
 import { findFamily, readFile } from '@lvs/checks/probe'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import { findRealPath } from '../../real-path.ts'
 import { listIncluded, readVariable, swapFiles } from './nagios-main.ts'
 import type { Publication, Verification } from './publication.ts'
 import { readText } from './survey.ts'
 import { makeScratch, nameFinalPaths } from './temporary-files.ts'
 import {
-  ask,
-  type Candidate,
   commandLine,
   findId,
   isInstalled,
   linesFrom,
   refuseRemoval,
+  runVerifier,
+  type StagedPublication,
   swapOf,
 } from './verification.ts'
 
@@ -26,7 +26,7 @@ const mains = [...listSystems().map(({ nagios }) => nagios.main), '/usr/local/na
  * Lets `nagios -v` read a copy of nagios.cfg that names the new files instead of the old ones. New warnings count as
  * errors: Nagios only warns about a duplicate service, and then drops it.
  */
-export async function verifyNagios(candidate: Candidate): Promise<Verification> {
+export async function verifyNagios(candidate: StagedPublication): Promise<Verification> {
   const { publication, settings, survey, folder, deadline } = candidate
   const program = settings.program ?? programs.find(isInstalled)
   const main = publication.main ?? findNagiosMain()
@@ -36,7 +36,7 @@ export async function verifyNagios(candidate: Candidate): Promise<Verification> 
   if (program === undefined) return unverified('Nagios is not installed on this host')
   if (main === undefined) return unverified('Nagios is not configured on this host')
   const content = readFile(main, 4 * 1024 * 1024)
-  if (!content.ok) throw new Refusal(content.text, content.hint)
+  if (!content.ok) throw new UserError(content.text, content.hint)
   const text = content.value.toString()
   const swapped = swapFiles(text, resolve(main), swapOf(survey))
   if (swapped === undefined)
@@ -47,7 +47,7 @@ export async function verifyNagios(candidate: Candidate): Promise<Verification> 
     swapOf(survey).removed.has(findRealPath(resolve(dirname(main), path.trim()))),
   )
   if (isRemoval && named.length > 0)
-    throw new Refusal(
+    throw new UserError(
       `${main} names a generated file`,
       [fix('Remove this line')],
       named.map(([line]) => line.trim()),
@@ -58,8 +58,8 @@ export async function verifyNagios(candidate: Candidate): Promise<Verification> 
   writeFileSync(copy, swapped)
   // Nagios reads it as its own user, whatever the umask of this process is.
   chmodSync(copy, 0o644)
-  const after = await ask(program, ['-v', copy], deadline)
-  const before = await ask(program, ['-v', main], deadline)
+  const after = await runVerifier(program, ['-v', copy], deadline)
+  const before = await runVerifier(program, ['-v', main], deadline)
   // Behind this mark, Nagios gives general advice.
   const [report = ''] = after.stdout.replaceAll(copy, main).split('***>', 1)
   if (after.exitCode !== 0) {
@@ -71,7 +71,7 @@ export async function verifyNagios(candidate: Candidate): Promise<Verification> 
       throw report.includes('There are no services defined')
         ? refuseEmpty(report, text, main, candidate)
         : refuseRemoval('Nagios', errors)
-    throw new Refusal(
+    throw new UserError(
       `Nagios rejects the new files${wasValid ? '' : ', and the current ones too'}`,
       undefined,
       errors,
@@ -87,7 +87,7 @@ export async function verifyNagios(candidate: Candidate): Promise<Verification> 
       command,
       remarks: [...adviseRetention(text, main, publication), ...adviseLongMails(text, main, publication)],
     }
-  throw new Refusal(
+  throw new UserError(
     'Nagios warns about the new files',
     [
       fix(
@@ -102,7 +102,12 @@ export async function verifyNagios(candidate: Candidate): Promise<Verification> 
  * Builds the refusal for a removal that leaves no service, without which Nagios does not start.
  * Its packages have a sample file with the services of this host.
  */
-function refuseEmpty(report: string, text: string, main: string, { survey, folder }: Candidate): Refusal {
+function refuseEmpty(
+  report: string,
+  text: string,
+  main: string,
+  { survey, folder }: StagedPublication,
+): UserError {
   const sample: string = resolve(dirname(main), 'objects/localhost.cfg')
   // Another host might have the same name, and the sample needs the templates beside it.
   const fits: boolean =
@@ -110,7 +115,7 @@ function refuseEmpty(report: string, text: string, main: string, { survey, folde
     report.includes('There are no hosts defined') &&
     /^cfg_file=.*templates\.cfg/m.test(text)
   const files = new Set([...swapOf(survey).removed, join(folder, 'lvs-commands.cfg')])
-  return new Refusal('Nagios would have no service left, and cannot run without one', [
+  return new UserError('Nagios would have no service left, and cannot run without one', [
     fix(
       'Add another service to Nagios',
       fits ? commandLine('sed', '-i', `$a cfg_file=${sample}`, main) : undefined,

@@ -1,10 +1,17 @@
 /** How Nagios and Icinga 2 name a check and its options. */
 
 import type { Option } from '@lvs/plugin'
-import { type Call, type Called, modeOf, optionOf, type Value, writeOption } from '#site/options/call.ts'
+import {
+  type Call,
+  type CallableCheck,
+  type CallOptionValue,
+  modeOf,
+  optionOf,
+  writeOption,
+} from '#site/options/call.ts'
 
 /** Converts a call into custom variables for the CheckCommand that icinga2-commands.ts generates. */
-export function icingaVariables(call: Call, check: Called): Record<string, Value> {
+export function icingaVariables(call: Call, check: CallableCheck): Record<string, CallOptionValue> {
   const mode = modeOf(check, call.mode)
   return Object.fromEntries(
     Object.entries(call.options).map(([name, value]) => {
@@ -24,13 +31,13 @@ export function icingaVariables(call: Call, check: Called): Record<string, Value
 }
 
 /** Name of the Icinga 2 CheckCommand: `vip_ping`, `vip_service_tcp`, `lvs_ipvs_drift`. */
-export function icingaCommandName(check: Called, mode?: string): string {
+export function icingaCommandName(check: CallableCheck, mode?: string): string {
   const name = check.name.replace(/^check_/, '').replace(/^(?!lvs_|vip_)/, 'lvs_')
   return name + suffixOf(check, mode)
 }
 
 /** Custom variable of an option: `vip_ping_packets`, `vip_service_tcp_expect`. */
-export function icingaVariable(check: Called, mode: string | undefined, option: string): string {
+export function icingaVariable(check: CallableCheck, mode: string | undefined, option: string): string {
   return `${icingaCommandName(check, mode)}_${option.replaceAll('-', '_').toLowerCase()}`
 }
 
@@ -41,7 +48,7 @@ export function icingaValueVariable(variable: string, option: Option): string {
 }
 
 /** Name of the Nagios command: `check_vip_service_tcp`. */
-export function nagiosCommandName(check: Called, mode?: string): string {
+export function nagiosCommandName(check: CallableCheck, mode?: string): string {
   return check.name + suffixOf(check, mode)
 }
 
@@ -53,7 +60,7 @@ export function ownCommandName(name: string): string {
   return `lvs-${name}`
 }
 
-function suffixOf(check: Called, flag: string | undefined): string {
+function suffixOf(check: CallableCheck, flag: string | undefined): string {
   const mode = modeOf(check, flag)
   return mode === check.modes[0] ? '' : `_${mode.flag}`
 }

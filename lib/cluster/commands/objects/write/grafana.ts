@@ -15,7 +15,7 @@ import {
   tile,
   timeline,
 } from './grafana-panels.ts'
-import { findPace, type Pace, type Question } from './prometheus-pace.ts'
+import { findMetricsTiming, type MetricsTiming, type Question } from './prometheus-pace.ts'
 
 const states: Meanings = {
   0: ['OK', 'green'],
@@ -50,7 +50,7 @@ const age = `time() - max(${ofCluster('lvs_cluster_last_run_timestamp_seconds')}
 /** Returns the dashboard. It opens with the cluster of this site file, but can show each one that Prometheus has. */
 export function renderGrafanaFiles(site: Site): GeneratedFile[] {
   const { cluster } = site
-  const pace = findPace(site)
+  const pace = findMetricsTiming(site)
   const step = Math.ceil(pace.pause + pace.timeout)
   const dashboard = {
     // Grafana accepts 40 characters.
@@ -98,7 +98,7 @@ function listVariables(cluster: string): object[] {
   ]
 }
 
-function listOverview({ oldest }: Pace): Panel[] {
+function listOverview({ oldest }: MetricsTiming): Panel[] {
   // node_exporter keeps serving the last file, which must not look like a current OK result.
   const fresh = (expr: string): string => `(${expr}) and on () (${age} <= ${oldest})`
   const orElse = (expr: string, label: string, text: string, value: string): string =>

@@ -6,12 +6,12 @@
 import { namesOf } from '#core/lists.ts'
 import type { Site } from '#site/file/site.ts'
 import { listAgentHosts } from '#site/plan/agent-system.ts'
-import type { Plan, PlanQuestion, PlanReminder, PlanService } from '#site/plan/plan.ts'
+import type { Plan, PlanAlarmServices, PlanReminder, PlanService } from '#site/plan/plan.ts'
 import { memoryLabel, receiptLabel } from '#wire/memory.ts'
 import { assign, literal, object } from './icinga2-syntax.ts'
 
 /** Renders the variable for `--previous`. Icinga computes it before each check. */
-export function renderPrevious({ services }: PlanQuestion): string[] {
+export function renderPrevious({ services }: PlanAlarmServices): string[] {
   const [{ host = '' } = {}] = services
   return [
     'vars.lvs_cluster_previous = {{',
@@ -65,7 +65,7 @@ export function renderNotifications(plan: Plan, site: Site): string[] {
   const { questions, certificates } = plan
   const render = (
     { host, name }: PlanService,
-    { contacts = site.contacts, period }: PlanQuestion | PlanReminder,
+    { contacts = site.contacts, period }: PlanAlarmServices | PlanReminder,
     more: readonly string[] = [],
   ): string =>
     object('Notification', `lvs-${site.cluster}`, [

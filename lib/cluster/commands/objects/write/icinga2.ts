@@ -40,14 +40,14 @@ export function renderIcinga2(plan: Plan, site: Site, checks: Checks): string {
     ),
     ...hosts.flatMap(host => renderParents(host, byHost.get(host.name) ?? [])),
     ...[...byHost.values()].flatMap(renderAgentDependencies),
-    ...(plan.whole === undefined ? [] : renderWhole(plan.whole, plan, site, checks)),
+    ...(plan.whole === undefined ? [] : renderClusterServices(plan.whole, plan, site, checks)),
     // Satellites may not have the users and the template.
     ...(site.icinga2 === undefined ? renderNotifications(plan, site) : []),
   ].join('\n')
 }
 
 /** Renders the services for the whole cluster. Their host is always up, so nothing suppresses their alarms. */
-function renderWhole(whole: PlanService, plan: Plan, site: Site, checks: Checks): string[] {
+function renderClusterServices(whole: PlanService, plan: Plan, site: Site, checks: Checks): string[] {
   const { cluster } = site
   const withoutRule = hasOwnNotifications(plan) ? ['vars.notification = null'] : []
   const host = object('Host', whole.host, [
@@ -264,7 +264,7 @@ export function renderParents({ name, parents }: PlanHost, services: readonly Pl
         `  ${assign('redundancy_group', 'directors')}`,
         '}',
         'states = [ Up ]',
-        ...quiet,
+        ...suppressingDependencyLines,
       ]),
     ),
   )
@@ -274,7 +274,7 @@ export function renderParents({ name, parents }: PlanHost, services: readonly Pl
  * The lines with which a dependency suppresses notifications.
  * They also apply in a soft state, because a child may reach its hard state before its parent does.
  */
-export const quiet = ['ignore_soft_states = false', 'disable_notifications = true']
+export const suppressingDependencyLines = ['ignore_soft_states = false', 'disable_notifications = true']
 
 /** While the agent of a host does not answer, the services that need it are neither checked nor notified. */
 function renderAgentDependencies(services: readonly PlanService[]): string[] {
@@ -290,7 +290,7 @@ function renderAgentDependencies(services: readonly PlanService[]): string[] {
         assign('parent_service_name', agent.name),
         'states = [ OK, Warning ]',
         'disable_checks = true',
-        ...quiet,
+        ...suppressingDependencyLines,
       ]),
     )
 }

@@ -5,7 +5,7 @@ import { narrowToHost } from '#site/file/ssh-login.ts'
 import { type Call, type Checks, checkOf, optionWordsOf } from '#site/options/call.ts'
 import { writeSharing } from '#site/options/sharing.ts'
 import { listAgentHosts } from '#site/plan/agent-system.ts'
-import type { Plan, PlanHost, PlanQuestion, PlanReminder, PlanService } from '#site/plan/plan.ts'
+import type { Plan, PlanAlarmServices, PlanHost, PlanReminder, PlanService } from '#site/plan/plan.ts'
 import { nagiosCommandName, ownCommandName } from './command-names.ts'
 import { macroFree, nagiosArgument, nagiosText } from './escape.ts'
 import { listMailContacts } from './mail-contacts.ts'
@@ -41,7 +41,7 @@ export function renderNagios(plan: Plan, site: Site, checks: Checks): string {
       renderService({ ...service, call: callOf(service) }, narrowToHost(service.host, site), checks),
     ),
     ...renderDependencies(plan),
-    ...(plan.whole === undefined ? [] : renderWhole(plan.whole, plan, site, checks)),
+    ...(plan.whole === undefined ? [] : renderClusterServices(plan.whole, plan, site, checks)),
   ].join('\n')
 }
 
@@ -50,7 +50,7 @@ export function renderNagios(plan: Plan, site: Site, checks: Checks): string {
  * It has a check, because a host without one would stay PENDING.
  * That command is not in the shared file, because an older version may write that file for another cluster.
  */
-function renderWhole(service: PlanService, plan: Plan, site: Site, checks: Checks): string[] {
+function renderClusterServices(service: PlanService, plan: Plan, site: Site, checks: Checks): string[] {
   const { cluster } = site
   const command = {
     command_name: `lvs-${cluster}-up`,
@@ -102,7 +102,12 @@ function renderReminder(service: PlanReminder, site: Site, checks: Checks): stri
  * The numbered services run most often, but have nothing to report while they and their main service are OK.
  * Their command then prints the result without starting the check.
  */
-function renderQuestion(question: PlanQuestion, downtimes: string, site: Site, checks: Checks): string[] {
+function renderQuestion(
+  question: PlanAlarmServices,
+  downtimes: string,
+  site: Site,
+  checks: Checks,
+): string[] {
   const [main, ...numbered] = question.services
   if (main?.call === undefined) return []
   const { name, service } = checkOf(main.call, checks)
@@ -121,7 +126,7 @@ function renderQuestion(question: PlanQuestion, downtimes: string, site: Site, c
   ]
 }
 
-function listNotifying({ contacts, period }: PlanQuestion | PlanReminder, site: Site): Directives {
+function listNotifying({ contacts, period }: PlanAlarmServices | PlanReminder, site: Site): Directives {
   // An empty list would inherit that of the template.
   const list = (names: readonly string[] | undefined) => names && (names.map(nagiosText).join(',') || 'null')
   const hours = period && nagiosText(period)
@@ -137,7 +142,7 @@ function listNotifying({ contacts, period }: PlanQuestion | PlanReminder, site: 
 }
 
 /** Renders the options --memory and --previous. The single quotes are safe, because the output of `--about` contains none. */
-function renderPrevious({ services }: PlanQuestion, { notify, cluster }: Site): string {
+function renderPrevious({ services }: PlanAlarmServices, { notify, cluster }: Site): string {
   const macro = (name: string, service?: PlanService) => `$${name}:${service?.host}:${service?.name}$`
   const [main] = services
   const macros = [

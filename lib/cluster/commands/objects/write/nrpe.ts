@@ -8,7 +8,7 @@ import {
   readinessWords,
 } from '#site/options/agent-commands.ts'
 import { type Call, type Checks, checkOf, wordsOf } from '#site/options/call.ts'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import { systemOf } from '#site/plan/agent-system.ts'
 import { withoutFirewall } from '#site/plan/firewall.ts'
 import type { Plan, PlanHost, PlanService } from '#site/plan/plan.ts'
@@ -29,7 +29,7 @@ export function renderNrpe(
   const allowed = allowedHosts(site)
   const head = allowed.length === 0 ? '' : `allowed_hosts=${allowed.join(',')}\n`
   if (head.length - 1 > nrpeLineBytes)
-    throw new Refusal(
+    throw new UserError(
       `allowed_hosts would have ${head.length - 1} bytes, but NRPE reads only ${nrpeLineBytes}`,
       [fix('Write networks under monitoring, instead of single addresses')],
     )
@@ -147,7 +147,7 @@ function renderCommand(
     render(withoutFirewall(call), folder ?? systems.debian.plugins)
   const bytes = Buffer.byteLength(line)
   if (bytes > nrpeLineBytes)
-    throw new Refusal(
+    throw new UserError(
       `the command for ${name} on ${host} has ${bytes} bytes, but NRPE reads only ${nrpeLineBytes}`,
       [fix('Use fewer ports or options for this service')],
     )

@@ -1,10 +1,10 @@
 import { parseOptions } from '@lvs/plugin/runner'
 import type { Site } from '#site/file/site.ts'
 import { clusterOptions } from '#site/options/options.ts'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 
 /** The times that the timer, the alerts and the dashboard must agree on, in seconds. */
-export interface Pace {
+export interface MetricsTiming {
   /** From the end of a run to the next one. */
   readonly pause: number
   readonly timeout: number
@@ -17,16 +17,16 @@ export interface Pace {
 export type Question = 'clients' | 'redundancy'
 
 /** The minimum age at which metrics count as stale. It allows for a slow scrape, and for clocks that differ a little. */
-const leastAge = 300
+const minStaleSeconds = 300
 
 /**
  * Derives the timing of the metrics from the site file.
  * @throws Refusal
  */
-export function findPace({ check, notify, options }: Site): Pace {
+export function findMetricsTiming({ check, notify, options }: Site): MetricsTiming {
   const given = options.check_lvs_cluster?.timeout
   const parsed = parseOptions({ timeout: clusterOptions.timeout }, given ? [`--timeout=${given}`] : [])
-  if (!parsed.ok) throw new Refusal(`options: check_lvs_cluster: ${parsed.problem}`)
+  if (!parsed.ok) throw new UserError(`options: check_lvs_cluster: ${parsed.problem}`)
   const { timeout } = parsed.values
   const [clients, redundancy] = [
     { ...check, ...notify.clients?.check },
@@ -41,6 +41,6 @@ export function findPace({ check, notify, options }: Site): Pace {
     pause,
     timeout,
     patience: { clients: wait(clients), redundancy: wait(redundancy) },
-    oldest: Math.max(leastAge, Math.ceil(3 * (pause + timeout))),
+    oldest: Math.max(minStaleSeconds, Math.ceil(3 * (pause + timeout))),
   }
 }

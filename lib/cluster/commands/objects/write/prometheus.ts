@@ -7,7 +7,7 @@ import { siteFolder } from '#site/file/site-folder.ts'
 import { type Call, writeOption } from '#site/options/call.ts'
 import { type StatusOptions, statusOptions } from '#site/options/options.ts'
 import { type GeneratedFile, usualTextfileFolder } from '../files.ts'
-import { findPace, type Pace, type Question } from './prometheus-pace.ts'
+import { findMetricsTiming, type MetricsTiming, type Question } from './prometheus-pace.ts'
 
 const nameRules = (cluster: string): string => `lvs-${cluster}.rules.yml`
 
@@ -21,7 +21,7 @@ export function renderPrometheusFiles(
   folder = usualTextfileFolder,
 ): GeneratedFile[] {
   const { cluster } = site
-  const [pace, unit] = [findPace(site), nameUnit(cluster)]
+  const [pace, unit] = [findMetricsTiming(site), nameUnit(cluster)]
   const status = quoteWords(['lvs-checks', 'status', ...writeWords(options)])
   // The metrics must keep their label if the site file becomes unreadable.
   const words = writeWords({ ...options, cluster, certificates: 'ignore' })
@@ -77,7 +77,12 @@ const script = [
  * @param words the options of `lvs-checks status` that name the cluster
  * @param folder the directory of the textfile collector
  */
-function renderService(cluster: string, words: readonly string[], folder: string, pace: Pace): string {
+function renderService(
+  cluster: string,
+  words: readonly string[],
+  folder: string,
+  pace: MetricsTiming,
+): string {
   const unit = nameUnit(cluster)
   const command = ['lvs-checks', 'status', ...words, '-t', `${pace.timeout}`, '--output', 'prometheus']
   return `[Unit]
@@ -115,7 +120,7 @@ AmbientCapabilities=CAP_NET_RAW
 `
 }
 
-function renderTimer(cluster: string, { pause }: Pace): string {
+function renderTimer(cluster: string, { pause }: MetricsTiming): string {
   return `[Unit]
 Description=Update the metrics of the LVS cluster ${cluster}
 Documentation=man:lvs-checks(1)
@@ -155,7 +160,7 @@ const maxCauses = 5
  * Renders the alert rules.
  * @param status the call of `lvs-checks status` for this cluster
  */
-function renderRules(cluster: string, status: string, unit: string, pace: Pace): string {
+function renderRules(cluster: string, status: string, unit: string, pace: MetricsTiming): string {
   const rules = listAlerts(cluster, status, unit, pace).map(
     ({ alert, question, severity, expr, wait = pace.patience[question], summary, description }) => ({
       alert,
@@ -172,7 +177,7 @@ function renderRules(cluster: string, status: string, unit: string, pace: Pace):
  * Returns the alerts of a cluster. Each alert of a question also covers the states of those before it, unless these fire.
  * Otherwise a state that keeps changing would never last long enough for any of them.
  */
-function listAlerts(cluster: string, status: string, unit: string, { oldest }: Pace): Alert[] {
+function listAlerts(cluster: string, status: string, unit: string, { oldest }: MetricsTiming): Alert[] {
   // If the target has a label of the same name, Prometheus renames ours to exported_NAME.
   const select = (name: string, more = ''): string =>
     `(${name}{cluster="${cluster}", exported_cluster=""${more}} or ${name}{exported_cluster="${cluster}"${more}})`

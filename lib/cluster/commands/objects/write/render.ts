@@ -2,7 +2,7 @@ import { fix } from '@lvs/checks/core'
 import type { Check } from '@lvs/checks/runtime'
 import type { Site } from '#site/file/site.ts'
 import type { Checks } from '#site/options/call.ts'
-import { Refusal } from '#site/options/refusal.ts'
+import { UserError } from '#site/options/refusal.ts'
 import { listAgentUsers } from '#site/plan/agent-system.ts'
 import type { Plan, PlanService } from '#site/plan/plan.ts'
 import type { Format, GeneratedFile, MetricsFormat } from '../files.ts'
@@ -82,7 +82,7 @@ export function renderFiles(
     }
     case 'nrpe':
       if (site.transport === 'ssh')
-        throw new Refusal('this cluster uses ssh, so its agents need no files', [
+        throw new UserError('this cluster uses ssh, so its agents need no files', [
           fix('Set up their key instead', 'lvs-checks ssh-setup --site FILE --run'),
         ])
       return [...renderNrpe(plan, site, checks)].map(([host, text]) => ({ path: `${host}.cfg`, text }))
@@ -130,7 +130,7 @@ export function shareSnapshot(plan: Plan, { check, share, transport }: Site): Pl
   const follow = (service: PlanService): PlanService => ({ ...service, shared: { seconds, isNew: false } })
   const lead = (service: PlanService): PlanService => ({ ...service, shared: { seconds, isNew: true } })
   const notify = (service: PlanService): PlanService => {
-    const pace = service === clients ? undefined : catchUp(paceOf(service), period)
+    const pace = service === clients ? undefined : adjustIntervalsForSharing(paceOf(service), period)
     return pace === undefined ? lead(service) : { ...follow(service), ...pace }
   }
   // The query for the version of NRPE starts no agent.
@@ -157,7 +157,10 @@ export function shareSnapshot(plan: Plan, { check, share, transport }: Site): Pl
  * Returns undefined if the retry interval would fall below half.
  * @param period seconds between two snapshots
  */
-function catchUp({ interval, retry, attempts }: CheckPace, period: number): Partial<CheckPace> | undefined {
+function adjustIntervalsForSharing(
+  { interval, retry, attempts }: CheckPace,
+  period: number,
+): Partial<CheckPace> | undefined {
   const spare: number = interval - period
   const often: number = Math.max(spare, Math.min(retry, interval))
   const shorter: number = often === spare ? retry : Math.floor(retry - (often - spare) / (attempts - 1))

@@ -36,7 +36,7 @@ import { reportUnknown } from '#core/command.ts'
 import { formatIcingaAnswer, parseIcingaArguments } from '#parsers/monitoring/icinga-request.ts'
 import type { Log } from '../log.ts'
 import { certificateName, icingaUser, offerFolder, type ServeOptions } from '../options.ts'
-import { type Front, patienceMs } from '../receiver.ts'
+import { type CheckReceiver, shutdownGraceMs } from '../receiver.ts'
 import type { Runner } from '../runner/runner.ts'
 import { runAfterDeath } from '../self.ts'
 
@@ -46,7 +46,7 @@ const day = 86_400_000
  * Starts the receiver for Icinga 2. Without the offer file, the CheckCommands run the plugin as a process.
  * So the file exists only while everything works.
  */
-export function serveIcinga(options: ServeOptions, runner: Runner, log: Log): Front {
+export function serveIcinga(options: ServeOptions, runner: Runner, log: Log): CheckReceiver {
   const counts = { all: 0 }
   const stopping = new AbortController()
   const { signal } = stopping
@@ -77,7 +77,7 @@ export function serveIcinga(options: ServeOptions, runner: Runner, log: Log): Fr
       cancel()
       // Some checks have just seen the offer.
       await sleep(500)
-      await Promise.race([once(server.close(), 'close'), sleep(patienceMs)])
+      await Promise.race([once(server.close(), 'close'), sleep(shutdownGraceMs)])
     }
   }
   const isInstalled = () => existsSync(options.icinga) || existsSync(options.cert)

@@ -26,7 +26,7 @@ const interrupted: JobResult = {
  * One connection on which this process is registered as a worker of Nagios. Each job gets exactly one response:
  * Nagios would not check a service for eleven minutes if its job had none (docs/dev/adr/0015-one-process-for-all-checks.md).
  */
-export class Link {
+export class WorkerConnection {
   /** The number of jobs that arrived after `close`. */
   crossed = 0
   readonly closed: Promise<void>
@@ -74,7 +74,7 @@ export class Link {
 
   /**
    * Sends the pending responses and closes the connection.
-   * Nagios loses the jobs that it sends in this instant: see `leaveNagios`.
+   * Nagios loses the jobs that it sends in this instant: see `disconnectFromNagios`.
    */
   async close(): Promise<void> {
     this.#send()
@@ -150,7 +150,7 @@ const gatherMs = 5
  * The number of jobs that start before the running checks can read from their sockets again.
  * Without this limit, a server would seem slow.
  */
-const atOnce = 16
+const maxStartsPerTick = 16
 
 /** Starts jobs in small groups. */
 class StartQueue {
@@ -161,7 +161,7 @@ class StartQueue {
   }
 
   readonly #startSome = (): void => {
-    const some = this.#waiting.splice(0, atOnce)
+    const some = this.#waiting.splice(0, maxStartsPerTick)
     if (this.#waiting.length > 0) setImmediate(this.#startSome)
     for (const start of some) start()
   }

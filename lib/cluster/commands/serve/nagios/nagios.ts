@@ -16,14 +16,14 @@ import { codeOf, count, quote } from '@lvs/plugin/text'
 import { type Job, type JobResult, parseEnvironment } from '#parsers/monitoring/nagios-job.ts'
 import { parsePlainCall } from '#parsers/monitoring/plain-call.ts'
 import type { Log } from '../log.ts'
-import { type Front, patienceMs } from '../receiver.ts'
-import { Recent } from '../recent.ts'
+import { type CheckReceiver, shutdownGraceMs } from '../receiver.ts'
+import { CommandLineCache } from '../recent.ts'
 import type { Runner } from '../runner/runner.ts'
-import { ownWords, runAfterDeath } from '../self.ts'
-import { Link, type RunJob } from './link.ts'
+import { runAfterDeath, selfCommand } from '../self.ts'
+import { type RunJob, WorkerConnection } from './link.ts'
 import { Journal } from './open-jobs.ts'
 import { confirmMs, endForgottenPause, pauseNagios } from './pause.ts'
-import { askNagios, busyMs, connectToNagios, findQuerySocket } from './query-socket.ts'
+import { busyNagiosTimeoutMs, connectToNagios, findQuerySocket, queryNagios } from './query-socket.ts'
 
 /**
  * The request that registers a worker. Nagios sends SIGKILL to the pid of a worker at each reload, and Naemon hangs without
@@ -47,7 +47,12 @@ const reasons: Readonly<Record<string, string>> = {
  * `given` is the socket of the query handler; by default it is searched for.
  * The journals are created in the given directory.
  */
-export function serveNagios(given: string | undefined, folder: string, runner: Runner, log: Log): Front {
+export function serveNagios(
+  given: string | undefined,
+  folder: string,
+  runner: Runner,
+  log: Log,
+): CheckReceiver {
   const jobs = new Jobs(runner, log)
   const stopping = new AbortController()
   const rest = (ms: number, signal = stopping.signal) => sleep(ms, 0, { signal }).catch(() => undefined)
@@ -70,9 +75,9 @@ export function serveNagios(given: string | undefined, folder: string, runner: R
     }
     const inherited = connections.flatMap(({ socket, journal }) => [socket, journal.descriptor])
     cleanUp.defer(
-      runAfterDeath([...ownWords, 'serve', '--heir', querySocket, `${connections.length}`], ...inherited),
+      runAfterDeath([...selfCommand, 'serve', '--heir', querySocket, `${connections.length}`], ...inherited),
     )
-    const links: Link[] = []
+    const links: WorkerConnection[] = []
     try {
       const add = async (each: NewConnection) => links.push(await register(each, jobs.run))
       for (const each of await Promise.allSettled(connections.map(add)))
@@ -87,7 +92,7 @@ export function serveNagios(given: string | undefined, folder: string, runner: R
       while (file.areUnchanged() && !over.aborted) await rest(5_000, over)
       problem = hasClosed
     } finally {
-      await leaveNagios(links, querySocket, log)
+      await disconnectFromNagios(links, querySocket, log)
     }
   }
   const keepWorking = async () => {
@@ -130,14 +135,17 @@ interface NewConnection {
  * Registers a connection as the worker for one plugin.
  * It waits for the response even if the process is stopping, because jobs may follow at once.
  */
-async function register({ plugin, socket, journal }: NewConnection, runJob: RunJob): Promise<Link> {
+async function register(
+  { plugin, socket, journal }: NewConnection,
+  runJob: RunJob,
+): Promise<WorkerConnection> {
   socket.write(`${registration};plugin=${plugin}\0`)
-  await once(socket, 'readable', { signal: AbortSignal.timeout(busyMs) })
+  await once(socket, 'readable', { signal: AbortSignal.timeout(busyNagiosTimeoutMs) })
   const answer = String(socket.read(3) ?? '')
   if (answer === '') throw new Error(hasClosed)
   if (answer !== 'OK\0')
     throw new Error(`Nagios has refused the worker: ${quote(answer + (socket.read() ?? ''))}`)
-  return new Link(socket, journal, runJob)
+  return new WorkerConnection(socket, journal, runJob)
 }
 
 /**
@@ -153,10 +161,12 @@ export async function inheritJobs(
   const begun = journals.reduce((sum, { open }) => sum + open.size, 0)
   if (begun > 0) log.event(`lvs-checks serve has died: finishing ${count(begun, 'check')} that it had begun`)
   const { run } = new Jobs(runner, log)
-  const links = journals.map(journal => new Link(new Socket({ fd: journal.descriptor - 1 }), journal, run))
+  const links = journals.map(
+    journal => new WorkerConnection(new Socket({ fd: journal.descriptor - 1 }), journal, run),
+  )
   // Only the number of the next job shows whether the journal lacks one.
   await sleep(1_100)
-  await leaveNagios(links, path, log)
+  await disconnectFromNagios(links, path, log)
 }
 
 /** A job that has run for so long is slow, so Nagios does not have to pause for it. */
@@ -167,21 +177,25 @@ const quickMs = 300
  * Nagios would lose a job that it sends while a connection closes, so it is paused for a moment.
  * `path` is the socket of the query handler.
  */
-async function leaveNagios(links: readonly Link[], path: string, log: Log): Promise<void> {
+async function disconnectFromNagios(
+  links: readonly WorkerConnection[],
+  path: string,
+  log: Log,
+): Promise<void> {
   const began: number = performance.now()
   const close = () => Promise.all(links.map(link => link.close()))
   // Naemon gives the open jobs to its own workers.
-  if (!links.some(link => link.isOpen) || (await askNagios(path, 'command help'))?.includes('naemon')) {
+  if (!links.some(link => link.isOpen) || (await queryNagios(path, 'command help'))?.includes('naemon')) {
     await close()
     return
   }
   const hasNoJobFor = (ms: number) => () => links.every(link => link.waitingMs <= ms)
-  const haveHadTime = (): boolean => !links.some(link => link.hasJobWithin(patienceMs))
+  const haveHadTime = (): boolean => !links.some(link => link.hasJobWithin(shutdownGraceMs))
   for (;;) {
-    const hasTime = await waitUntil(hasNoJobFor(quickMs), began + patienceMs)
+    const hasTime = await waitUntil(hasNoJobFor(quickMs), began + shutdownGraceMs)
     await using _ = await pauseNagios(path, began + confirmMs)
     // Slow checks may always overlap, as in an outage. To interrupt one during an alarm would send two notifications.
-    if (!hasTime) await waitUntil(haveHadTime, performance.now() + patienceMs)
+    if (!hasTime) await waitUntil(haveHadTime, performance.now() + shutdownGraceMs)
     else if (!(await waitUntil(hasNoJobFor(0), performance.now() + quickMs))) continue
     for (const link of links) link.interrupt()
     await close()
@@ -224,7 +238,7 @@ class Jobs {
   readonly counts = { all: 0, inShell: 0 }
   readonly #runner: Runner
   readonly #log: Log
-  readonly #commands = new Recent<CommandLine>()
+  readonly #commands = new CommandLineCache<CommandLine>()
   readonly #programs = new Map<string, { readonly isOurs: boolean; readonly until: number }>()
 
   constructor(runner: Runner, log: Log) {

@@ -8,18 +8,18 @@ import { createServer } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type LoadControl, parseLoadControl, pausedLoad } from '#parsers/monitoring/load-control.ts'
 import type { Log } from '../log.ts'
-import { patienceMs } from '../receiver.ts'
-import { ownWords, runAfterDeath } from '../self.ts'
-import { answerMs, askNagios, busyMs } from './query-socket.ts'
+import { shutdownGraceMs } from '../receiver.ts'
+import { runAfterDeath, selfCommand } from '../self.ts'
+import { busyNagiosTimeoutMs, nagiosQueryTimeoutMs, queryNagios } from './query-socket.ts'
 
 /** Nagios must confirm all pauses of one disconnect within this time. */
-export const confirmMs: number = patienceMs + busyMs
+export const confirmMs: number = shutdownGraceMs + busyNagiosTimeoutMs
 
 /**
  * The maximum duration of a disconnect: the confirmation, the last jobs, and the end of the pause.
  * No process keeps the lock longer.
  */
-export const maxGoodbyeMs: number = confirmMs + patienceMs + 3 * answerMs
+export const maxDisconnectMs: number = confirmMs + shutdownGraceMs + 3 * nagiosQueryTimeoutMs
 
 /**
  * Makes Nagios start no checks, by its load control. A pause that never ends would stop all monitoring. So if this process
@@ -29,15 +29,15 @@ export const maxGoodbyeMs: number = confirmMs + patienceMs + 3 * answerMs
  */
 export async function pauseNagios(path: string, until: number): Promise<AsyncDisposable> {
   const pause = new AsyncDisposableStack()
-  const lock = pause.use(await takeLock(until - answerMs))
-  const load = await askLoadControl(path, until - performance.now())
+  const lock = pause.use(await takeLock(until - nagiosQueryTimeoutMs))
+  const load = await queryLoadControl(path, until - performance.now())
   // Only the process that has begun a pause knows the settings before it.
   if (load === undefined || (load.isPaused && lock === undefined)) return pause
-  const cancel = runAfterDeath([...ownWords, 'serve', '--resume', path, load.usual])
+  const cancel = runAfterDeath([...selfCommand, 'serve', '--resume', path, load.usual])
   pause.defer(async () => {
     if (await resumeNagios(path, load.usual)) cancel()
   })
-  await askNagios(path, `core loadctl ${pausedLoad}`, until - performance.now())
+  await queryNagios(path, `core loadctl ${pausedLoad}`, until - performance.now())
   return pause
 }
 
@@ -45,10 +45,14 @@ export async function pauseNagios(path: string, until: number): Promise<AsyncDis
  * Restores the load control settings of Nagios, and returns true on success.
  * It retries for `ms`, because Nagios keeps its settings during a reload but cannot be queried then.
  */
-export async function resumeNagios(path: string, settings: string, ms: number = answerMs): Promise<boolean> {
+export async function resumeNagios(
+  path: string,
+  settings: string,
+  ms: number = nagiosQueryTimeoutMs,
+): Promise<boolean> {
   const until: number = performance.now() + ms
   while (performance.now() < until) {
-    if ((await askNagios(path, `core loadctl ${settings}`))?.startsWith('200')) return true
+    if ((await queryNagios(path, `core loadctl ${settings}`))?.startsWith('200')) return true
     await sleep(500)
   }
   return false
@@ -56,15 +60,15 @@ export async function resumeNagios(path: string, settings: string, ms: number = 
 
 /** Ends a pause whose process was killed together with its guard. */
 export async function endForgottenPause(path: string, log: Log): Promise<void> {
-  if (!(await askLoadControl(path))?.isPaused) return
-  await using _ = await takeLock(performance.now() + maxGoodbyeMs)
-  const load = await askLoadControl(path)
+  if (!(await queryLoadControl(path))?.isPaused) return
+  await using _ = await takeLock(performance.now() + maxDisconnectMs)
+  const load = await queryLoadControl(path)
   if (load?.isPaused && (await resumeNagios(path, load.usual)))
     log.event('Nagios was still paused by a process that was killed: it starts checks again')
 }
 
-async function askLoadControl(path: string, ms?: number): Promise<LoadControl | undefined> {
-  return parseLoadControl((await askNagios(path, 'core loadctl', ms)) ?? '')
+async function queryLoadControl(path: string, ms?: number): Promise<LoadControl | undefined> {
+  return parseLoadControl((await queryNagios(path, 'core loadctl', ms)) ?? '')
 }
 
 /**

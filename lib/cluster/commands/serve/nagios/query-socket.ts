@@ -34,16 +34,16 @@ export function findQuerySocket(): string | undefined {
  * The timeout of a registration and of a pause.
  * It is long, because a busy Nagios may respond late, and would then send jobs to a worker that has left.
  */
-export const busyMs: number = 30_000
+export const busyNagiosTimeoutMs: number = 30_000
 
 /** The timeout of all other queries. */
-export const answerMs: number = 5_000
+export const nagiosQueryTimeoutMs: number = 5_000
 
 /** Sends one query to the query handler. Returns undefined if it does not respond. */
-export async function askNagios(
+export async function queryNagios(
   path: string,
   question: string,
-  ms: number = answerMs,
+  ms: number = nagiosQueryTimeoutMs,
 ): Promise<string | undefined> {
   if (ms <= 0) return undefined
   const signal = AbortSignal.timeout(Math.ceil(ms))

@@ -3,10 +3,10 @@
 import type { Signal } from '@lvs/plugin'
 
 /** Functions that the other thread or process may call. The signal ends them early. */
-type Offer = Record<string, (signal: Signal, ...asked: never[]) => Promise<unknown>>
+type RemoteFunctions = Record<string, (signal: Signal, ...asked: never[]) => Promise<unknown>>
 
 /** Calls the functions that the other thread offers. */
-export interface Channel<Theirs extends Offer> {
+export interface Channel<Theirs extends RemoteFunctions> {
   call<Name extends keyof Theirs & string>(
     name: Name,
     ...asked: Parameters<Theirs[Name]>
@@ -24,7 +24,10 @@ type Message =
   | { readonly kind: 'call'; readonly id: number; readonly name: string; readonly asked: unknown[] }
   | { readonly kind: 'abort' | 'return' | 'throw'; readonly id: number; readonly value?: unknown }
 
-export function openChannel<Theirs extends Offer>(port: ThreadPort, ours: Offer): Channel<Theirs> {
+export function openChannel<Theirs extends RemoteFunctions>(
+  port: ThreadPort,
+  ours: RemoteFunctions,
+): Channel<Theirs> {
   const outgoing = new Map<number, PromiseWithResolvers<unknown>>()
   const incoming = new Map<number, AbortController>()
   let lastId = 0

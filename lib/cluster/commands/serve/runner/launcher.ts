@@ -11,16 +11,16 @@ import { type CommandOutcome, runChild } from '@lvs/checks/probe'
 import { type Deadline, remaining, type Signal } from '@lvs/plugin'
 import type { Log } from '../log.ts'
 import { type Channel, openChannel } from './channel.ts'
-import { type Limit, toDeadline, toLimit } from './limit.ts'
+import { type SerializedDeadline, serializeDeadline, toDeadline } from './limit.ts'
 
 /** The functions that the launcher runs for its parent. */
-const offer = {
-  command: (signal: Signal, program: string, argv: readonly string[], limit: Limit) =>
+const launcherFunctions = {
+  command: (signal: Signal, program: string, argv: readonly string[], limit: SerializedDeadline) =>
     runChild(program, argv, toDeadline(limit, signal)),
 }
 
 /** A launcher that has not responded this long after the deadline of a program hangs, and is killed. */
-const patienceMs: number = 10_000
+const launcherGraceMs: number = 10_000
 /** The minimum time between two starts of the launcher, so that a broken one does not cost a start for each program. */
 const restartMs: number = 60_000
 
@@ -28,21 +28,21 @@ const restartMs: number = 60_000
 export async function launchPrograms(): Promise<void> {
   openChannel(
     { postMessage: message => process.send?.(message, () => undefined), on: process.on.bind(process) },
-    offer,
+    launcherFunctions,
   )
   if (process.connected) await once(process, 'disconnect')
 }
 
-interface Running {
+interface LauncherProcess {
   readonly child: ChildProcess
-  readonly channel: Channel<typeof offer>
+  readonly channel: Channel<typeof launcherFunctions>
 }
 
 /** Starts the launcher when it is needed. While it does not work, this process starts the programs itself. */
 export class Launcher {
   readonly #words: readonly string[]
   readonly #log: Log
-  #running: Running | undefined
+  #running: LauncherProcess | undefined
   #nextStart: number = 0
 
   /** @param words a program that calls launchPrograms() */
@@ -61,8 +61,8 @@ export class Launcher {
       if (performance.now() >= this.#nextStart) this.#running ??= this.#start()
       if (this.#running !== undefined) {
         const { child, channel } = this.#running
-        timer = setTimeout(() => child.kill('SIGKILL'), remaining(deadline) + patienceMs)
-        return await channel.call('command', deadline.signal, program, argv, toLimit(deadline))
+        timer = setTimeout(() => child.kill('SIGKILL'), remaining(deadline) + launcherGraceMs)
+        return await channel.call('command', deadline.signal, program, argv, serializeDeadline(deadline))
       }
     } catch (error) {
       this.#log.seldom(`the launcher of programs has failed: ${error}`)
@@ -73,7 +73,7 @@ export class Launcher {
     return runChild(program, argv, deadline)
   }
 
-  #start(): Running {
+  #start(): LauncherProcess {
     this.#nextStart = performance.now() + restartMs
     const [program = '', ...argv] = this.#words
     const child = spawn(program, argv, {
@@ -81,7 +81,7 @@ export class Launcher {
       serialization: 'advanced',
       detached: true,
     })
-    const channel = openChannel<typeof offer>(
+    const channel = openChannel<typeof launcherFunctions>(
       { postMessage: message => child.send(message), on: child.on.bind(child) },
       {},
     )

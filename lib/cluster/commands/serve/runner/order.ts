@@ -5,7 +5,7 @@ import type { Signal } from '@lvs/plugin'
 export type Variables = Readonly<Record<string, string>> | undefined
 
 /** A request of the monitoring system to run one check. */
-export interface Order {
+export interface CheckRequest {
   readonly name: string
   readonly words: readonly string[]
   readonly variables?: Variables

@@ -16,23 +16,23 @@ import {
   watchLostTime,
 } from '@lvs/plugin/runner'
 import { codeOf } from '@lvs/plugin/text'
-import type { Loaders } from '#agent/run-check.ts'
+import type { CheckLoaders } from '#agent/run-check.ts'
 import { unknownCheck } from '#core/command.ts'
 import type { Log } from '../log.ts'
-import { Recent } from '../recent.ts'
-import { type Order, withVariables } from './order.ts'
+import { CommandLineCache } from '../recent.ts'
+import { type CheckRequest, withVariables } from './order.ts'
 import { SshConnections } from './ssh-connections.ts'
-import { makeMainOffer } from './thread.ts'
-import { Overrun, type StartThread, Threads, threadMegabytes } from './threads.ts'
+import { makeMainThreadFunctions } from './thread.ts'
+import { type StartThread, ThreadPool, ThreadTimeoutError, threadMegabytes } from './threads.ts'
 import { cacheFiles } from './unchanged-files.ts'
 
 /** Milliseconds between two heartbeats of the stall detector. */
 const beatMs: number = 1_000
 /** A longer gap between two heartbeats is a stall. A busy process has shorter gaps. */
-const leastMs: number = 3_000
+const minStallMs: number = 3_000
 
 /** Detects that the process has not run for seconds: its virtual machine was paused, or it has waited for a disk. */
-class Standstill {
+class StallDetector {
   #lastBeat: number = 0
   #lastEnd: number = Number.NEGATIVE_INFINITY
   #watched: number = 0
@@ -67,7 +67,7 @@ class Standstill {
 
   #beat(): number {
     const now: number = performance.now()
-    if (now - this.#lastBeat > leastMs) this.#lastEnd = now
+    if (now - this.#lastBeat > minStallMs) this.#lastEnd = now
     this.#lastBeat = now
     return now
   }
@@ -92,25 +92,25 @@ const shareForThread = 2 / 3
 /** Runs the checks that `lvs-checks serve` receives. Light ones share the main thread, and each other one gets a thread. */
 export class Runner {
   readonly turns: Semaphore
-  readonly threads: Threads
+  readonly threads: ThreadPool
   readonly connections: SshConnections
   /**
    * The number of checks that have ended; of those, the ones that waited too long in the queue, and the ones whose thread
    * was terminated.
    */
   readonly counts = { done: 0, crowdedOut: 0, broken: 0 }
-  readonly #registry: Loaders
+  readonly #registry: CheckLoaders
   readonly #log: Log
-  readonly #calls = new Recent<Call>()
-  readonly #standstill = new Standstill()
+  readonly #calls = new CommandLineCache<Call>()
+  readonly #standstill = new StallDetector()
   readonly #probes = cacheFiles({ ...realProbes, match: (...asked) => this.#match(...asked) })
 
-  constructor(registry: Loaders, limits: Limits, startThread: StartThread, log: Log) {
+  constructor(registry: CheckLoaders, limits: Limits, startThread: StartThread, log: Log) {
     this.#registry = registry
     this.#log = log
     this.turns = new Semaphore(limits.checks)
     this.connections = new SshConnections(log)
-    this.threads = new Threads(limits.threads, startThread, makeMainOffer(this.connections))
+    this.threads = new ThreadPool(limits.threads, startThread, makeMainThreadFunctions(this.connections))
   }
 
   get names(): string[] {
@@ -118,7 +118,7 @@ export class Runner {
   }
 
   /** Returns what the executable would print. Never throws. */
-  async run(order: Order): Promise<Result> {
+  async run(order: CheckRequest): Promise<Result> {
     const key = `${order.name}\0${order.words.join('\0')}`
     const call = this.#calls.get(key) ?? (await this.#read(order, key))
     const result = 'exitCode' in call ? call : await this.#runFairly(call, order)
@@ -126,7 +126,7 @@ export class Runner {
     return result
   }
 
-  async #read({ name, words, variables }: Order, key: string): Promise<Call | Result> {
+  async #read({ name, words, variables }: CheckRequest, key: string): Promise<Call | Result> {
     const load = Object.hasOwn(this.#registry, name) ? this.#registry[name] : undefined
     if (load === undefined) return unknownCheck(name, this.names)
     const call = await loadCall(await load(), words, withVariables(this.#probes, variables))
@@ -138,7 +138,7 @@ export class Runner {
    * Runs a check, and repeats it once if it has failed while this process stalled.
    * The check may have blamed the service for the lost time.
    */
-  async #runFairly(call: Call, order: Order): Promise<Result> {
+  async #runFairly(call: Call, order: CheckRequest): Promise<Result> {
     const [result, hasStoodStill] = await this.#standstill.watch(() => this.#runInTurn(call, order))
     if (result.exitCode === 0 || order.signal.aborted || !hasStoodStill) return result
     this.#log.seldom('this process has stood still for seconds: checks that failed meanwhile run again')
@@ -149,7 +149,7 @@ export class Runner {
    * Waits for a free slot, then runs the check. The time in the queue counts for -t.
    * If the check runs out of time because of that, the service is not to blame: the result is UNKNOWN.
    */
-  async #runInTurn(call: Call, order: Order): Promise<Result> {
+  async #runInTurn(call: Call, order: CheckRequest): Promise<Result> {
     const isLight = call.mode.isLight?.(call.values) === true
     const turns = isLight ? this.turns : this.threads.turns
     const option = isLight ? '--max-checks' : '--max-threads'
@@ -181,7 +181,7 @@ export class Runner {
     return reportUnfinished(call, reason, [fix(`Raise ${option} of lvs-checks serve on this host`)])
   }
 
-  async #runHere(call: Call, { variables }: Order, signal: Signal): Promise<Result> {
+  async #runHere(call: Call, { variables }: CheckRequest, signal: Signal): Promise<Result> {
     const result = await runCall(call, signal, {
       probes: withVariables(this.#probes, variables),
       colour: false,
@@ -192,7 +192,7 @@ export class Runner {
 
   async #runInThread(
     call: Call,
-    { name, words, variables }: Order,
+    { name, words, variables }: CheckRequest,
     signal: Signal,
     ms: number,
   ): Promise<Result> {
@@ -230,7 +230,7 @@ export class Runner {
 }
 
 function explainEnd(error: unknown, { values }: Call): string | undefined {
-  if (error instanceof Overrun) return `did not finish within ${values.timeout} s`
+  if (error instanceof ThreadTimeoutError) return `did not finish within ${values.timeout} s`
   return codeOf(error) === 'ERR_WORKER_OUT_OF_MEMORY'
     ? `needed more than ${threadMegabytes} MB of memory`
     : undefined

@@ -88,7 +88,7 @@ export class SshConnections {
     const connection: Connection | undefined = this.#kept.get(name) ?? this.#add(name)
     if (connection === undefined || connection.isBusy) return runCommand('ssh', argv, deadline)
     connection.isBusy = true
-    connection.mayKeep ??= await mayKeep(argv, deadline)
+    connection.mayKeep ??= await allowsPersistentConnection(argv, deadline)
     // It stays busy until it expires.
     if (!connection.mayKeep) return runCommand('ssh', argv, deadline)
     const options: string[] = [...this.#locate(name), ...settings.flatMap(each => ['-o', each])]
@@ -132,7 +132,7 @@ export class SshConnections {
  * A persistent connection would hide the messages of a proxy.
  * And a login may only work on the administrator's own shared connection.
  */
-async function mayKeep(argv: readonly string[], deadline: Deadline): Promise<boolean> {
+async function allowsPersistentConnection(argv: readonly string[], deadline: Deadline): Promise<boolean> {
   const run: CommandOutcome = await runCommand('ssh', ['-G', ...argv], deadline)
   return (
     run.ok && run.value.exitCode === 0 && !/^(?:controlpath|proxycommand|proxyjump) /m.test(run.value.stdout)
@@ -156,7 +156,7 @@ async function runInSession(
   return connection.session.ask(argv.at(-1) ?? '', deadline)
 }
 
-interface Call {
+interface PendingSshCall {
   readonly stdout: BoundedBytes
   readonly stderr: BoundedBytes
   settle(outcome: CommandOutcome): void
@@ -171,7 +171,7 @@ export class SshSession {
   /** True until the first call has begun. Its command is on the command line of ssh. */
   #hasCommand: boolean = true
   #hasEnded: boolean = false
-  #call: Call | undefined
+  #call: PendingSshCall | undefined
 
   /** Starts ssh. The last word of `argv` is the command of the first call, and begins with `env`. */
   constructor(program: string, argv: readonly string[]) {
@@ -223,7 +223,7 @@ export class SshSession {
     this.#child.stdin.end()
   }
 
-  #read(part: Buffer, { stdout }: Call): void {
+  #read(part: Buffer, { stdout }: PendingSshCall): void {
     stdout.add(part)
     const [mark, digit = 0] = stdout.bytes.subarray(-2)
     const exitCode: number = '0123'.indexOf(String.fromCharCode(digit))

@@ -5,10 +5,10 @@ import type { CommandOutcome, PingRequest, Probes } from '@lvs/checks/probe'
 import { realProbes } from '@lvs/checks/runtime'
 import type { Signal } from '@lvs/plugin'
 import { type Result, run } from '@lvs/plugin/runner'
-import type { Loaders } from '#agent/run-check.ts'
+import type { CheckLoaders } from '#agent/run-check.ts'
 import { collectInThread } from '../garbage.ts'
 import { openChannel } from './channel.ts'
-import { type Limit, toDeadline, toLimit } from './limit.ts'
+import { type SerializedDeadline, serializeDeadline, toDeadline } from './limit.ts'
 import { type Variables, withVariables } from './order.ts'
 import type { SshConnections } from './ssh-connections.ts'
 import { cacheFiles } from './unchanged-files.ts'
@@ -17,13 +17,23 @@ import { cacheFiles } from './unchanged-files.ts'
  * The functions that the main thread runs for worker threads.
  * It starts all programs, because the children of a terminated thread would remain as zombies.
  */
-export type MainOffer = {
-  command(signal: Signal, program: string, argv: readonly string[], limit: Limit): Promise<CommandOutcome>
-  keptSsh(signal: Signal, argv: readonly string[], mayStay: boolean, limit: Limit): Promise<CommandOutcome>
-  ping(signal: Signal, request: PingRequest, limit: Limit): ReturnType<Probes['ping']>
+export type MainThreadFunctions = {
+  command(
+    signal: Signal,
+    program: string,
+    argv: readonly string[],
+    limit: SerializedDeadline,
+  ): Promise<CommandOutcome>
+  keptSsh(
+    signal: Signal,
+    argv: readonly string[],
+    mayStay: boolean,
+    limit: SerializedDeadline,
+  ): Promise<CommandOutcome>
+  ping(signal: Signal, request: PingRequest, limit: SerializedDeadline): ReturnType<Probes['ping']>
 }
 
-export function makeMainOffer(connections: SshConnections): MainOffer {
+export function makeMainThreadFunctions(connections: SshConnections): MainThreadFunctions {
   return {
     command: (signal, program, argv, limit) => realProbes.command(program, argv, toDeadline(limit, signal)),
     keptSsh: (signal, argv, mayStay, limit) => connections.run(argv, mayStay, toDeadline(limit, signal)),
@@ -31,16 +41,16 @@ export function makeMainOffer(connections: SshConnections): MainOffer {
   }
 }
 
-export type ThreadOffer = {
+export type WorkerThreadFunctions = {
   check(signal: Signal, name: string, words: readonly string[], variables: Variables): Promise<Result>
   match(signal: Signal, ...asked: Parameters<Probes['match']>): ReturnType<Probes['match']>
 }
 
 /** The main function of a worker thread: it runs the checks and patterns that the main thread sends. */
-export function serveThread(registry: Loaders): void {
+export function serveThread(registry: CheckLoaders): void {
   if (parentPort === null) throw new Error('only a thread may call this')
   collectInThread()
-  const offer: ThreadOffer = {
+  const offer: WorkerThreadFunctions = {
     check: async (signal, name, words, variables) => {
       const check = await registry[name]?.()
       if (check === undefined) throw new Error(`unknown check ${name}`)
@@ -48,13 +58,13 @@ export function serveThread(registry: Loaders): void {
     },
     match: (_, ...asked) => realProbes.match(...asked),
   }
-  const main = openChannel<MainOffer>(parentPort, offer)
+  const main = openChannel<MainThreadFunctions>(parentPort, offer)
   const probes = cacheFiles({
     ...realProbes,
     command: (program, argv, deadline) =>
-      main.call('command', deadline.signal, program, argv, toLimit(deadline)),
+      main.call('command', deadline.signal, program, argv, serializeDeadline(deadline)),
     runKeptSsh: (argv, mayStay, deadline) =>
-      main.call('keptSsh', deadline.signal, argv, mayStay, toLimit(deadline)),
-    ping: (request, deadline) => main.call('ping', deadline.signal, request, toLimit(deadline)),
+      main.call('keptSsh', deadline.signal, argv, mayStay, serializeDeadline(deadline)),
+    ping: (request, deadline) => main.call('ping', deadline.signal, request, serializeDeadline(deadline)),
   })
 }

@@ -1,14 +1,14 @@
 import type { Worker, WorkerOptions } from 'node:worker_threads'
 import { Semaphore } from '@lvs/checks/probe'
 import { type Channel, openChannel } from './channel.ts'
-import type { MainOffer, ThreadOffer } from './thread.ts'
+import type { MainThreadFunctions, WorkerThreadFunctions } from './thread.ts'
 
 /** Starts a thread that calls serveThread(). */
 export type StartThread = (options: WorkerOptions) => Worker
 
 interface Thread {
   readonly worker: Worker
-  readonly channel: Channel<ThreadOffer>
+  readonly channel: Channel<WorkerThreadFunctions>
   idleTimer?: NodeJS.Timeout
 }
 
@@ -26,16 +26,16 @@ const idleMs = 360_000
  */
 const spareMs = 75_000
 
-export class Overrun extends Error {}
+export class ThreadTimeoutError extends Error {}
 
 /** A pool of worker threads, which start on demand. Each does one job at a time, so that terminating it affects nothing else. */
-export class Threads {
+export class ThreadPool {
   readonly turns: Semaphore
   readonly #start: StartThread
-  readonly #offer: MainOffer
+  readonly #offer: MainThreadFunctions
   readonly #idle = new Set<Thread>()
 
-  constructor(max: number, start: StartThread, offer: MainOffer) {
+  constructor(max: number, start: StartThread, offer: MainThreadFunctions) {
     this.turns = new Semaphore(max)
     this.#start = start
     this.#offer = offer
@@ -47,11 +47,11 @@ export class Threads {
 
   /**
    * Runs work in a thread. The caller must first take a slot of `turns`, which this method releases.
-   * Throws `Overrun` if the work takes longer than `ms`, or the error with which the thread has died.
+   * Throws `ThreadTimeoutError` if the work takes longer than `ms`, or the error with which the thread has died.
    */
-  async use<T>(ms: number, work: (channel: Channel<ThreadOffer>) => Promise<T>): Promise<T> {
+  async use<T>(ms: number, work: (channel: Channel<WorkerThreadFunctions>) => Promise<T>): Promise<T> {
     let thread: Thread | undefined
-    const timer = setTimeout(() => thread?.channel.close(new Overrun()), ms)
+    const timer = setTimeout(() => thread?.channel.close(new ThreadTimeoutError()), ms)
     try {
       thread = [...this.#idle].at(-1) ?? this.#add()
       this.#idle.delete(thread)

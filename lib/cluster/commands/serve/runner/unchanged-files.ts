@@ -14,8 +14,8 @@ const keptBytes = 2_000_000
 
 /** Wraps the probes so that they read a file again only if it has changed. They also cache the contents of keepalived.conf. */
 export function cacheFiles(probes: Probes): Probes {
-  const files = new Memory<Buffer>()
-  const configs = new Memory<ConfigFiles>()
+  const files = new FileCache<Buffer>()
+  const configs = new FileCache<ConfigFiles>()
   return {
     ...probes,
     readFile: (path, limit, piece) => {
@@ -48,7 +48,7 @@ export function cacheFiles(probes: Probes): Probes {
 }
 
 /** A cache that keeps the newest value, and as many older ones as fit into `keptBytes`. */
-class Memory<T> {
+class FileCache<T> {
   readonly #kept = new Map<string, Watched<T>>()
 
   async recall(key: string, read: () => Promise<Outcome<Watched<T>>>): Promise<Outcome<T>> {

@@ -12,23 +12,23 @@ import { agentServices } from '#site/plan/host-services.ts'
 import { readVariable } from '../../objects/publish/nagios-main.ts'
 import { readText } from '../../objects/publish/survey.ts'
 import { unreachableOutput } from '../../serve/options.ts'
-import type { Target } from '../../ssh/script.ts'
-import type { Monitoring } from '../monitoring.ts'
+import type { SshSetupTarget } from '../../ssh/script.ts'
+import type { MonitoringInstallation } from '../monitoring.ts'
 
-export interface Agent extends Pick<Target, 'name' | 'address'> {
+export interface AgentToVerify extends Pick<SshSetupTarget, 'name' | 'address'> {
   /** True if the host has the key from an earlier run, but may have been removed from the objects since. */
   readonly mayLackService: boolean
 }
 
-export interface ProofOrder extends Pick<Monitoring, 'format'> {
+export interface VerificationRequest extends Pick<MonitoringInstallation, 'format'> {
   /** nagios.cfg, or the socket of Icinga 2. */
   readonly source: string
   readonly site: string
-  readonly agents: readonly Agent[]
+  readonly agents: readonly AgentToVerify[]
   readonly seconds: number
 }
 
-export interface Proof {
+export interface VerificationResult {
   readonly hosts: readonly string[]
   /** One line for each agent without a new OK result. */
   readonly failures: readonly string[]
@@ -43,7 +43,11 @@ const repeatSeconds: number = 15
  * `lvs-checks setup --prove ORDER`: waits for a new result of each agent.
  * The setup calls itself like this, as the user of the monitoring system.
  */
-export async function prove(order: ProofOrder, probes: Probes, signal: AbortSignal): Promise<Proof> {
+export async function verifyAgents(
+  order: VerificationRequest,
+  probes: Probes,
+  signal: AbortSignal,
+): Promise<VerificationResult> {
   const { format, source, site, agents, seconds } = order
   // Otherwise a service would repeat the result of an earlier snapshot.
   for (const { name, address } of agents) {
@@ -56,7 +60,7 @@ export async function prove(order: ProofOrder, probes: Probes, signal: AbortSign
     if (file.failure !== undefined)
       return { hosts: [], failures: [`${name}: cannot remove its earlier result: ${file.failure.text}`] }
   }
-  const results: Results = format === 'nagios' ? openNagios(source) : openIcinga(source)
+  const results: MonitoringClient = format === 'nagios' ? openNagios(source) : openIcinga(source)
   return awaitResults(results, agents, AbortSignal.any([signal, AbortSignal.timeout(seconds * 1000)]))
 }
 
@@ -65,10 +69,10 @@ export async function prove(order: ProofOrder, probes: Probes, signal: AbortSign
  * If the monitoring system accepts no commands, its next regular check counts.
  */
 export async function awaitResults(
-  results: Results,
-  agents: readonly Agent[],
+  results: MonitoringClient,
+  agents: readonly AgentToVerify[],
   signal: AbortSignal,
-): Promise<Proof> {
+): Promise<VerificationResult> {
   // The time of a result has whole seconds.
   const since: number = Math.ceil(Date.now() / 1000)
   await sleep(since * 1000 - Date.now() + 10)
@@ -109,7 +113,7 @@ function findProblem({ time, state, output }: LastResult, since: number): string
 
 /** Schedules a forced check, at most once in `repeatSeconds`. `forced` has the time when each check was last forced. */
 async function forceCheck(
-  results: Results,
+  results: MonitoringClient,
   { host, service }: LastResult,
   forced: Map<string, number>,
 ): Promise<void> {
@@ -134,7 +138,7 @@ export interface LastResult {
 }
 
 /** Access to the running Nagios or Icinga 2. Both methods may fail while it reloads. */
-interface Results {
+interface MonitoringClient {
   /** Reads the last results of our check commands. */
   read(): Promise<LastResult[]>
   /** Sends an external command. */
@@ -144,7 +148,7 @@ interface Results {
 const statusLimit: number = 500_000_000
 
 /** Connects to Nagios through its status file and its command file. `main` is the path of nagios.cfg. */
-function openNagios(main: string): Results {
+function openNagios(main: string): MonitoringClient {
   const locate = (name: string): string => resolve(dirname(main), readVariable(readText(main), name) ?? name)
   return {
     async read() {
@@ -178,7 +182,7 @@ function parseBlock(block: string): LastResult {
 type Row = [state: number, time: number, output: string, host: string, service?: string]
 
 /** Connects to Icinga 2 through the Livestatus socket at `path`. */
-function openIcinga(path: string): Results {
+function openIcinga(path: string): MonitoringClient {
   const ask = (request: string): Promise<string> =>
     text(connect({ path, signal: AbortSignal.timeout(10_000) }).end(`${request}\n\n`))
   const readTable = async (table: string, names: string): Promise<Row[]> =>

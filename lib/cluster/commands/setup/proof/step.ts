@@ -3,29 +3,29 @@
 import type { Hint } from '@lvs/checks/core'
 import { joinWords } from '@lvs/plugin/text'
 import { emptySite } from '#site/file/site.ts'
-import { Refusal } from '#site/options/refusal.ts'
-import { adviseLog, icingaListener, type Monitoring, renderCallAs } from '../monitoring.ts'
+import { UserError } from '#site/options/refusal.ts'
+import { adviseLog, icingaListener, type MonitoringInstallation, renderCallAs } from '../monitoring.ts'
 import { renderVerification } from '../objects.ts'
 import { giveUpServe, renderServeWait } from '../serve.ts'
-import type { Session, Step } from '../session.ts'
+import type { SetupSession, Step } from '../session.ts'
 import type { SiteFile } from '../site.ts'
-import type { Agent, Proof, ProofOrder } from './prove.ts'
+import type { AgentToVerify, VerificationRequest, VerificationResult } from './prove.ts'
 
 /** The default Livestatus socket of Icinga 2. */
 const socket: string = '/run/icinga2/cmd/livestatus'
 /** The time to wait beyond the check interval: for a reload, the check and the status file. */
 const spareSeconds: number = 120
 
-export function planProof(
-  session: Session,
-  monitoring: Monitoring,
+export function planVerification(
+  session: SetupSession,
+  monitoring: MonitoringInstallation,
   { path, site }: SiteFile,
-  listAgents: () => readonly Agent[],
+  listAgents: () => readonly AgentToVerify[],
 ): Step {
   const { format, title, unit, main } = monitoring
   const hint: Hint = [adviseLog(unit)]
-  const ask = async (): Promise<Proof> => {
-    const order: ProofOrder = {
+  const ask = async (): Promise<VerificationResult> => {
+    const order: VerificationRequest = {
       format,
       source: format === 'nagios' ? main : socket,
       site: path,
@@ -42,19 +42,19 @@ export function planProof(
     title: `Let ${title} check each agent, and wait for its results`,
     details: format === 'icinga2' ? aboutIcinga : [],
     async run() {
-      let proof: Proof = await ask()
+      let proof: VerificationResult = await ask()
       if (proof.unserved !== undefined) {
         await giveUpServe(session, proof.unserved)
         proof = await ask()
       }
       if (proof.failures.length > 0)
-        throw new Refusal(`${title} does not get a result from each agent`, hint, proof.failures)
+        throw new UserError(`${title} does not get a result from each agent`, hint, proof.failures)
       session.report(`${title} has got a result from ${joinWords(proof.hosts)}.`)
     },
   }
 }
 
-function renderProof(monitoring: Monitoring, order: ProofOrder): string {
+function renderProof(monitoring: MonitoringInstallation, order: VerificationRequest): string {
   const { format, title, unit, user } = monitoring
   return `step='make sure that ${title} runs'; systemctl is-active ${unit} >&2
 ${format === 'icinga2' ? renderListener(monitoring) : ''}
@@ -67,7 +67,7 @@ ${renderCallAs(user, 'setup', '--prove', JSON.stringify(order))}`
  * Returns shell lines that enable Livestatus until the script ends.
  * Without such a feature, Icinga 2 accepts no command and shows no result. A killed run may have left the file.
  */
-function renderListener(monitoring: Monitoring): string {
+function renderListener(monitoring: MonitoringInstallation): string {
   const reload = `systemctl reload ${monitoring.unit}`
   return `if [ -e ${icingaListener} ] || [ ! -S ${socket} ] || ! grep -qE ' /(var/)?${socket.slice(1)}$' /proc/net/unix; then
   trap '[ $? = 0 ] || echo "failed step: $step"; rm -f ${icingaListener} ${socket}; ${reload} >&2' EXIT

@@ -5,10 +5,10 @@ import { severity } from '@lvs/plugin'
 import { describeFailure } from '#agent/summarize.ts'
 import { formatTime } from '#core/time.ts'
 import { makeFailedSnapshot } from '#model/normalize/layout.ts'
-import { formatSpan, type Moment, type Span } from '#site/options/moment.ts'
+import { formatSpan, type TimeResolver, type TypedTimeSpan } from '#site/options/moment.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
-import { Refusal } from '#site/options/refusal.ts'
-import { findGap, hasFault, type Period } from '#wire/history.ts'
+import { UserError } from '#site/options/refusal.ts'
+import { findGap, type HistoryPeriod, hasFault } from '#wire/history.ts'
 import type { SavedSnapshot } from '#wire/saved-snapshot.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import {
@@ -16,18 +16,18 @@ import {
   findEnd,
   findRecorded,
   type History,
-  type Monitor,
+  type MonitoringHostContext,
   type RecordedCluster,
   readSnapshot,
   writeCommandAt,
 } from './find.ts'
 
 /** A period of a history, with its neighbours. */
-interface PlacedPeriod {
+interface PeriodWithNeighbours {
   readonly history: History
-  readonly period: Period
-  readonly before: Period | undefined
-  readonly after: Period | undefined
+  readonly period: HistoryPeriod
+  readonly before: HistoryPeriod | undefined
+  readonly after: HistoryPeriod | undefined
 }
 
 /** Milliseconds. A cluster without a snapshot for this long counts as not monitored any more. */
@@ -40,14 +40,14 @@ const nearby: number = 3_600_000
  * Throws `Refusal` if the time is in the future, or if there is no history.
  */
 export async function loadSnapshotsAt(
-  moment: Moment,
+  moment: TimeResolver,
   options: ClusterOptions,
-  asking: Monitor,
+  asking: MonitoringHostContext,
   now: number,
 ): Promise<SavedSnapshot> {
   const span = moment(now)
   if (span.from > now)
-    throw new Refusal(`--at: ${formatSpan(span)} is in the future, this host has ${formatTime(now)}`)
+    throw new UserError(`--at: ${formatSpan(span)} is in the future, this host has ${formatTime(now)}`)
   const { clusters, remarks } = await findRecorded(options, asking)
   const found = clusters.map(cluster => ({ cluster, chosen: choosePeriod(cluster, span) }))
   // A site file that has moved has a new history.
@@ -60,18 +60,21 @@ export async function loadSnapshotsAt(
     if (chosen !== undefined) snapshots.push(await explainSnapshot(cluster, chosen, span))
     else if (!isRetired(cluster)) snapshots.push(describeUncovered(cluster, span))
   const [snapshot, ...others] = snapshots
-  if (snapshot === undefined) throw new Refusal('no history was found on this host')
+  if (snapshot === undefined) throw new UserError('no history was found on this host')
   return { look: snapshot, others: others.length > 0 ? others : undefined, remarks }
 }
 
-function listPlaced({ histories }: RecordedCluster): PlacedPeriod[] {
+function listPlaced({ histories }: RecordedCluster): PeriodWithNeighbours[] {
   return histories.flatMap(history =>
     history.periods.map((period, at, all) => ({ history, period, before: all[at - 1], after: all[at + 1] })),
   )
 }
 
 /** Chooses the worst period that may have lasted at that time. A verdict changes at some unknown time between two snapshots. */
-function choosePeriod(cluster: RecordedCluster, { from, to }: Span): PlacedPeriod | undefined {
+function choosePeriod(
+  cluster: RecordedCluster,
+  { from, to }: TypedTimeSpan,
+): PeriodWithNeighbours | undefined {
   const all = listPlaced(cluster)
   // --history names the exact second of a snapshot.
   const exact = all.filter(
@@ -82,7 +85,7 @@ function choosePeriod(cluster: RecordedCluster, { from, to }: Span): PlacedPerio
     const end = after && !findGap(period, after) ? Math.max(after.start - 1, period.end) : period.end
     return start < to && end >= from
   })
-  const rank = ({ state }: Period) => severity(state === 'PLANNED' ? 'advice' : state)
+  const rank = ({ state }: HistoryPeriod) => severity(state === 'PLANNED' ? 'advice' : state)
   return (exact.length > 0 ? exact : possible).sort(
     orderBy(
       ({ period }) => rank(period),
@@ -91,14 +94,14 @@ function choosePeriod(cluster: RecordedCluster, { from, to }: Span): PlacedPerio
   )[0]
 }
 
-function measureDistance({ start, end }: Period, time: number): number {
+function measureDistance({ start, end }: HistoryPeriod, time: number): number {
   return Math.max(0, start - time, time - end)
 }
 
 async function explainSnapshot(
   cluster: RecordedCluster,
-  { history, period }: PlacedPeriod,
-  span: Span,
+  { history, period }: PeriodWithNeighbours,
+  span: TypedTimeSpan,
 ): Promise<Snapshot> {
   const snapshot = await readSnapshot(history, period, span.from)
   const show = (time: number) => formatTime(time, span.from)
@@ -139,7 +142,7 @@ function isSetBack({ periods }: History, at: number): boolean {
   return before !== undefined && period !== undefined && findGap(before, period) === 'clock'
 }
 
-function describeUncovered(cluster: RecordedCluster, span: Span): Snapshot {
+function describeUncovered(cluster: RecordedCluster, span: TypedTimeSpan): Snapshot {
   const all = listPlaced(cluster)
   const [before] = all.filter(each => each.period.end < span.from).sort((a, b) => b.period.end - a.period.end)
   const [after] = all
@@ -166,6 +169,11 @@ function describeUncovered(cluster: RecordedCluster, span: Span): Snapshot {
   ])
 }
 
-function describeMissing({ name }: RecordedCluster, { from }: Span, text: string, hint: Hint): Snapshot {
+function describeMissing(
+  { name }: RecordedCluster,
+  { from }: TypedTimeSpan,
+  text: string,
+  hint: Hint,
+): Snapshot {
   return makeFailedSnapshot(name, describeFailure(text, hint), from)
 }

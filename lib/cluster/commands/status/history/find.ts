@@ -12,14 +12,20 @@ import { clusterFiles, listKeys } from '#probe/stored-files.ts'
 import { nameCluster, writeCommandLine } from '#site/options/command-line.ts'
 import { writeMoment } from '#site/options/moment.ts'
 import { type ClusterOptions, namesCluster } from '#site/options/options.ts'
-import { Refusal } from '#site/options/refusal.ts'
-import { type Gap, historyLimits, listPeriods, type Period, type Recorder } from '#wire/history.ts'
+import { UserError } from '#site/options/refusal.ts'
+import {
+  type HistoryGapReason,
+  type HistoryPeriod,
+  historyLimits,
+  listPeriods,
+  type Recorder,
+} from '#wire/history.ts'
 import { readSavedSnapshot } from '#wire/saved-snapshot.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { listSiteFiles, nameAfterFile } from '../site-files.ts'
 
 /** The monitoring host. */
-export interface Monitor {
+export interface MonitoringHostContext {
   readonly probes: Probes
   /** The directory with its site files. */
   readonly siteFolder: string
@@ -28,7 +34,7 @@ export interface Monitor {
 /** The snapshots of one cluster that one user has recorded with one recorder: the checks, or `lvs-checks status`. */
 export interface History {
   readonly recorder: Recorder
-  readonly periods: readonly Period[]
+  readonly periods: readonly HistoryPeriod[]
   readonly store: Store
 }
 
@@ -39,7 +45,7 @@ export interface RecordedCluster {
   readonly naming: readonly string[]
 }
 
-export interface Recorded {
+export interface RecordedClusters {
   readonly clusters: readonly RecordedCluster[]
   /** A sentence for each site file without a history. */
   readonly remarks: readonly string[]
@@ -55,8 +61,8 @@ const getHistory: Action = fix(
 /** Finds the histories of the clusters that the options name. Throws `Refusal` if there is none. */
 export async function findRecorded(
   options: ClusterOptions,
-  { probes, siteFolder }: Monitor,
-): Promise<Recorded> {
+  { probes, siteFolder }: MonitoringHostContext,
+): Promise<RecordedClusters> {
   const stores = [...(await probes.storesOfMonitoring()), probes.store]
   const histories = (await Promise.all(stores.map(listHistories))).flat()
   const byKey = Map.groupBy(
@@ -64,7 +70,7 @@ export async function findRecorded(
     ({ periods }) => periods[0]?.key ?? '',
   )
   if (byKey.size === 0)
-    throw new Refusal('no history was found on this host', [
+    throw new UserError('no history was found on this host', [
       fix(`Run this on the monitoring host${process.getuid?.() === 0 ? '' : ', as root'}`),
       getHistory,
     ])
@@ -75,7 +81,7 @@ export async function findRecorded(
       all.push({ key, histories, name: (await readName(histories)) ?? nameAfterKey(key) })
   const names = unique(namesOf(all)).sort()
   if (own !== undefined && !byKey.has(own))
-    throw new Refusal(
+    throw new UserError(
       `no history was found for ${quote(options.site ?? options.config.join(' '), 300)}, only for ${joinWords(names)}`,
       [fix('Use --cluster NAME instead'), getHistory],
     )
@@ -85,7 +91,7 @@ export async function findRecorded(
     all.filter(({ key }) => nameAfterKey(key) === cluster),
   ].find(({ length }) => length > 0)
   if (chosen === undefined)
-    throw new Refusal(
+    throw new UserError(
       `--cluster: no history was found for ${quote(cluster ?? '')}, ${advise(cluster ?? '', names)}`,
     )
 
@@ -108,7 +114,7 @@ export async function findRecorded(
 }
 
 async function listHistories(store: Store): Promise<History[]> {
-  const all: Period[] = listPeriods(await listKeys(clusterFiles.history, '', { store }))
+  const all: HistoryPeriod[] = listPeriods(await listKeys(clusterFiles.history, '', { store }))
   return groupAlike(all, each => `${each.key} ${each.recorder}`).map(periods => {
     // Two runs at once may exceed the limits for a moment.
     let bytes = 0
@@ -144,7 +150,7 @@ async function readName([history]: readonly History[]): Promise<string | undefin
 /** Returns the readable snapshot of a period that is nearest to this time, or else what is wrong with its file. */
 export async function readSnapshot(
   { store }: History,
-  { looks }: Period,
+  { looks }: HistoryPeriod,
   time: number,
 ): Promise<Snapshot | string> {
   const problems: string[] = []
@@ -164,7 +170,7 @@ export async function readSnapshot(
   return problems[0] ?? ''
 }
 
-export function describeGap(gap: Gap): string {
+export function describeGap(gap: HistoryGapReason): string {
   if (gap === 'removed')
     return `the history was full (${historyLimits.looks} snapshots or ${formatSize(historyLimits.bytes)}), so the snapshots of this time were removed`
   return gap === 'clock'

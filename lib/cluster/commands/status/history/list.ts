@@ -16,28 +16,28 @@ import { describeEdit, publishDifference, writeTime } from '#model/settings/word
 import { summarizeCluster } from '#report/summary.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { ClusterOptions, StatusOptions } from '#site/options/options.ts'
-import { findGap, type Gap, isOnSchedule, type Period } from '#wire/history.ts'
+import { findGap, type HistoryGapReason, type HistoryPeriod, isOnSchedule } from '#wire/history.ts'
 import type { Change } from '#wire/settings/pack.ts'
 import type { TextStyle } from '../output/text.ts'
 import {
   describeGap,
   findRecorded,
   type History,
-  type Monitor,
+  type MonitoringHostContext,
   type RecordedCluster,
   readSnapshot,
   writeCommandAt,
 } from './find.ts'
 
 /** What `--history` lists for one history of a cluster. */
-interface Listed {
+interface HistoryListing {
   readonly cluster: RecordedCluster
   readonly history: History
   /** The time that the list covers. */
   readonly start: number
   readonly end: number
-  readonly events: readonly (Incident | Blank)[]
-  readonly edits: readonly Edit[]
+  readonly events: readonly (Incident | HistoryBlank)[]
+  readonly edits: readonly ConfigChangeSet[]
 }
 
 const maxShown: number = 20
@@ -48,19 +48,19 @@ const recorders = { check: 'the monitoring system', status: 'lvs-checks status' 
 export async function showHistory(
   { output, since, verbose }: StatusOptions,
   options: ClusterOptions,
-  program: Monitor & Pick<TextStyle, 'colour'>,
+  program: MonitoringHostContext & Pick<TextStyle, 'colour'>,
   now: number,
 ): Promise<string> {
   const { clusters, remarks } = await findRecorded(options, program)
   const from = since === undefined ? 0 : now - since * 1000
-  const lists: Listed[] = []
+  const lists: HistoryListing[] = []
   for (const cluster of clusters)
     for (const history of cluster.histories) {
       const events = (await listEvents(history, now)).filter(
         each => (each.end ?? ('gap' in each ? now : each.lastSeen)) >= from,
       )
       const [start, end] = [history.periods[0]?.start ?? 0, history.periods.at(-1)?.end ?? 0]
-      const edits: Edit[] = await listEdits(history, Math.max(start, from))
+      const edits: ConfigChangeSet[] = await listEdits(history, Math.max(start, from))
       lists.push({ cluster, history, events, edits, start: Math.max(start, Math.min(from, end)), end })
     }
   if (output === 'json') return `${renderFacts({ version, histories: lists.map(describeList), remarks })}\n`
@@ -68,18 +68,21 @@ export async function showHistory(
   return `${[...lists.map(each => renderList(each, style)), ...remarks.map(clean)].join('\n\n')}\n`
 }
 
-function isIncident(event: Incident | Blank): event is Incident {
+function isIncident(event: Incident | HistoryBlank): event is Incident {
   return !('gap' in event)
 }
 
 /** Renders one history as text. The newest incident comes last, next to the prompt. */
-function renderList({ cluster, history, start, end, events, edits }: Listed, style: TextStyle): string {
+function renderList(
+  { cluster, history, start, end, events, edits }: HistoryListing,
+  style: TextStyle,
+): string {
   const { faults = [], planned } = Object.groupBy(events.filter(isIncident), each =>
     each.isPlanned ? 'planned' : 'faults',
   )
   const shown = style.isVerbose ? events : events.slice(-maxShown)
   // Changes must not push the incidents off the list.
-  const left: Edit[] = edits.slice(style.isVerbose ? 0 : -maxShown)
+  const left: ConfigChangeSet[] = edits.slice(style.isVerbose ? 0 : -maxShown)
   const hidden = events.length - shown.length + edits.length - left.length
   const takeEdits = (until: number): string[] =>
     left.splice(0, left.findLastIndex(each => each.end <= until) + 1).map(each => renderEdit(each, style))
@@ -107,7 +110,7 @@ function renderIncident(incident: Incident, cluster: RecordedCluster, style: Tex
   ].join('\n')
 }
 
-function renderEdit({ start, end, changes }: Edit, { isVerbose }: TextStyle): string {
+function renderEdit({ start, end, changes }: ConfigChangeSet, { isVerbose }: TextStyle): string {
   const shown = isVerbose ? changes : changes.slice(0, maxChanges)
   return [
     `between ${formatTime(start)} and ${formatTime(end, start)}`,
@@ -131,12 +134,12 @@ function describeTimes(incident: Incident): string {
   return `${begin} to ${last} (${length})${outcome === 'replaced' && !isPlanned ? ', then the cause changed' : ''}`
 }
 
-function renderBlank({ gap, start, end }: Blank): string {
+function renderBlank({ gap, start, end }: HistoryBlank): string {
   const until = end === undefined ? 'now' : formatTime(end, start)
   return `${formatTime(start)} to ${until}\n  unknown: ${describeGap(gap)}`
 }
 
-function describeList({ cluster, history, start, end, events, edits }: Listed): object {
+function describeList({ cluster, history, start, end, events, edits }: HistoryListing): object {
   return {
     cluster: cluster.name,
     recorder: history.recorder,
@@ -188,15 +191,15 @@ interface Incident extends Occurrence {
 }
 
 /** A time without snapshots. */
-interface Blank {
-  readonly gap: Gap
+interface HistoryBlank {
+  readonly gap: HistoryGapReason
   readonly start: number
   /** Absent if it lasts. */
   readonly end?: number
 }
 
 /** The configuration changes that one snapshot has found. */
-interface Edit {
+interface ConfigChangeSet {
   /** The time of the snapshot before it. */
   readonly start: number
   readonly end: number
@@ -207,8 +210,8 @@ interface Edit {
  * Lists the configuration changes since a time.
  * The newest readable snapshot is enough, because each one has the journal of earlier changes.
  */
-async function listEdits(history: History, since: number): Promise<Edit[]> {
-  const period: Period | undefined = history.periods.findLast(({ state }) => state !== 'UNKNOWN')
+async function listEdits(history: History, since: number): Promise<ConfigChangeSet[]> {
+  const period: HistoryPeriod | undefined = history.periods.findLast(({ state }) => state !== 'UNKNOWN')
   for (const each of new Set([history.periods.at(-1), period])) {
     const snapshot = each && (await readSnapshot(history, each, each.end))
     if (typeof snapshot === 'object' && snapshot.past !== undefined)
@@ -222,14 +225,14 @@ async function listEdits(history: History, since: number): Promise<Edit[]> {
 }
 
 /** Follows each fault through the periods of a history. Returns the incidents and the gaps, in the order of their starts. */
-async function listEvents(history: History, now: number): Promise<(Incident | Blank)[]> {
-  const events: (Incident | Blank)[] = []
+async function listEvents(history: History, now: number): Promise<(Incident | HistoryBlank)[]> {
+  const events: (Incident | HistoryBlank)[] = []
   /** The incidents of the last period, each with its index in `events`. */
   let open = new Map<string, { readonly at: number; readonly incident: Incident }>()
   const close = (change: Partial<Incident>, stays?: ReadonlyMap<string, unknown>) => {
     for (const [key, { at, incident }] of open) if (!stays?.has(key)) events[at] = { ...incident, ...change }
   }
-  let before: Period | undefined
+  let before: HistoryPeriod | undefined
   for (const period of history.periods) {
     const gap = before && findGap(before, period)
     if (before && gap) events.push({ gap, start: before.end, end: period.start })
@@ -258,7 +261,7 @@ async function listEvents(history: History, now: number): Promise<(Incident | Bl
   return events
 }
 
-async function listOccurrences(history: History, period: Period): Promise<Occurrence[]> {
+async function listOccurrences(history: History, period: HistoryPeriod): Promise<Occurrence[]> {
   if (period.state === 'OK') return []
   const snapshot = await readSnapshot(history, period, period.start)
   if (typeof snapshot === 'string') {

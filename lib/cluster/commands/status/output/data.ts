@@ -4,9 +4,9 @@ import { version } from '@lvs/checks/runtime'
 import { exitCodes } from '@lvs/plugin'
 import { renderFacts, renderPrometheus } from '@lvs/plugin/runner'
 import { formatHint, formatPhrase } from '@lvs/plugin/text'
-import type { StayReason } from '#diagnose/stay/reason.ts'
+import type { NoFailoverReason } from '#diagnose/stay/reason.ts'
 import type { Cluster } from '#model/cluster.ts'
-import type { Entry } from '#model/evidence/evidence.ts'
+import type { EvidenceEntry } from '#model/evidence/evidence.ts'
 import type { Fault } from '#model/fault.ts'
 import { aboutOf, hostsOf, type Problem } from '#model/problem.ts'
 import { publishDifference } from '#model/settings/words.ts'
@@ -68,7 +68,7 @@ function describeStatus(status: Status): object {
 }
 
 function publishEvidence({ evidence, services, vips }: Cluster): object {
-  const publish = ([name, entries]: readonly [string, readonly Entry[]]) => ({ name, entries })
+  const publish = ([name, entries]: readonly [string, readonly EvidenceEntry[]]) => ({ name, entries })
   return {
     sources: evidence.sources,
     vips: vips.map(({ address }) => publish([address, evidence.ofVip(address)])),
@@ -87,7 +87,7 @@ export function renderStatusMetrics(worst: Status, others: readonly Status[] = [
  * Converts the reason why a VIP does not fail over to its JSON form.
  * The JSON has its own names for these reasons: docs/reference/json.md lists them.
  */
-export function describeReason(reason: StayReason): {
+export function describeReason(reason: NoFailoverReason): {
   readonly kind: string
   readonly [key: string]: unknown
 } {

@@ -57,7 +57,7 @@ export function listEvidence(fault: Fault, { cluster }: Summary): string[] {
   return unique(problemsOf(fault).map(each => describeProblem(each, cluster)))
 }
 
-export function makeAnswer({ look, others, remarks = [], since }: SavedSnapshot): StatusResult {
+export function makeStatusResult({ look, others, remarks = [], since }: SavedSnapshot): StatusResult {
   const [first = makeStatus(look, since), ...rest] = [look, ...(others ?? [])]
     .map(each => makeStatus(each, since))
     .toSorted((one, other) => severity(one.state) - severity(other.state))

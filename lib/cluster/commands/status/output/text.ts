@@ -37,7 +37,7 @@ const maxLinesOfFurtherFault: number = 5
  * Renders all clusters, the worst first.
  * Among several clusters, a healthy one gets no diagram, which would push the faults off the screen.
  */
-export function renderAnswer({ worst, others = [] }: StatusResult, style: TextStyle): string {
+export function renderStatusText({ worst, others = [] }: StatusResult, style: TextStyle): string {
   const isBrief = ({ state }: Status): boolean => state === 'OK' && others.length > 0 && !style.isVerbose
   return [worst, ...others]
     .map(each => renderStatus(isBrief(each) ? { ...each, picture: undefined } : each, style))
@@ -75,7 +75,8 @@ function renderTop(status: Status, style: TextStyle): string[] {
   const [first, ...others] = causes
   const lines: Line[] = [...listLines(first, status), ...notes]
   const headline: string = renderHeadline(first, status, style)
-  const fit = (maxLines: number): string[] => renderFitting(lines, maxLines, findManual(first, status))
+  const fit = (maxLines: number): string[] =>
+    renderFitting(lines, maxLines, findExplainCommand(first, status))
   if (others.length === 0) return [headline, ...fit(maxTopLines - 1)]
   const more: string = `${count(others.length, 'more fault')} below`
   const plain: string = renderHeadline(first, status, { ...style, colour: false })
@@ -94,7 +95,11 @@ function renderFurther(status: Status, style: TextStyle): string[][] {
     .slice(1, max.causes)
     .map(fault => [
       renderHeadline(fault, status, style),
-      ...renderFitting(listLines(fault, status), maxLinesOfFurtherFault - 1, findManual(fault, status)),
+      ...renderFitting(
+        listLines(fault, status),
+        maxLinesOfFurtherFault - 1,
+        findExplainCommand(fault, status),
+      ),
     ])
   return hidden > 0 ? [...blocks, [`${count(hidden, 'more fault')}: use -v`]] : blocks
 }
@@ -114,7 +119,7 @@ function renderFitting(lines: readonly Line[], maxLines: number, manual: string 
 function renderAll(status: Status, style: TextStyle): string[][] {
   const { cluster, causes, notes } = status
   const renderFault = (fault: Fault | undefined): string[] => {
-    const manual: string | undefined = findManual(fault, status)
+    const manual: string | undefined = findExplainCommand(fault, status)
     // A host does not see that a change has cut it off, even if it has another fault.
     const showsRecent: boolean = fault === undefined || (cluster.isOneHost && fault === causes[0])
     const details: string[] = [
@@ -165,7 +170,7 @@ function listLines(fault: Fault | undefined, status: Status, isVerbose = false):
 }
 
 /** Returns the command that explains a fault. There is none if the suspected cause is weak, because its remedy would mislead. */
-function findManual(fault: Fault | undefined, { explain }: Status): string | undefined {
+function findExplainCommand(fault: Fault | undefined, { explain }: Status): string | undefined {
   if (fault === undefined || explain(fault).details.inquiry?.isWeak) return undefined
   return clean(`lvs-checks explain ${fault.cause.rule}`)
 }

@@ -4,19 +4,19 @@ import { pageHistory } from '#agent/run-check.ts'
 import { hasConfiguration } from '#model/cluster.ts'
 import type { Service } from '#model/parts.ts'
 import { type Forecast, listForecasts } from '#predict/outlook/forecasts.ts'
-import { listTables, type Table } from '#report/measurements.ts'
+import { listTables, type ServiceTable } from '#report/measurements.ts'
 import { findVerdicts, type Verdict, type Verdicts } from '#report/pager/verdicts.ts'
 import { measureCluster, type Rates } from '#report/rates.ts'
 import type { Status } from '../output/status.ts'
-import { type FoldedService, fold, foldService } from '../picture/fold.ts'
+import { type FoldedService, foldPicture, foldService } from '../picture/fold.ts'
 import type { Picture } from '../picture/picture.ts'
 import { hasWebsites } from '../picture/services.ts'
 
 /** All that the page shows about one cluster. */
-export interface Board {
+export interface ClusterDashboard {
   readonly status: Status
   readonly verdicts: Verdicts
-  readonly tables: readonly Table[]
+  readonly tables: readonly ServiceTable[]
   /** What each single failure would do. Empty if this run cannot predict. */
   readonly forecasts: readonly Forecast[]
   readonly services: readonly FoldedService[]
@@ -31,7 +31,7 @@ export interface Board {
 }
 
 /** The maximum numbers of service cards, servers and websites on a wall screen. The cards of a large cluster need more lines. */
-const room = {
+const cardLimits = {
   services: 16,
   ofLargeCluster: 12,
   withWebsites: 6,
@@ -41,9 +41,9 @@ const room = {
   allWebsites: 18,
 }
 
-export function makeBoard(status: Status, since: number = pageHistory): Board {
+export function makeClusterDashboard(status: Status, since: number = pageHistory): ClusterDashboard {
   const { cluster, picture } = status
-  const tables: Table[] = listTables(cluster)
+  const tables: ServiceTable[] = listTables(cluster)
   const forecasts = hasConfiguration(cluster) && !cluster.isLate ? listForecasts(cluster) : []
   const times = cluster.services.flatMap(({ responseSeconds }) => responseSeconds ?? [])
   const counts = [
@@ -74,32 +74,32 @@ export function findService(key: string, { cluster }: Status): Service | undefin
  * Otherwise the broken ones come first.
  */
 function chooseServices(picture: Picture): FoldedService[] {
-  const servers = Math.max(room.servers, Math.floor(room.allServers / picture.services.length))
+  const servers = Math.max(cardLimits.servers, Math.floor(cardLimits.allServers / picture.services.length))
   const detailed: number = picture.services.filter(hasWebsites).length
-  const websites = Math.max(room.websites, Math.floor(room.allWebsites / Math.max(1, detailed)))
+  const websites = Math.max(cardLimits.websites, Math.floor(cardLimits.allWebsites / Math.max(1, detailed)))
   const foldOne = (each: Picture['services'][number]) =>
     foldService(each, 0, { servers, websites, besideTrouble: websites })
-  if (picture.services.length <= room.services && detailed === 0) return picture.services.map(foldOne)
+  if (picture.services.length <= cardLimits.services && detailed === 0) return picture.services.map(foldOne)
   const troubled = picture.services.filter(({ health }) => health === 'troubled')
-  const others = picture.services.filter(({ health }) => health !== 'troubled').slice(0, room.services)
+  const others = picture.services.filter(({ health }) => health !== 'troubled').slice(0, cardLimits.services)
   // Two VIPs with the same fault have different traffic, so only a large cluster shows one card for both.
-  if (picture.services.length <= room.services && detailed <= room.withWebsites)
+  if (picture.services.length <= cardLimits.services && detailed <= cardLimits.withWebsites)
     return [...troubled, ...others].map(foldOne)
-  const { services } = fold(picture, {
+  const { services } = foldPicture(picture, {
     vips: 0,
-    servers: room.servers,
-    websites: room.websites,
+    servers: cardLimits.servers,
+    websites: cardLimits.websites,
     besideTrouble: 6,
-    lines: 10 * room.services,
+    lines: 10 * cardLimits.services,
   })
   return [...services.filter(({ health }) => health === 'troubled'), ...others.map(foldOne)].slice(
     0,
-    room.ofLargeCluster,
+    cardLimits.ofLargeCluster,
   )
 }
 
 /** The values of one run that the charts keep. */
-export interface Run extends Pick<Board, 'seconds' | 'connections' | 'requests'> {
+export interface ChartSample extends Pick<ClusterDashboard, 'seconds' | 'connections' | 'requests'> {
   readonly time: number
   readonly clients: Omit<Verdict, 'text'>
   readonly reserve: Omit<Verdict, 'text'>
@@ -108,12 +108,12 @@ export interface Run extends Pick<Board, 'seconds' | 'connections' | 'requests'>
 }
 
 /** The recent runs by the name of the cluster, oldest first. */
-export type Runs = ReadonlyMap<string, readonly Run[]>
+export type ChartSamples = ReadonlyMap<string, readonly ChartSample[]>
 
 export const maxRuns = 60
 
 /** Appends the current run of each cluster. It drops old runs, and clusters that are gone. */
-export function addRuns(earlier: Runs, boards: readonly Board[]): Runs {
+export function addRuns(earlier: ChartSamples, boards: readonly ClusterDashboard[]): ChartSamples {
   return new Map(
     boards.map(board => {
       const { name } = board.status.cluster
@@ -122,7 +122,14 @@ export function addRuns(earlier: Runs, boards: readonly Board[]): Runs {
   )
 }
 
-function summarizeRun({ status, verdicts, services, seconds, connections, requests }: Board): Run {
+function summarizeRun({
+  status,
+  verdicts,
+  services,
+  seconds,
+  connections,
+  requests,
+}: ClusterDashboard): ChartSample {
   const summarize = ({ text: _, ...rest }: Verdict) => rest
   return {
     time: status.cluster.ended,

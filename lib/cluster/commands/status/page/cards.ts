@@ -8,7 +8,7 @@ import { abbreviateRates } from '#report/words/rates.ts'
 import { describeMark, describeRoute, type FoldedService, type FoldedWebsite } from '../picture/fold.ts'
 import type { FaultMark } from '../picture/marks.ts'
 import { describeServer, isNoteworthy, type ServerRow } from '../picture/services.ts'
-import { type Board, findService, type Run } from './board.ts'
+import { type ChartSample, type ClusterDashboard, findService } from './board.ts'
 import { findFirstExpiry } from './certificates.ts'
 import { formatResponseTime } from './figures.ts'
 import { html, type Markup } from './markup.ts'
@@ -17,7 +17,7 @@ import { drawIcon, drawLine } from './symbols.ts'
 /** Layout limits: the number of large cards, the length of a server name on such a card, and the pools of a website. */
 const max = { largeCards: 6, shortName: 15, pools: 3 }
 
-export function hasLargeCards({ services }: Board): boolean {
+export function hasLargeCards({ services }: ClusterDashboard): boolean {
   return (
     services.length <= max.largeCards &&
     services.every(({ websites }) => websites.length === 0) &&
@@ -29,7 +29,7 @@ export function classOf(mark: FaultMark | undefined): string {
   return mark === undefined ? '' : `${mark.state} ${mark.isCause ? 'cause' : 'effect'}`
 }
 
-export function renderMark(mark: FaultMark | undefined, { status }: Board): Markup | undefined {
+export function renderMark(mark: FaultMark | undefined, { status }: ClusterDashboard): Markup | undefined {
   return (
     mark && html`<span class="mark">${drawIcon(mark.state)}${describeMark(mark, status.causes.length)}</span>`
   )
@@ -40,7 +40,11 @@ function renderRates(rates: Rates | undefined): Markup | false {
   return text !== undefined && html`<small class="rates">${text}</small>`
 }
 
-export function renderService(service: FoldedService, board: Board, runs: readonly Run[]): Markup {
+export function renderService(
+  service: FoldedService,
+  board: ClusterDashboard,
+  runs: readonly ChartSample[],
+): Markup {
   const { key, name, settings, mark, servers, moreServers, websites, moreWebsites, moreAlike } = service
   const modelled = findService(key, board.status)
   const responseSeconds = modelled?.responseSeconds
@@ -71,7 +75,7 @@ ${websites.length > 0 && html`<ul class="websites">${websites.map(each => render
  * Names the other services whose requests are included in the numbers of this card.
  * A proxy counts the requests of a pool for all its VIPs and ports together, so the reader must not add up these cards.
  */
-function describeSharing({ key, websites }: FoldedService, { status }: Board): string | undefined {
+function describeSharing({ key, websites }: FoldedService, { status }: ClusterDashboard): string | undefined {
   const counted = new Set<Rates | undefined>(
     websites.flatMap(({ pools }) => pools.flatMap(({ traffic }) => traffic ?? [])),
   )
@@ -87,7 +91,7 @@ function describeSharing({ key, websites }: FoldedService, { status }: Board): s
 function renderWebsite(
   { title, pools, health, mark, traffic }: FoldedWebsite,
   busy: ReadonlySet<string>,
-  board: Board,
+  board: ClusterDashboard,
 ): Markup {
   const broken = pools.filter(({ servers }) => servers.length > 0).slice(0, max.pools)
   const routes: string = listSome(pools.filter(each => !broken.includes(each)).map(describeRoute), max.pools)
@@ -99,7 +103,7 @@ function renderWebsite(
   return html`<li class="${tone ?? ''}" data-health="${health}"><p><b>${tone && drawIcon(tone)}${title}</b><small>${pools.length === 0 ? 'the proxy answers itself' : routes}</small></p>${renderRates(traffic)}${broken.map(renderPool)}</li>`
 }
 
-function renderServer(server: ServerRow, hasConnections: boolean, board: Board): Markup {
+function renderServer(server: ServerRow, hasConnections: boolean, board: ClusterDashboard): Markup {
   const { status } = board
   const { name, weight, share, mark, traffic } = server
   const state = describeServer(server)
@@ -121,7 +125,7 @@ function renderServer(server: ServerRow, hasConnections: boolean, board: Board):
 }
 
 /** Renders a tile for each director that runs the service itself, with the result of its test requests. */
-function listLocalHosts(service: Service | undefined, { status: { cluster } }: Board): Markup[] {
+function listLocalHosts(service: Service | undefined, { status: { cluster } }: ClusterDashboard): Markup[] {
   if (service === undefined || service.scheduler !== undefined) return []
   const own = cluster.problems.filter(({ services }) => services?.has(service))
   return cluster.directors.map(({ name }) => {

@@ -6,7 +6,7 @@ import { nameService } from '#model/names.ts'
 import type { Service } from '#model/parts.ts'
 
 /** The time that a certificate has left, and where it is used. */
-export interface Expiry {
+export interface CertificateExpiry {
   /** `20 days`, `expired` */
   readonly left: string
   /** `shop.example.com`, `192.0.2.10:443 on lb2` */
@@ -17,7 +17,7 @@ export interface Expiry {
 export function findFirstExpiry(
   services: readonly Service[],
   { certificates, ended }: Cluster,
-): Expiry | undefined {
+): CertificateExpiry | undefined {
   const byService = Map.groupBy(certificates, ({ service }) => service)
   const all = services.flatMap(service => {
     const name: string = nameService(service)

@@ -8,12 +8,12 @@ import { count } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import { listTakeovers } from '#report/measurements.ts'
 import { describeNoFailure, formatFailures, formatRate, formatWait } from '#report/words/rates.ts'
-import type { Board, Run } from './board.ts'
+import type { ChartSample, ClusterDashboard } from './board.ts'
 import { findFirstExpiry } from './certificates.ts'
 import { html, type Markup } from './markup.ts'
 import { drawLine } from './symbols.ts'
 
-export function renderFigures(board: Board, runs: readonly Run[]): Markup {
+export function renderFigures(board: ClusterDashboard, runs: readonly ChartSample[]): Markup {
   const { seconds, status } = board
   const { cluster } = status
   const nameOf = (key: string | undefined) => status.picture?.services.find(each => each.key === key)?.name
@@ -34,7 +34,7 @@ export function renderFigures(board: Board, runs: readonly Run[]): Markup {
 }
 
 /** Renders the load: the request rate if it is known, because it shows more, or else the connections. */
-function renderLoad({ requests, connections }: Board, runs: readonly Run[]): Markup {
+function renderLoad({ requests, connections }: ClusterDashboard, runs: readonly ChartSample[]): Markup {
   const rate: string | undefined = requests && formatRate(requests)
   if (requests === undefined || rate === undefined)
     return renderFigure(

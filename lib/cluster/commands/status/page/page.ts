@@ -9,7 +9,7 @@ import type { Fault } from '#model/fault.ts'
 import type { Forecast } from '#predict/outlook/forecasts.ts'
 import { verdicts } from '../../what-if/output/verdict.ts'
 import { listEvidence, type Status } from '../output/status.ts'
-import type { Board, Run, Runs } from './board.ts'
+import type { ChartSample, ChartSamples, ClusterDashboard } from './board.ts'
 import { renderFigures } from './figures.ts'
 import { html, Markup } from './markup.ts'
 import { style } from './style.ts'
@@ -23,7 +23,7 @@ export interface Refresh {
   readonly every: number
   /** After this time, the next page is overdue. */
   readonly staleAfter: number
-  readonly runs: Runs
+  readonly runs: ChartSamples
 }
 
 /** Seconds after which a page without --every is marked as out of date. */
@@ -35,14 +35,17 @@ const max = { rows: 7, characters: 160, causes: 20, evidence: 50 }
 const policy = "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; img-src data:"
 
 /** Renders one self-contained web page. `boards` begins with the worst cluster. */
-export function renderPage(boards: readonly [Board, ...Board[]], refresh?: Refresh): string {
+export function renderPage(
+  boards: readonly [ClusterDashboard, ...ClusterDashboard[]],
+  refresh?: Refresh,
+): string {
   const [{ status: worst }] = boards
   const all = boards.map(({ status }) => status.cluster)
   const ended = Math.max(...all.map(cluster => cluster.ended))
   const checks = sumOf(all, ({ results }) => results.length)
   const zone = /GMT[+-]\d{4}/.exec(new Date(ended).toTimeString())?.[0].replace('GMT', 'UTC')
   const clock = html`<p class="clock">${count(checks, 'check')} at <b>${formatTime(ended, ended)}</b> <span class="age"></span></p>`
-  const runsOf = ({ status }: Board) => refresh?.runs.get(status.cluster.name) ?? []
+  const runsOf = ({ status }: ClusterDashboard) => refresh?.runs.get(status.cluster.name) ?? []
   const advice = refresh === undefined ? 'It shows one run' : 'lvs-checks status has not written it again'
   return html`<!doctype html>
 <html lang="en" data-written="${ended}" data-limit="${refresh?.staleAfter ?? singlePageLife}">
@@ -69,19 +72,24 @@ ${boards.map((each, at) => renderCluster(each, at, runsOf(each), boards.length =
  * Orders the clusters of the overview.
  * If all fit on a wall screen, they are sorted by name, so that a fault moves none of them.
  */
-function placeClusters(boards: readonly Board[]): readonly Board[] {
-  const nameOf = ({ status }: Board) => status.cluster.name
+function placeClusters(boards: readonly ClusterDashboard[]): readonly ClusterDashboard[] {
+  const nameOf = ({ status }: ClusterDashboard) => status.cluster.name
   return boards.length > onScreen.all
     ? boards
     : boards.toSorted((one, other) => nameOf(one).localeCompare(nameOf(other), 'en', { numeric: true }))
 }
 
-function renderSummary(board: Board, at: number, runs: readonly Run[]): Markup {
+function renderSummary(board: ClusterDashboard, at: number, runs: readonly ChartSample[]): Markup {
   const { cluster, picture } = board.status
   return html`<article style="--rank:${at}"><h2><a href="#cluster-${at + 1}">${cluster.name}</a></h2>${renderVerdicts(board, runs)}${renderCause(board, 0)}${picture && html`${renderDirectors(board)}${renderFigures(board, runs)}`}</article>`
 }
 
-function renderCluster(board: Board, at: number, runs: readonly Run[], clock: Markup | false): Markup {
+function renderCluster(
+  board: ClusterDashboard,
+  at: number,
+  runs: readonly ChartSample[],
+  clock: Markup | false,
+): Markup {
   const { status } = board
   const { cluster, picture } = status
   return html`<article id="cluster-${at + 1}"><div class="${picture ? 'screen' : 'screen bare'}"><header><h1>${cluster.name}</h1>${clock}</header>
@@ -91,7 +99,11 @@ ${renderDetails(status)}</article>`
 }
 
 /** Renders what would happen at each single failure, the worst first. */
-function renderForecasts({ status: { cluster }, forecasts, verdicts: { clients } }: Board): Markup {
+function renderForecasts({
+  status: { cluster },
+  forecasts,
+  verdicts: { clients },
+}: ClusterDashboard): Markup {
   const sorted = forecasts.toSorted(
     orderBy(
       ({ isAsNow }) => isAsNow,

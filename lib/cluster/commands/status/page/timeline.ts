@@ -2,8 +2,8 @@ import { describeAge, uniqueBy } from '@lvs/checks/core'
 import { count } from '@lvs/plugin/text'
 import { formatTime } from '#core/time.ts'
 import { listRolePeriods } from '#report/words/role-periods.ts'
-import { listEvents, type Moment, makeTimeline } from '#report/words/timeline.ts'
-import type { Board, Run } from './board.ts'
+import { listEvents, makeTimeline, type TimelineEntry } from '#report/words/timeline.ts'
+import type { ChartSample, ClusterDashboard } from './board.ts'
 import { html, type Markup } from './markup.ts'
 
 /** Size limits of the event list. On a wall screen, the events share their column with the forecasts. */
@@ -13,8 +13,8 @@ const leastMs = 180_000
 
 /** Renders the timeline: one lane for each director, and the list of events, the newest first. */
 export function renderTimeline(
-  { status: { cluster }, since, forecasts }: Board,
-  runs: readonly Run[],
+  { status: { cluster }, since, forecasts }: ClusterDashboard,
+  runs: readonly ChartSample[],
 ): Markup {
   const { moments, remarks } = makeTimeline(cluster, since)
   const earliest = cluster.began - since * 1000
@@ -36,7 +36,7 @@ export function renderTimeline(
     return html`<span>${name}</span><div>${distinct}</div>`
   })
   const all = [...moments, ...changes].toSorted((one, other) => one.time - other.time).toReversed()
-  const list = (some: readonly Moment[]) =>
+  const list = (some: readonly TimelineEntry[]) =>
     html`<ol>${some.map(({ time, text }) => html`<li><time>${formatTime(time, cluster.ended)}</time><span>${text}</span></li>`)}</ol>`
   const shown = countFitting(all, max.lines - 2 * forecasts.length)
   const rest = all.slice(shown)
@@ -51,7 +51,7 @@ ${rest.length > 0 && html`<details><summary>${count(rest.length, 'earlier event'
 ${hasAllLogs && notes.length > 1 ? html`<details><summary>${notes.length} remarks on the logs</summary>${notes}</details>` : notes}</section>`
 }
 
-function countFitting(moments: readonly Moment[], lines: number): number {
+function countFitting(moments: readonly TimelineEntry[], lines: number): number {
   let used = 0
   for (const [at, { text }] of moments.entries()) {
     used += Math.ceil(text.length / max.charactersInLine)
@@ -66,7 +66,7 @@ function drawPart(look: string, from: number, to?: number): Markup {
 }
 
 /** Lists the changes of the two verdicts between the runs of --every. No log shows what clients got, but these runs do. */
-function listChanges(runs: readonly Run[]): Moment[] {
+function listChanges(runs: readonly ChartSample[]): TimelineEntry[] {
   return runs.flatMap((run, at) =>
     (['reserve', 'clients'] as const).flatMap(question => {
       const before = runs[at - 1]?.[question].title

@@ -6,10 +6,10 @@
 import { orderBy, unique } from '@lvs/checks/core'
 import { count, listSome } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
-import { nameKind } from '#model/trees.ts'
+import { chooseServerNoun } from '#model/trees.ts'
 import type { DirectorBox, Picture, VipGroup } from '../picture/picture.ts'
 import { isNoteworthy } from '../picture/services.ts'
-import type { Board, Run } from './board.ts'
+import type { ChartSample, ClusterDashboard } from './board.ts'
 import { classOf, hasLargeCards, renderMark, renderService } from './cards.ts'
 import { renderFigures } from './figures.ts'
 import { html, type Markup } from './markup.ts'
@@ -24,7 +24,11 @@ interface Link {
   readonly isUsed: boolean
 }
 
-export function renderTraffic(board: Board, picture: Picture, runs: readonly Run[]): Markup {
+export function renderTraffic(
+  board: ClusterDashboard,
+  picture: Picture,
+  runs: readonly ChartSample[],
+): Markup {
   const { directors } = picture
   const vips = picture.vips.slice(0, max.vipGroups)
   const otherVips = picture.vips.slice(max.vipGroups).flatMap(({ addresses }) => addresses)
@@ -56,7 +60,7 @@ ${hasServices && html`<div class="pool">${renderServices(board, runs)}<p class="
  * Renders the service cards. A card with websites is much higher than the others, so each kind has its own rows.
  * A broken service comes first.
  */
-function renderServices(board: Board, runs: readonly Run[]): Markup[] {
+function renderServices(board: ClusterDashboard, runs: readonly ChartSample[]): Markup[] {
   const kinds = [...Map.groupBy(board.services, ({ websites }) => websites.length > 0)]
   const ordered =
     board.services[0]?.health === 'troubled'
@@ -82,17 +86,17 @@ function drawLinks(links: readonly Link[], size = ''): Markup {
   return html`<svg class="links ${size}" viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true">${paths}</svg>`
 }
 
-function renderVips({ addresses, holder, mark }: VipGroup, board: Board): Markup {
+function renderVips({ addresses, holder, mark }: VipGroup, board: ClusterDashboard): Markup {
   return html`<li class="${classOf(mark)}"><span>VIP <b>${listSome(addresses, max.addresses)}</b> ${holder}</span>${renderMark(mark, board)}</li>`
 }
 
-export function renderDirectors(board: Board): Markup {
+export function renderDirectors(board: ClusterDashboard): Markup {
   const directors = board.status.picture?.directors ?? []
   const hasMixedRoles: boolean = directors.some(({ role }) => role.includes(','))
   return html`<ul class="row directors ${hasMixedRoles && 'mixed'}">${directors.map(each => renderDirector(each, board))}</ul>`
 }
 
-function renderDirector({ name, role, isActive, mark }: DirectorBox, board: Board): Markup {
+function renderDirector({ name, role, isActive, mark }: DirectorBox, board: ClusterDashboard): Markup {
   const instances = board.status.cluster.findDirector(name)?.instances.or([]) ?? []
   const priorities = new Set(
     instances.flatMap(({ standing }) => standing?.effectivePriority ?? standing?.priority ?? []),
@@ -103,7 +107,10 @@ function renderDirector({ name, role, isActive, mark }: DirectorBox, board: Boar
 }
 
 /** Returns the line of totals: `500 services, 16 shown · 2000 real servers, 2 with problems: web7, web9`. */
-function describeTotals({ services }: Picture, { services: shown, status: { cluster } }: Board): string {
+function describeTotals(
+  { services }: Picture,
+  { services: shown, status: { cluster } }: ClusterDashboard,
+): string {
   // The diagram lacks the real servers of a service that is not in the IPVS table.
   const servers = services.flatMap(each => each.servers)
   // The picture lacks the real servers of a service that is not in the table.
@@ -120,7 +127,7 @@ function describeTotals({ services }: Picture, { services: shown, status: { clus
     shown.length >= services.length ? [] : `${shown.length} shown`,
   ]
   const ofServers = [
-    count(all.size, nameKind(cluster.trees)),
+    count(all.size, chooseServerNoun(cluster.trees)),
     broken.length === 0 ? [] : `${broken.length} with problems: ${listSome(broken, max.names)}`,
     cluster.skipped ? `${count(cluster.skipped, 'agent')} not asked` : [],
   ]

@@ -2,18 +2,18 @@
 
 import { count, shorten } from '@lvs/plugin/text'
 import { formatTime } from '#core/time.ts'
-import { type Cause, explainCause, identify } from '#report/pager/causes.ts'
+import { type Cause, explainCause, identifyCause } from '#report/pager/causes.ts'
 import { describeStay } from '#report/words/stay.ts'
 import type { NextStep } from '#report/words/steps.ts'
 import { describeSuspect } from '#report/words/suspects.ts'
-import type { Board, Run } from './board.ts'
+import type { ChartSample, ClusterDashboard } from './board.ts'
 import { html, type Markup } from './markup.ts'
 import { drawBars, drawIcon, toneOf } from './symbols.ts'
 
 /** The maximum number of further faults, and of characters in the description of one. */
 const max = { otherFaults: 2, characters: 240 }
 
-export function renderVerdicts({ verdicts, status }: Board, runs: readonly Run[]): Markup {
+export function renderVerdicts({ verdicts, status }: ClusterDashboard, runs: readonly ChartSample[]): Markup {
   const tiles = (['clients', 'reserve'] as const).map(question => {
     const verdict = verdicts[question]
     const recent =
@@ -25,7 +25,10 @@ export function renderVerdicts({ verdicts, status }: Board, runs: readonly Run[]
 }
 
 /** Renders the first cause and its next step. `listed` is the number of further faults that get a line. */
-export function renderCause({ verdicts, status }: Board, listed: number = max.otherFaults): Markup {
+export function renderCause(
+  { verdicts, status }: ClusterDashboard,
+  listed: number = max.otherFaults,
+): Markup {
   const [first, ...others] = verdicts.causes
   if (first === undefined)
     return html`<p class="calm"><b>No fault.</b> ${[status.sentence, ...status.basis].join('. ')}</p>`
@@ -41,7 +44,7 @@ export function renderCause({ verdicts, status }: Board, listed: number = max.ot
   const rest = others.length - listed
   const title = others.length > 0 ? `${noun} 1 of ${others.length + 1}` : noun === 'Fault' ? 'Cause' : noun
   return html`<div class="trouble ${first.state}"><div><h3>${title}</h3><p>${describe(first)}</p></div>
-<div><h3>${step?.label ?? 'next step'}</h3><p>${step ? renderStep(step) : html`<code>lvs-checks explain ${identify(first).rule}</code>`}</p></div>${
+<div><h3>${step?.label ?? 'next step'}</h3><p>${step ? renderStep(step) : html`<code>lvs-checks explain ${identifyCause(first).rule}</code>`}</p></div>${
     listed > 0 &&
     others.length > 0 &&
     html`<ul>${others.slice(0, listed).map((each, at) => html`<li class="${each.state}">${drawIcon(each.state)}<b>${noun} ${at + 2}</b> ${describe(each)}</li>`)}${rest > 0 && html`<li>and ${count(rest, 'more fault')}, in the details below</li>`}</ul>`

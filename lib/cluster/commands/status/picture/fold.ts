@@ -46,7 +46,7 @@ export interface FoldedWebsite extends Omit<WebsiteRow, 'names' | 'pools'> {
   })[]
 }
 
-interface RoomOfService {
+interface ServiceFoldLimits {
   /** The maximum number of servers of one pool, and of websites of one service. */
   readonly servers: number
   readonly websites: number
@@ -54,14 +54,14 @@ interface RoomOfService {
   readonly besideTrouble: number
 }
 
-export interface Room extends RoomOfService {
+export interface FoldLimits extends ServiceFoldLimits {
   readonly vips: number
   /** The maximum number of lines for all services. */
   readonly lines: number
 }
 
 /** Shortens a diagram to the limits: it groups services with the same problem, and omits healthy ones first. */
-export function fold({ vips, directors, services }: Picture, room: Room): FoldedPicture {
+export function foldPicture({ vips, directors, services }: Picture, room: FoldLimits): FoldedPicture {
   const byHealth = Object.groupBy(services, ({ health }) => health)
   const { troubled = [], well = [], 'not checked': unchecked = [] } = byHealth
   const sorted = groupAlike(troubled, describeTrouble).toSorted((one, other) => rankOf(one) - rankOf(other))
@@ -132,7 +132,7 @@ function faultsOf([first]: readonly ServiceRow[]): number[] {
   return [first, ...(first?.servers ?? [])].flatMap(each => each?.mark?.fault ?? [])
 }
 
-export function foldService(service: ServiceRow, alike: number, room: RoomOfService): FoldedService {
+export function foldService(service: ServiceRow, alike: number, room: ServiceFoldLimits): FoldedService {
   const moreAlike = alike === 0 ? undefined : `the same for ${count(alike, 'more service')}`
   if (!hasWebsites(service)) {
     const folded = foldServers(service.servers, room.servers, service.noun)
@@ -163,7 +163,7 @@ const healths: readonly Health[] = ['troubled', 'not checked', 'well']
 /** Groups the websites that have the same pools, and keeps as many as fit. Broken ones come first. */
 function foldWebsites(
   { websites, noun }: ServiceRow,
-  room: RoomOfService,
+  room: ServiceFoldLimits,
 ): Pick<FoldedService, 'websites' | 'moreWebsites'> {
   const identify = ({ names, pools, mark }: WebsiteRow): string =>
     JSON.stringify([names.length === 0, mark, pools.map(({ name, paths }) => [name, paths])])

@@ -117,7 +117,7 @@ export function drawService(
   const all: ServerRow[] = [...pools.values()].flatMap(({ servers }) => servers)
   const servers: ServerRow[] = balancer.proxy ? uniqueBy(all, ({ name }) => name) : all
   const websites: WebsiteRow[] = service.websites
-    .filter(each => !rejectsStrangers(each))
+    .filter(each => !isRejectingDefaultServer(each))
     .map(each => ({ ...drawWebsite(each, pools, key, marks), traffic: rates.get(each) }))
   const isLost: boolean = service.pools.some(({ isMissing }) => isMissing)
   const mark = marks.get(`service ${key}`)
@@ -152,7 +152,7 @@ function findOutlier({ name, traffic = [] }: Server, problems: readonly Problem[
 }
 
 /** True for a default server that closes each connection. It does not count as a website. */
-function rejectsStrangers({ names, access }: Website): boolean {
+function isRejectingDefaultServer({ names, access }: Website): boolean {
   return names.length === 0 && access?.every(({ obstacle }) => obstacle === 'no answer') === true
 }
 

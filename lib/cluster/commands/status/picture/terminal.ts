@@ -2,7 +2,7 @@ import { paint } from '@lvs/plugin/runner'
 import { clean, count, shorten } from '@lvs/plugin/text'
 import type { Rates } from '#report/rates.ts'
 import { abbreviateRates } from '#report/words/rates.ts'
-import { describeMark, describeRoute, type FoldedService, type FoldedWebsite, fold } from './fold.ts'
+import { describeMark, describeRoute, type FoldedService, type FoldedWebsite, foldPicture } from './fold.ts'
 import type { FaultMark } from './marks.ts'
 import type { DirectorBox, Picture, VipGroup } from './picture.ts'
 import { describeServer, type ServerRow } from './services.ts'
@@ -12,7 +12,7 @@ const width = 80
  * The size limits of the diagram.
  * With the sentence above it, it fits a terminal of 24 lines in most cases, and one of 40 lines always.
  */
-const room = { vips: 3, servers: 4, websites: 4, besideTrouble: 0, lines: 10 }
+const terminalFoldLimits = { vips: 3, servers: 4, websites: 4, besideTrouble: 0, lines: 10 }
 const wideBox = { columns: 30, gap: '  ' }
 /** Three narrow boxes fit into a line. */
 const narrowBox = { columns: 22, gap: ' ' }
@@ -26,7 +26,7 @@ interface Style {
 
 /** Draws a cluster for a terminal. Marks are words, so colour is not needed. */
 export function renderTerminal(picture: Picture, style: Style): string[] {
-  const { vips, moreVips, directors, services, moreServices } = fold(picture, room)
+  const { vips, moreVips, directors, services, moreServices } = foldPicture(picture, terminalFoldLimits)
   const branches = [...services.map(each => drawService(each, style)), ...moreServices.map(each => [each])]
   const hang = (lines: readonly string[], isLast = false) =>
     lines.map((line, at) => (at === 0 ? `  ${isLast ? '└' : '├'}─ ` : isLast ? '     ' : '  │  ') + line)
@@ -141,7 +141,7 @@ function drawWebsite(
   longest: number,
   style: Style,
 ): string[] {
-  const broken = pools.filter(({ servers }) => servers.length > 0).slice(0, room.websites)
+  const broken = pools.filter(({ servers }) => servers.length > 0).slice(0, terminalFoldLimits.websites)
   const routes: string =
     (broken.length > 0 ? broken : pools).map(describeRoute).join(', ') || 'the proxy answers itself'
   const heading = (columns: number): string => {

@@ -2,14 +2,14 @@ import { version } from '@lvs/checks/runtime'
 import type { VipFailoverResult } from '@lvs/checks/simulation'
 import { exitCodes, type State } from '@lvs/plugin'
 import { renderFacts } from '@lvs/plugin/runner'
-import { findGap, hasMoved, listRivals, nameHolders } from '#predict/moves.ts'
+import { findOutageSeconds, hasMoved, listRivals, nameHolders } from '#predict/moves.ts'
 import { listPastFailovers, listUnseen, type Prediction, stateOf } from '#predict/prediction.ts'
-import type { Refusal } from '#site/options/refusal.ts'
-import type { Predicted } from '#what-if.ts'
-import { describeLimit, findVerdict, type Style, verdicts } from './verdict.ts'
+import type { UserError } from '#site/options/refusal.ts'
+import type { WhatIfResult } from '#what-if.ts'
+import { describeLimit, findVerdict, verdicts, type WhatIfStyle } from './verdict.ts'
 
 /** Renders everything as one JSON object. It names each key explicitly, so that the model can change without changing the JSON. */
-export function renderJson({ cluster, predictions }: Predicted, { isTable }: Style): string {
+export function renderJson({ cluster, predictions }: WhatIfResult, { isTable }: WhatIfStyle): string {
   return `${renderFacts({
     cluster: cluster.name,
     ...describeState(findVerdict(predictions)),
@@ -20,7 +20,7 @@ export function renderJson({ cluster, predictions }: Predicted, { isTable }: Sty
   })}\n`
 }
 
-export function renderJsonRefusal({ message, hint = [] }: Refusal): string {
+export function renderJsonRefusal({ message, hint = [] }: UserError): string {
   const problem = { text: message, actions: hint }
   return `${renderFacts({ ...describeState('UNKNOWN'), version, problem, predictions: [], unseen: [] })}\n`
 }
@@ -58,7 +58,7 @@ function describePrediction(prediction: Prediction, isBrief: boolean): object {
       before: each.before,
       after: each.doubt === undefined ? each.after : undefined,
       oneOf: listRivals(each),
-      secondsWithoutAnswer: nameHolders(each) === undefined ? undefined : findGap(each),
+      secondsWithoutAnswer: nameHolders(each) === undefined ? undefined : findOutageSeconds(each),
       secondsWithTwoHolders: each.doubt === undefined ? each.shared : undefined,
     })),
     services: services.map(

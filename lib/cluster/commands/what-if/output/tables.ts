@@ -8,16 +8,16 @@ import { paint } from '@lvs/plugin/runner'
 import { clean, count, joinWords, listSome } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import { nameService } from '#model/names.ts'
-import { findGap, hasMoved, listNames, nameHolders } from '#predict/moves.ts'
+import { findOutageSeconds, hasMoved, listNames, nameHolders } from '#predict/moves.ts'
 import { findMax, listPastFailovers, type Prediction, stateOf } from '#predict/prediction.ts'
 import { formatSeconds } from '#predict/words.ts'
-import type { ServiceCourse } from '#simulation/ipvs/course.ts'
-import { type Style, verdicts } from './verdict.ts'
+import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
+import { verdicts, type WhatIfStyle } from './verdict.ts'
 
 const max = { failures: 20, rows: 10, names: 3 }
 
 /** Renders one line for each failure. If there are too many, the harmless ones are cut. */
-export function renderFailures(predictions: readonly Prediction[], style: Style): string[] {
+export function renderFailures(predictions: readonly Prediction[], style: WhatIfStyle): string[] {
   const isLong = !style.isVerbose && predictions.length > max.failures + 1
   const ordered = isLong ? predictions.toSorted(orderBy(each => severity(stateOf(each)))) : predictions
   const { shown, rest } = cutList(ordered, max.failures, 'failure', style)
@@ -40,7 +40,7 @@ function summarize(prediction: Prediction): string[] {
   )
   const left = services.map(({ after }) => after.length)
   const pools = holders.length > 0 || left.length === 0 ? [] : [describePools(services, left)]
-  const gap = findMax(vips, each => findGap(each)?.most)
+  const gap = findMax(vips, each => findOutageSeconds(each)?.most)
   // A replica with old data does answer.
   const worst = concerns.find(({ values }) => values?.reason !== 'replica-outdated')
   const isLasting = worst?.state === 'CRITICAL' && worst.rule !== 'failover-slow'
@@ -52,7 +52,7 @@ function summarize(prediction: Prediction): string[] {
 }
 
 /** Describes how long clients get no response. `gap` is the time in seconds in which no client of a VIP gets one. */
-function describeSilence(gap: number, services: readonly ServiceCourse[]): string {
+function describeSilence(gap: number, services: readonly PredictedServiceImpact[]): string {
   if (services.some(awaitsLeader)) return 'until then'
   const noticed = findMax(services, each => each.noticed?.most)
   const parts = [
@@ -64,18 +64,18 @@ function describeSilence(gap: number, services: readonly ServiceCourse[]): strin
 }
 
 /** True if the service waits for a new database leader. Only the database knows how long that takes. */
-function awaitsLeader({ cause }: ServiceCourse): boolean {
+function awaitsLeader({ cause }: PredictedServiceImpact): boolean {
   return cause === 'leader'
 }
 
-function describePools(services: readonly ServiceCourse[], left: readonly number[]): string {
+function describePools(services: readonly PredictedServiceImpact[], left: readonly number[]): string {
   if (services.some(awaitsLeader)) return 'a new leader'
   if (services.some(({ outcome }) => outcome === 'sorry server')) return 'the sorry server'
   const least = left.reduce((one, other) => Math.min(one, other))
   return `${left.some(each => each > least) && least > 0 ? 'at least ' : ''}${count(least, nameServers(services))}`
 }
 
-function nameServers(services: readonly ServiceCourse[]): string {
+function nameServers(services: readonly PredictedServiceImpact[]): string {
   const [noun = 'real server', other] = new Set(
     services.map(({ pool }) => (pool === undefined ? 'real server' : 'backend')),
   )
@@ -91,9 +91,9 @@ function describeHolders(course: VipFailoverResult): string {
 }
 
 /** Renders the owner of each VIP, before and afterwards. VIPs with the same outcome share a line. */
-export function renderVips({ vips }: Prediction, style: Style): string[] {
+export function renderVips({ vips }: Prediction, style: WhatIfStyle): string[] {
   const describe = (each: VipFailoverResult) => {
-    const gap = nameHolders(each) === undefined ? undefined : findGap(each)
+    const gap = nameHolders(each) === undefined ? undefined : findOutageSeconds(each)
     return [
       joinWords(each.before) || 'no director',
       describeHolders(each),
@@ -110,13 +110,17 @@ export function renderVips({ vips }: Prediction, style: Style): string[] {
 }
 
 /** Renders the real servers that remain for each service. Services with the same ones share a line. */
-export function renderServices(prediction: Prediction, { realServers }: Cluster, style: Style): string[] {
+export function renderServices(
+  prediction: Prediction,
+  { realServers }: Cluster,
+  style: WhatIfStyle,
+): string[] {
   const { services } = prediction
   const hosts = new Map(
     realServers.flatMap(({ name, addresses }) => addresses.map(each => [each, name] as const)),
   )
   const limit = style.isVerbose ? Number.POSITIVE_INFINITY : max.names
-  const describe = ({ outcome, before, after }: ServiceCourse) => {
+  const describe = ({ outcome, before, after }: PredictedServiceImpact) => {
     const names = listSome(unique(after.map(each => hosts.get(each) ?? each)), limit)
     if (outcome === 'unknown') return 'unknown'
     if (outcome === 'missing' && listPastFailovers([prediction]).length > 0) return 'as in the last failover'
@@ -153,7 +157,7 @@ export function cutList<Item>(
   items: readonly Item[],
   max: number,
   noun: string,
-  { isVerbose }: Style,
+  { isVerbose }: WhatIfStyle,
 ): { readonly shown: readonly Item[]; readonly rest: readonly string[] } {
   if (isVerbose || items.length <= max + 1) return { shown: items, rest: [] }
   return { shown: items.slice(0, max), rest: [`${count(items.length - max, `more ${noun}`)}: use -v`] }

@@ -13,15 +13,15 @@ import {
   stateOf,
 } from '#predict/prediction.ts'
 import { describeBroken, lowerFirst } from '#predict/words.ts'
-import type { Refusal } from '#site/options/refusal.ts'
-import type { Predicted } from '#what-if.ts'
+import type { UserError } from '#site/options/refusal.ts'
+import type { WhatIfResult } from '#what-if.ts'
 import { alignColumns, cutList, renderFailures, renderServices, renderVips } from './tables.ts'
-import { describeLimit, findVerdict, type Style, verdicts } from './verdict.ts'
+import { describeLimit, findVerdict, verdicts, type WhatIfStyle } from './verdict.ts'
 
 const max = { concerns: 4, changes: 20, gaps: 6 }
 
 /** Renders the predictions as text, the verdict first. Sentences are not wrapped, so that commands can be pasted. */
-export function renderText({ cluster, predictions }: Predicted, style: Style): string {
+export function renderText({ cluster, predictions }: WhatIfResult, style: WhatIfStyle): string {
   const blocks = style.isTable
     ? renderAll(predictions, cluster, style)
     : predictions.flatMap(each => renderOne(each, cluster, style))
@@ -33,7 +33,7 @@ export function renderText({ cluster, predictions }: Predicted, style: Style): s
   return joinBlocks([[head, ...more], ...others, renderGaps(predictions, style)])
 }
 
-export function renderRefusal({ message, hint }: Refusal, style: Pick<Style, 'colour'>): string {
+export function renderRefusal({ message, hint }: UserError, style: Pick<WhatIfStyle, 'colour'>): string {
   return joinBlocks([[label('UNKNOWN', message, style), ...renderActions(hint ?? [])]])
 }
 
@@ -41,14 +41,14 @@ function joinBlocks(blocks: readonly (readonly string[])[]): string {
   return `${blocks.flatMap(lines => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n')}\n`
 }
 
-function label(state: State, text: string, style: Pick<Style, 'colour'>): string {
+function label(state: State, text: string, style: Pick<WhatIfStyle, 'colour'>): string {
   return `${paint(state, style, verdicts[state])}: ${clean(text)}`
 }
 
 function renderAll(
   predictions: readonly Prediction[],
   { services }: Cluster,
-  style: Style,
+  style: WhatIfStyle,
 ): (readonly string[])[] {
   const isSafe = findVerdict(predictions) === 'OK'
   const headline = label(
@@ -63,7 +63,7 @@ function renderAll(
   ]
 }
 
-function renderOne(prediction: Prediction, cluster: Cluster, style: Style): (readonly string[])[] {
+function renderOne(prediction: Prediction, cluster: Cluster, style: WhatIfStyle): (readonly string[])[] {
   const { condition, outcome, broken, notes, concerns } = prediction
   const state = stateOf(prediction)
   const isBlind = concerns.some(({ rule, about }) => rule === 'cannot-predict' && about.vips === undefined)
@@ -90,7 +90,7 @@ function renderPastFailovers(predictions: readonly Prediction[]): string[] {
 }
 
 /** Renders one block for each concern. A mistake that shows in several failures gets only one block. */
-function renderConcerns(predictions: readonly Prediction[], style: Style): (readonly string[])[] {
+function renderConcerns(predictions: readonly Prediction[], style: WhatIfStyle): (readonly string[])[] {
   const all = predictions
     .flatMap(({ condition, concerns }) => concerns.map(concern => ({ condition, concern })))
     .toSorted(orderBy(each => severity(each.concern.state)))
@@ -122,7 +122,7 @@ function renderActions(actions: readonly Action[], place?: string): string[] {
   return lines.length === 0 && place !== undefined ? [clean(`where: ${place}`)] : lines
 }
 
-function renderChanges({ changes = [], question }: Prediction, style: Style): string[] {
+function renderChanges({ changes = [], question }: Prediction, style: WhatIfStyle): string[] {
   const { shown, rest } = cutList(changes, max.changes, 'line', style)
   const rows = shown.map(({ effect, subject, detail }) =>
     [effect, detail ? `${subject}: ${detail}` : subject].map(clean),
@@ -138,7 +138,7 @@ function renderSteps(steps: readonly Step[]): string[] {
   return alignColumns(['', '', ''], rows).slice(1)
 }
 
-function renderGaps(predictions: readonly Prediction[], style: Style): string[] {
+function renderGaps(predictions: readonly Prediction[], style: WhatIfStyle): string[] {
   const { shown, rest } = cutList(listUnseen(predictions), max.gaps, 'gap', style)
   const describe = ({ subject, reason, actions }: Gap) =>
     clean([`not seen: ${subject}: ${reason}`, formatHint(actions) ?? []].flat().join('. '))

@@ -3,7 +3,7 @@ import type { Cluster } from '#model/cluster.ts'
 import { type Prediction, stateOf } from '#predict/prediction.ts'
 import type { TextStyle } from '../../status/output/text.ts'
 
-export interface Style extends TextStyle {
+export interface WhatIfStyle extends TextStyle {
   /** True if the prediction covers every single failure, which is shown as a table. */
   readonly isTable: boolean
 }

@@ -4,12 +4,12 @@ import { formatLogCommand, type Server, slowMs, splitAddress } from '@lvs/checks
 import { type Action, fix, inspect, orElse, shortenKey, sumOf } from '@lvs/checks/core'
 import type { TableRow } from '@lvs/checks/simulation'
 import { joinWords } from '@lvs/plugin/text'
-import type { Witness } from '#balancers/traffic/verdict.ts'
+import type { MeasuredServer } from '#balancers/traffic/verdict.ts'
 import { namesOf } from '#core/lists.ts'
 import { canDrain } from '#simulation/ipvs/drain.ts'
 import { poolsOf, type SimulatedPool } from '#simulation/ipvs/pool.ts'
 import { findProgramOfTree } from '../../hosts.ts'
-import type { Parts } from '../../parts.ts'
+import type { ClusterParts } from '../../parts.ts'
 import type { TrafficFinding } from './subject.ts'
 import { lacksServers, listSuspects } from './words.ts'
 
@@ -20,7 +20,7 @@ const maxLoad: number = 2.5
 export function adviseOnTraffic(
   finding: TrafficFinding,
   all: readonly TrafficFinding[],
-  parts: Parts,
+  parts: ClusterParts,
 ): Action[] {
   const { tree, harm } = finding
   const actions: Action[] = adviseOnHarm(finding, all, parts)
@@ -29,7 +29,11 @@ export function adviseOnTraffic(
   return [...actions.slice(0, 1), inspect(`To see which server it is, ${logServers}`)]
 }
 
-function adviseOnHarm(finding: TrafficFinding, all: readonly TrafficFinding[], parts: Parts): Action[] {
+function adviseOnHarm(
+  finding: TrafficFinding,
+  all: readonly TrafficFinding[],
+  parts: ClusterParts,
+): Action[] {
   const { tree, harm, outliers, kind } = finding
   const { director, balancer } = tree
   const names: string = joinWords(namesOf(listSuspects(finding)), 3)
@@ -95,7 +99,7 @@ function adviseDrain(
   finding: TrafficFinding,
   all: readonly TrafficFinding[],
   subject: string,
-  parts: Parts,
+  parts: ClusterParts,
 ): Action | undefined {
   const { tree, pool } = finding
   if (!canTakeOver(finding, parts)) return undefined
@@ -126,21 +130,21 @@ function adviseDrain(
   return action && { ...action, text: `${joinWords(names, 3)} will get ${more}. ${action.text}` }
 }
 
-function listStaying({ siblings }: TrafficFinding): Witness[] {
+function listStaying({ siblings }: TrafficFinding): MeasuredServer[] {
   return siblings.filter(({ seen }) => seen.requests > 0)
 }
 
 /** Returns the factor by which the load of the other servers grows if the outliers are drained. */
 function findLoad(finding: TrafficFinding): number {
-  const weigh = (some: readonly Witness[]): number => sumOf(some, ({ server }) => server.weight ?? 1)
+  const weigh = (some: readonly MeasuredServer[]): number => sumOf(some, ({ server }) => server.weight ?? 1)
   return 1 + weigh(finding.outliers) / weigh(listStaying(finding))
 }
 
-function canTakeOver(finding: TrafficFinding, parts: Parts): boolean {
+function canTakeOver(finding: TrafficFinding, parts: ClusterParts): boolean {
   const { tree, pool, outliers } = finding
   const load: number = findLoad(finding)
   if (pool === undefined || pool.needs !== 'any' || pool.queued || !(load <= maxLoad)) return false
-  const hasRoom = ({ server: { connections = 0, limit }, seen: { ms = 0 } }: Witness): boolean =>
+  const hasRoom = ({ server: { connections = 0, limit }, seen: { ms = 0 } }: MeasuredServer): boolean =>
     ms < slowMs && (!limit || connections * load < limit)
   const leaving: Server[] = outliers.map(({ server }) => server)
   return (
@@ -150,7 +154,7 @@ function canTakeOver(finding: TrafficFinding, parts: Parts): boolean {
 }
 
 /** True if the servers can be drained on each director. The new weight also reaches the standby, whose file may differ. */
-function canDrainEverywhere(key: string, leaving: readonly Server[], parts: Parts): boolean {
+function canDrainEverywhere(key: string, leaving: readonly Server[], parts: ClusterParts): boolean {
   const addresses = new Set(leaving.map(({ address }) => splitAddress(address).host))
   const verdicts: boolean[] = parts.directors.flatMap(({ model, table, kernel }) => {
     const row: TableRow | undefined = table.or(undefined)?.get(key)

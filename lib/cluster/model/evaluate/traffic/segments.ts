@@ -9,17 +9,17 @@ import { formatCount, joinWords } from '@lvs/plugin/text'
 import { resentLimits } from '#balancers/traffic/thresholds.ts'
 import { describeWindow } from '#balancers/traffic/words.ts'
 import { clusterRules } from '#rules/cluster.ts'
-import type { View } from '#wire/answer.ts'
+import type { HostView } from '#wire/answer.ts'
 import { measureSince } from '#wire/occurrence-times.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import type { Segments } from '#wire/traffic.ts'
 import type { Facts } from '../../facts.ts'
 import { listEarlierOccurrences } from '../../occurrences/outages.ts'
-import type { Parts } from '../../parts.ts'
+import type { ClusterParts } from '../../parts.ts'
 import type { Problem } from '../../problem.ts'
-import { findLimits } from '../../traffic.ts'
+import { findTrafficThresholds } from '../../traffic.ts'
 
-interface Loss {
+interface PacketLoss {
   readonly host: string
   readonly harm: Harm
   /** `link`: its pings to each neighbour get lost too. `way`: the loss may be anywhere on the path. */
@@ -36,20 +36,20 @@ const min = { resent: 15, peers: 3 }
 /** Seconds after a failover in which the old connections still retransmit. */
 const settling: number = 15
 
-export function judgeLosses(facts: Facts): Problem[] {
+export function judgePacketLoss(facts: Facts): Problem[] {
   const { snapshot, findDirector } = facts
-  if (findLimits(snapshot.trafficSettings) === undefined) return []
+  if (findTrafficThresholds(snapshot.trafficSettings) === undefined) return []
   const since: number = findCalmSeconds(snapshot)
   const slowLinks = new Set(facts.findings.flatMap(({ rule, host }) => (rule === 'slow-link' ? host : [])))
-  const all: Loss[] = snapshot.views.flatMap(view =>
+  const all: PacketLoss[] = snapshot.views.flatMap(view =>
     slowLinks.has(view.host) ? [] : (findLoss(view, since) ?? []),
   )
-  const losses: Loss[] = all.filter(({ server }) => server === undefined)
+  const losses: PacketLoss[] = all.filter(({ server }) => server === undefined)
   const ofServers: Problem[] = groupAlike(all, ({ server }) => server)
     .flatMap(([loss]) => blameServer(loss, facts) ?? [])
     .filter(({ servers }) => !losses.some(({ host }) => servers?.has(host)))
   const servers = snapshot.views.filter(({ host, segments }) => segments && !findDirector(host))
-  const shared: Loss[] = losses.filter(({ host }) => !findDirector(host))
+  const shared: PacketLoss[] = losses.filter(({ host }) => !findDirector(host))
   const [director] = facts.directors.filter(({ isActive }) => isActive)
   const [first] = shared
   if (first === undefined || director === undefined || shared.length < Math.max(2, servers.length))
@@ -81,7 +81,7 @@ function findCalmSeconds(snapshot: Snapshot): number {
  * Finds packet loss on one host.
  * Counters cannot tell one client with a bad line from a loss for all, so pings or several peers must confirm them.
  */
-function findLoss({ host, segments }: View, since: number): Loss | undefined {
+function findLoss({ host, segments }: HostView, since: number): PacketLoss | undefined {
   const { traffic, pings = [], others = { peers: 0, sent: 0, resent: 0 } } = segments ?? {}
   const lossy = pings.filter(({ lost }) => lost > 0)
   const limit: number = lossy.length > 0 ? resentLimits.withPings : resentLimits.withPeers
@@ -107,11 +107,11 @@ function findLoss({ host, segments }: View, since: number): Loss | undefined {
   }
 }
 
-function describeShare({ harm }: Loss): string {
+function describeShare({ harm }: PacketLoss): string {
   return `${Math.round(100 * shareOf(harm))} %`
 }
 
-function reportLoss(loss: Loss, { findDirector }: Parts): Problem {
+function reportLoss(loss: PacketLoss, { findDirector }: ClusterParts): Problem {
   const { host, harm, place, pings } = loss
   const director = findDirector(host)
   const subject: string =
@@ -152,7 +152,7 @@ function reportLoss(loss: Loss, { findDirector }: Parts): Problem {
   }
 }
 
-function blameServer(loss: Loss, parts: Parts): Problem | undefined {
+function blameServer(loss: PacketLoss, parts: ClusterParts): Problem | undefined {
   const { host, server: address, pings } = loss
   const { sent = 0, lost = 0 } = pings.find(({ server }) => server === address) ?? {}
   if (address === undefined) return undefined
@@ -183,7 +183,7 @@ function blameServer(loss: Loss, parts: Parts): Problem | undefined {
   }
 }
 
-function blameCommonPath(ofDirector: Problem, losses: readonly Loss[]): Problem {
+function blameCommonPath(ofDirector: Problem, losses: readonly PacketLoss[]): Problem {
   const { host } = ofDirector
   const text: string = 'all real servers resend lost packets, so the network path that they share is suspect'
   const shares: string[] = losses.map(each => `${describeShare(each)} on ${each.host}`)

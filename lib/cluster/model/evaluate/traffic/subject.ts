@@ -28,14 +28,14 @@ import {
   type TrafficLimits,
   type TrafficQuestion,
 } from '#balancers/traffic/judge.ts'
-import { mayBeOwn, minSecondsForMail } from '#balancers/traffic/thresholds.ts'
-import type { Verdict } from '#balancers/traffic/verdict.ts'
+import { mayBeTestRequests, minSecondsForMail } from '#balancers/traffic/thresholds.ts'
+import type { TrafficVerdict } from '#balancers/traffic/verdict.ts'
 import { measureSince } from '#wire/occurrence-times.ts'
-import type { Alarm, Occurrence } from '#wire/occurrences.ts'
+import type { Occurrence, TrafficAlarm } from '#wire/occurrences.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { isOutageOf, listEarlierOccurrences } from '../../occurrences/outages.ts'
-import type { OwnTree } from '../../parts.ts'
-import { findLimits } from '../../traffic.ts'
+import type { DirectorTree } from '../../parts.ts'
+import { findTrafficThresholds } from '../../traffic.ts'
 
 /** Failed or slow requests of the clients of a pool, of a website, or of a whole program. */
 export interface TrafficFinding extends AlarmVerdict {
@@ -44,7 +44,7 @@ export interface TrafficFinding extends AlarmVerdict {
   /** The occurrence of its open alarm. */
   readonly sighting: Occurrence | undefined
   readonly hasPast: boolean
-  readonly tree: OwnTree
+  readonly tree: DirectorTree
   readonly pool: Pool | undefined
   /** The websites, as people call them. */
   readonly websites: readonly string[]
@@ -81,13 +81,13 @@ export function readEarlierRuns(snapshot: Snapshot, unseen: ReadonlySet<string>)
 }
 
 /** True if the subject has a downtime, or the site file has turned off its traffic thresholds. */
-export function isExcused(
+export function isTrafficIgnored(
   names: readonly string[],
   services: readonly string[],
   snapshot: Snapshot,
 ): boolean {
   const isPlanned: boolean = names.some(name => snapshot.planned?.includes(name))
-  return isPlanned || findLimits(snapshot.trafficSettings, names, services) === undefined
+  return isPlanned || findTrafficThresholds(snapshot.trafficSettings, names, services) === undefined
 }
 
 function identify({ kind, tree, label }: TrafficSubject): string {
@@ -111,9 +111,9 @@ export function judgeSubject(subject: TrafficSubject, runs: EarlierRuns): Traffi
   const occurrence: Occurrence | undefined = findOpenAlarm(subject, runs)
   const all: readonly Traffic[] = pool ? [pool, ...pool.servers].flatMap(each => each.traffic ?? []) : traffic
   if (all.length === 0 && occurrence === undefined) return undefined
-  const limits: TrafficLimits | undefined = findLimits(snapshot.trafficSettings, names, services)
-  if (limits === undefined || isExcused(names, services, snapshot)) return undefined
-  const ask = (repairs: readonly number[]): Verdict | undefined => {
+  const limits: TrafficLimits | undefined = findTrafficThresholds(snapshot.trafficSettings, names, services)
+  if (limits === undefined || isTrafficIgnored(names, services, snapshot)) return undefined
+  const ask = (repairs: readonly number[]): TrafficVerdict | undefined => {
     const question: TrafficQuestion = {
       kind,
       limits,
@@ -122,10 +122,12 @@ export function judgeSubject(subject: TrafficSubject, runs: EarlierRuns): Traffi
     return pool ? judgePool(pool, question) : judgeWhole(traffic, question)
   }
   const { repairs, failedPages } = listRepairs(subject, runs)
-  const first: Verdict | undefined = ask(repairs)
+  const first: TrafficVerdict | undefined = ask(repairs)
   // One page that has failed is not an outage. It only explains the failures that test requests may have caused.
   const fresh =
-    first && failedPages.length > 0 && mayBeOwn(first.harm) ? ask([...repairs, ...failedPages]) : first
+    first && failedPages.length > 0 && mayBeTestRequests(first.harm)
+      ? ask([...repairs, ...failedPages])
+      : first
   const verdict = continueAlarm(occurrence?.alarm, fresh, { pool, traffic, limits }, snapshot.ended)
   if (verdict === undefined || (verdict.held && services.some(key => runs.unseen.has(key)))) return undefined
   // A short burst needs no proof of its end.
@@ -165,13 +167,13 @@ function listRepairs(
  * Failures of real clients open an alarm, and only the evidence of a repair ends it.
  * A time without requests changes nothing.
  */
-interface AlarmVerdict extends Verdict {
+interface AlarmVerdict extends TrafficVerdict {
   readonly isCritical: boolean
   /** The open alarm, if this run proves neither failures nor a repair, and so repeats it. */
-  readonly held?: Alarm
+  readonly held?: TrafficAlarm
 }
 
-interface Watched {
+interface AlarmSubject {
   readonly pool: Pool | undefined
   /** The traffic of a website or a program. */
   readonly traffic: readonly Traffic[]
@@ -186,9 +188,9 @@ const maxJitterMs: number = 15_000
  * Returns undefined if there is no alarm, or if it has ended.
  */
 function continueAlarm(
-  open: Alarm | undefined,
-  fresh: Verdict | undefined,
-  watched: Watched,
+  open: TrafficAlarm | undefined,
+  fresh: TrafficVerdict | undefined,
+  watched: AlarmSubject,
   now: number,
 ): AlarmVerdict | undefined {
   if (fresh === undefined) return open && holdAlarm(open, watched, now)
@@ -205,8 +207,8 @@ function continueAlarm(
  * Each change of the state sends a notification, so a share near the threshold keeps the state that it has.
  */
 function isCritical(
-  { kind, harm, part, outliers }: Verdict,
-  open: Alarm | undefined,
+  { kind, harm, part, outliers }: TrafficVerdict,
+  open: TrafficAlarm | undefined,
   { critical }: TrafficLimits,
 ): boolean {
   if (kind === 'slow') return false
@@ -223,7 +225,7 @@ function isCritical(
   return windows.some(each => evidenceForThreshold(each, limit) >= evidence.ofHarm)
 }
 
-function holdAlarm(open: Alarm, watched: Watched, now: number): AlarmVerdict | undefined {
+function holdAlarm(open: TrafficAlarm, watched: AlarmSubject, now: number): AlarmVerdict | undefined {
   const { pool, limits } = watched
   const { kind, source, minMs, slowShare, lasted, isCritical } = open
   // The user has raised the threshold.
@@ -241,7 +243,7 @@ function holdAlarm(open: Alarm, watched: Watched, now: number): AlarmVerdict | u
     kind === 'slow' ? ofWaits : limits.warning,
     4 * rateSiblings(open, judged, select),
   )
-  const lasts = (traffic: Traffic | undefined, proof: Alarm['proof']): boolean =>
+  const lasts = (traffic: Traffic | undefined, proof: TrafficAlarm['proof']): boolean =>
     traffic === undefined || !isRepaired(traffic, { proof, lasted, lastSeen }, limit, minMs)
   const whole: Traffic | undefined = pool
     ? (findPoolTraffic(pool, source) ?? select(pool.traffic))
@@ -265,7 +267,7 @@ function holdAlarm(open: Alarm, watched: Watched, now: number): AlarmVerdict | u
  * Scanners leave failed connections on all servers, so an outlier only has to be like the others again.
  */
 function rateSiblings(
-  { source, outliers }: Alarm,
+  { source, outliers }: TrafficAlarm,
   servers: readonly Server[],
   select: (all?: readonly Traffic[]) => Traffic | undefined,
 ): number {

@@ -15,11 +15,11 @@ import {
 import { type Action, elsewhere, fix, orderBy, type ProblemSubjects, unique } from '@lvs/checks/core'
 import { showsStatus } from '#balancers/traffic/judge.ts'
 import { minSecondsForMail } from '#balancers/traffic/thresholds.ts'
-import type { Verdict } from '#balancers/traffic/verdict.ts'
+import type { TrafficVerdict } from '#balancers/traffic/verdict.ts'
 import { writeCommandLine } from '#site/options/command-line.ts'
 import type { Facts } from '../../facts.ts'
 import { findProgramOfTree } from '../../hosts.ts'
-import type { OwnTree, Parts, Service } from '../../parts.ts'
+import type { ClusterParts, DirectorTree, Service } from '../../parts.ts'
 import { listVipsOf, type Problem } from '../../problem.ts'
 import { findOutliers, listActiveTrees } from '../../traffic.ts'
 import { listUnseenServices } from '../lost-sources.ts'
@@ -27,7 +27,7 @@ import { adviseOnTraffic } from './actions.ts'
 import {
   type EarlierRuns,
   findOpenAlarm,
-  isExcused,
+  isTrafficIgnored,
   judgeSubject,
   readEarlierRuns,
   sharesClients,
@@ -81,7 +81,7 @@ function adviseConfirmation({ harm, sighting }: TrafficFinding, { snapshot }: Fa
   return elsewhere(fix('If you have fixed and tested it, run on the monitoring host', command))
 }
 
-function reportHarm(finding: TrafficFinding, parts: Parts): Omit<Problem, 'actions'> {
+function reportHarm(finding: TrafficFinding, parts: ClusterParts): Omit<Problem, 'actions'> {
   const { kind, harm, isCritical, websites, pool, tree } = finding
   const services: Service[] = finding.services.flatMap(key => parts.index.findServices(key))
   const vips: string[] = listVipsOf(services)
@@ -118,7 +118,7 @@ function reportHarm(finding: TrafficFinding, parts: Parts): Omit<Problem, 'actio
  * Returns a sentence with the proxy's last logged error, if it belongs to these failures.
  * A proxy logs no error if it only passes on the status of a server.
  */
-function quoteError({ tree, kind, harm }: TrafficFinding, parts: Parts): string {
+function quoteError({ tree, kind, harm }: TrafficFinding, parts: ClusterParts): string {
   const { director, balancer } = tree
   const { error } = findProgramOfTree(tree, parts) ?? {}
   if (error === undefined || kind === 'slow' || harm.failure?.kind === 'status') return ''
@@ -150,7 +150,7 @@ function reportOutliers(finding: TrafficFinding, harm: Problem): Problem {
  */
 function listFindings(facts: Facts, unseen: ReadonlySet<string>): TrafficFinding[] {
   const runs: EarlierRuns = readEarlierRuns(facts.snapshot, unseen)
-  const trees: readonly OwnTree[] = listActiveTrees(facts)
+  const trees: readonly DirectorTree[] = listActiveTrees(facts)
   const failed: TrafficFinding[] = trees.flatMap(tree => judgeTree(tree, 'failed', runs))
   // A short burst of failures must not end an alarm about slow responses.
   const isShown = ({ tree, pool, sighting }: TrafficFinding): boolean =>
@@ -160,7 +160,7 @@ function listFindings(facts: Facts, unseen: ReadonlySet<string>): TrafficFinding
   return [failed, slow].flatMap(joinShared)
 }
 
-function judgeTree(tree: OwnTree, kind: Verdict['kind'], runs: EarlierRuns): TrafficFinding[] {
+function judgeTree(tree: DirectorTree, kind: TrafficVerdict['kind'], runs: EarlierRuns): TrafficFinding[] {
   const { snapshot } = runs
   const byPool = Map.groupBy(
     tree.websites.flatMap(website => listPoolNames([website]).map(pool => ({ pool, website }))),
@@ -183,7 +183,7 @@ function judgeTree(tree: OwnTree, kind: Verdict['kind'], runs: EarlierRuns): Tra
       label: `pool ${name}`,
     }
     // An empty pool has an alarm of its own.
-    const isSkipped: boolean = hasServer(pool) === 'no' || isExcused(names, services, snapshot)
+    const isSkipped: boolean = hasServer(pool) === 'no' || isTrafficIgnored(names, services, snapshot)
     const finding: TrafficFinding | undefined = isSkipped ? undefined : judgeSubject(subject, runs)
     if (isSkipped || finding || findOpenAlarm(subject, runs)) settled.add(name)
     return finding ?? []
@@ -241,7 +241,7 @@ function judgeTree(tree: OwnTree, kind: Verdict['kind'], runs: EarlierRuns): Tra
     found.length > 0 ||
     runs.alarms.some(each => each.after === undefined && sharesClients(each, program)) ||
     tree.pools.some(pool => settled.has(pool.name) && mayHaveHarm(pool)) ||
-    tree.websites.some(each => isExcused(each.names, each.services, snapshot) && mayHaveHarm(each))
+    tree.websites.some(each => isTrafficIgnored(each.names, each.services, snapshot) && mayHaveHarm(each))
   // HAProxy only sends its sum while that has failures outside of all pools. Afterwards, the pools show the repair.
   const traffic =
     tree.traffic ??

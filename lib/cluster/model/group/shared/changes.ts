@@ -2,12 +2,12 @@
 
 import type { Fault } from '../../fault.ts'
 import { identifySetting } from '../../settings/changes.ts'
-import type { Context } from '../context.ts'
+import type { FaultContext } from '../context.ts'
 import type { FaultPath } from '../suspects/fault-path.ts'
-import { type Ranking, type Rated, rankSuspects } from '../suspects/ranking.ts'
+import { type RatedSuspect, rankSuspects, type SuspectRanking } from '../suspects/ranking.ts'
 import { isBlamed } from '../suspects/rate.ts'
-import { isAtMistake, listTriggers } from '../suspects/triggers.ts'
-import { absorb } from './merge.ts'
+import { isAtReportedLine, listTriggers } from '../suspects/triggers.ts'
+import { absorbFaults } from './merge.ts'
 
 interface Candidate {
   readonly fault: Fault
@@ -32,7 +32,7 @@ const maxFaults: number = 10
  * Joins the faults with a common trigger. The one that knows the change best gives the cause and the next step.
  * The others become its consequences.
  */
-export function joinByChange(context: Context): readonly Fault[] {
+export function joinByChange(context: FaultContext): readonly Fault[] {
   const open: Fault[] = context.faults.filter(({ isPlanned, cause }) => !isPlanned && !cause.isDoubted)
   const { settings } = context
   const hasChanges = (host: string): boolean => settings.readChanges(host).length > 0
@@ -52,7 +52,7 @@ export function joinByChange(context: Context): readonly Fault[] {
       group.triggers = group.triggers.intersection(triggers)
     }
   }
-  return absorb(
+  return absorbFaults(
     groups.map(({ members }) => members),
     context,
   )
@@ -70,8 +70,8 @@ function mayShareCause(one: FaultPath, other: FaultPath): boolean {
   )
 }
 
-function describeFault(ranking: Ranking | undefined): Candidate | undefined {
-  const triggers: Rated[] = ranking === undefined ? [] : listTriggers(ranking)
+function describeFault(ranking: SuspectRanking | undefined): Candidate | undefined {
+  const triggers: RatedSuspect[] = ranking === undefined ? [] : listTriggers(ranking)
   const [first] = triggers
   if (ranking === undefined || first === undefined) return undefined
   const { fault, way } = ranking.own
@@ -80,7 +80,7 @@ function describeFault(ranking: Ranking | undefined): Candidate | undefined {
     // A comparison of two directors does not know which one is wrong.
     fault.cause.peer === undefined,
     fault.state === 'CRITICAL',
-    isAtMistake(first, fault.cause),
+    isAtReportedLine(first, fault.cause),
     fault.hurtsUsers,
     fault.shared !== undefined,
     fault.cause.servers !== undefined,
@@ -94,6 +94,6 @@ function describeFault(ranking: Ranking | undefined): Candidate | undefined {
 }
 
 /** Returns the key of a change. It omits the host, because the same edit of several hosts is one change. */
-function identify({ suspect }: Rated): string {
+function identify({ suspect }: RatedSuspect): string {
   return `${identifySetting(suspect)}\n${suspect.before}\n${suspect.after}`
 }

@@ -14,14 +14,21 @@ import { findRule, hasTrait } from '#rules/rule-index.ts'
 import type { Change } from '#wire/settings/pack.ts'
 import type { Fault, SharedPart } from '../../fault.ts'
 import { sumChanges } from '../../settings/changes.ts'
-import { findSeverity } from '../../settings/effect.ts'
-import type { Context } from '../context.ts'
-import { isInRange, isRouteAside } from '../suspects/packets.ts'
-import { doCoincide, findManner, findOnset, findStrike, type Loss, listLosses } from './losses.ts'
+import { findChangeSeverity } from '../../settings/effect.ts'
+import type { FaultContext } from '../context.ts'
+import { isInRange, isRouteBypassed } from '../suspects/packets.ts'
+import {
+  doCoincide,
+  findCauseWindow,
+  findFailureLocation,
+  findOnset,
+  listServerLosses,
+  type ServerLoss,
+} from './losses.ts'
 import { mergeFaults } from './merge.ts'
 
 interface Group {
-  readonly losses: NonEmpty<Loss>
+  readonly losses: NonEmpty<ServerLoss>
   readonly part: SharedPart
   readonly cut: Change | undefined
 }
@@ -30,20 +37,23 @@ interface Group {
 const maxFaults: number = 1_000
 
 /** Returns the faults after joining those with a shared cause. A joined fault takes the place of its first member. */
-export function joinSharedCauses(context: Context): readonly Fault[] {
+export function joinSharedCauses(context: FaultContext): readonly Fault[] {
   const { faults } = context
-  if (!faults.some(({ cause }) => findManner(cause))) return faults
+  if (!faults.some(({ cause }) => findFailureLocation(cause))) return faults
   const open: Fault[] = faults
     .filter(({ isPlanned, cause }) => !isPlanned && !cause.isDoubted)
     .slice(0, maxFaults)
   const findCut = indexCuts(context)
-  const groups: Group[] = groupAlike(listLosses(open, context), each => `${each.manner} ${each.directors}`)
+  const groups: Group[] = groupAlike(
+    listServerLosses(open, context),
+    each => `${each.manner} ${each.directors}`,
+  )
     .flatMap(splitByTime)
     .flatMap(each => splitByPart(each, findCut, context))
   const joined = new Map<Fault, Fault>()
   for (const group of groups) {
     const { losses, cut } = group
-    const isFree = (each: Fault): boolean => !joined.has(each) && !findManner(each.cause)
+    const isFree = (each: Fault): boolean => !joined.has(each) && !findFailureLocation(each.cause)
     const effects = cut
       ? open.filter(each => isFree(each) && isSideEffect(each, cut, losses[0], context))
       : []
@@ -65,11 +75,11 @@ function saysMore({ losses: [{ pools }], part, cut }: Group): boolean {
   return kinds.size > 1 && (part.kind === 'all' || part.kind === 'subnet')
 }
 
-function splitByTime(losses: readonly Loss[]): NonEmpty<Loss>[] {
-  const leaders = new Map<Loss, Loss>()
-  let leader: Loss | undefined
+function splitByTime(losses: readonly ServerLoss[]): NonEmpty<ServerLoss>[] {
+  const leaders = new Map<ServerLoss, ServerLoss>()
+  let leader: ServerLoss | undefined
   for (const each of losses.toSorted((one, other) => one.onset.until - other.onset.until)) {
-    if (leader === undefined || !doCoincide(leader.onset, findStrike(each))) leader = each
+    if (leader === undefined || !doCoincide(leader.onset, findCauseWindow(each))) leader = each
     leaders.set(each, leader)
   }
   return groupAlike(losses, each => leaders.get(each))
@@ -79,7 +89,11 @@ function splitByTime(losses: readonly Loss[]): NonEmpty<Loss>[] {
  * Splits simultaneous losses by what their servers share. The first scope that fits decides.
  * But one edit of the directors may block the servers of several scopes.
  */
-function splitByPart(together: NonEmpty<Loss>, findCut: FindCut, context: Context): Group[] {
+function splitByPart(
+  together: NonEmpty<ServerLoss>,
+  findCut: FindBlockingChange,
+  context: FaultContext,
+): Group[] {
   // Two hosts may well die on their own, unless a change explains both.
   const findPart = indexParts(together, findCut(together) ? 2 : 3, context)
   const identify = ({ kind, name }: SharedPart): string => `${kind} ${name}`
@@ -99,7 +113,7 @@ function splitByPart(together: NonEmpty<Loss>, findCut: FindCut, context: Contex
   )
 }
 
-function merge({ losses, part, cut }: Group, effects: readonly Fault[], context: Context): Fault {
+function merge({ losses, part, cut }: Group, effects: readonly Fault[], context: FaultContext): Fault {
   const [{ fault: first, manner, directors }, ...others] = losses
   const whole: Fault = mergeFaults([first, ...others.map(({ fault }) => fault), ...effects], context)
   const servers = groupAlike(
@@ -120,21 +134,21 @@ const ofNetwork: readonly SettingKind[] = ['filter', 'link', 'address', 'route']
 const maxCuts: number = 50
 
 /** Finds a change that may block all these servers, and that each of their directors has had just before. */
-type FindCut = (losses: NonEmpty<Loss>) => Change | undefined
+type FindBlockingChange = (losses: NonEmpty<ServerLoss>) => Change | undefined
 
-function indexCuts(context: Context): FindCut {
+function indexCuts(context: FaultContext): FindBlockingChange {
   const { settings } = context
   const known = new Map<string, Change[]>()
   const listCuts = (host: string): Change[] =>
     sumChanges(settings.readChanges(host))
-      .filter(each => ofNetwork.includes(each.kind) && findSeverity(each) === 'drastic')
+      .filter(each => ofNetwork.includes(each.kind) && findChangeSeverity(each) === 'drastic')
       .slice(-maxCuts)
   return losses => {
     const [first = [], ...others] = losses[0].directors.map(host =>
       known
         .getOrInsertComputed(host, listCuts)
         .filter(each =>
-          losses.every(loss => doCoincide(each, findStrike(loss)) && mayCause(each, loss, context)),
+          losses.every(loss => doCoincide(each, findCauseWindow(loss)) && mayCause(each, loss, context)),
         ),
     )
     return first.findLast(({ kind }) => others.every(own => own.some(each => each.kind === kind)))
@@ -146,13 +160,17 @@ function readSetting({ kind, within, name, before, after = before }: Change): st
   return kind === 'route' ? name : `${within} ${name} ${after}`
 }
 
-function mayCause(change: Change, { manner, servers, directors }: Loss, context: Context): boolean {
+function mayCause(
+  change: Change,
+  { manner, servers, directors }: ServerLoss,
+  context: FaultContext,
+): boolean {
   const setting: string = readSetting(change)
   const fits: boolean = manner === 'way' || (manner === 'port' && /\breject\b/i.test(setting))
   // Health checks are not forwarded, and nearly all use TCP.
   const isAside: boolean = /\b(?:forward|lo)\b|(?<![,\w-])(?:udp|icmp|vrrp|112) /i.test(setting)
   const hosts: string[] = servers.map(({ address }) => splitAddress(address).host ?? '')
-  if (isRouteAside({ ...change, hosts: directors }, hosts, context)) return false
+  if (isRouteBypassed({ ...change, hosts: directors }, hosts, context)) return false
   return fits && !isAside && servers.every(each => concerns(setting, splitAddress(each.address)))
 }
 
@@ -176,7 +194,7 @@ function readTargets(setting: string): Record<'networks' | 'ports', string[]> {
 }
 
 /** True if a fault follows from the change that cuts off the servers. That change may also block clients, adverts and ping. */
-function isSideEffect(fault: Fault, cut: Change, { directors }: Loss, context: Context): boolean {
+function isSideEffect(fault: Fault, cut: Change, { directors }: ServerLoss, context: FaultContext): boolean {
   const setting: string = readSetting(cut)
   const [address = ''] = context.findDirector(directors[0])?.addresses ?? []
   const isGeneral: boolean = concerns(setting, { host: address })
@@ -197,7 +215,7 @@ function isSideEffect(fault: Fault, cut: Change, { directors }: Loss, context: C
 }
 
 /** Returns the shared part of one kind, such as a subnet, in which a loss lies. */
-type Scope = (loss: Loss) => SharedPart | undefined
+type Scope = (loss: ServerLoss) => SharedPart | undefined
 
 const maxNamed: number = 10
 
@@ -209,7 +227,11 @@ const findPort = ({ address }: Server): string => `${splitAddress(address).port}
  * working server. The `losses` have the same directors and the same `manner`, and have begun together.
  * Fewer lost hosts than `minHosts` do not show that a network or a port is at fault.
  */
-function indexParts(losses: NonEmpty<Loss>, minHosts: number, context: Context): (loss: Loss) => SharedPart {
+function indexParts(
+  losses: NonEmpty<ServerLoss>,
+  minHosts: number,
+  context: FaultContext,
+): (loss: ServerLoss) => SharedPart {
   const [{ manner, directors }] = losses
   if (manner === 'name') return () => ({ kind: 'resolver' })
   if (manner !== 'way') return indexServers(losses, each => `${each.address} ${each.defect?.kind}`)
@@ -232,16 +254,16 @@ function indexParts(losses: NonEmpty<Loss>, minHosts: number, context: Context):
 }
 
 /** Blames the director if another director still reaches the servers. */
-function onDirector({ fault }: Loss): SharedPart | undefined {
+function onDirector({ fault }: ServerLoss): SharedPart | undefined {
   const { witnesses, reachedByOtherDirector } = fault.cause.values
   return (witnesses ?? reachedByOtherDirector) ? { kind: 'director' } : undefined
 }
 
 /** Returns a function that groups losses by their servers. The largest loss stands for those that have no further server. */
 function indexServers(
-  losses: readonly Loss[],
+  losses: readonly ServerLoss[],
   identify: (server: Server) => string,
-): (loss: Loss) => SharedPart {
+): (loss: ServerLoss) => SharedPart {
   const sets: Set<string>[] = losses
     .map(({ servers }) => new Set(servers.map(identify)))
     .sort((one, other) => other.size - one.size)
@@ -255,7 +277,7 @@ function indexServers(
 }
 
 /** Returns the servers on other hosts that these directors reach, or may reach. A refusal is a response too. */
-function listReachable(directors: readonly string[], { trees }: Context): Server[] {
+function listReachable(directors: readonly string[], { trees }: FaultContext): Server[] {
   return trees
     .filter(({ director }) => directors.includes(director))
     .flatMap(({ director, balancer, pools }) =>
@@ -272,7 +294,7 @@ function listReachable(directors: readonly string[], { trees }: Context): Server
 /** Returns a function that finds the subnet of a server. Behind a router, it assumes the usual size: /24 or /64. */
 function indexSubnets(
   [director = '']: readonly string[],
-  { settings }: Context,
+  { settings }: FaultContext,
 ): (server: Server) => string | undefined {
   const known = new Map<string, string | undefined>()
   return server =>

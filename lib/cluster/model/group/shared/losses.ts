@@ -3,24 +3,24 @@
 import { isPaused, locateDefect, type Pool, type Server } from '@lvs/checks/balancers'
 import { unique } from '@lvs/checks/core'
 import { hasTrait } from '#rules/rule-index.ts'
-import type { Fault, Manner } from '../../fault.ts'
+import type { FailureLocation, Fault } from '../../fault.ts'
 import { identifyProblem } from '../../occurrences/troubles.ts'
 import { hostsOf, type Problem } from '../../problem.ts'
-import type { Context } from '../context.ts'
+import type { FaultContext } from '../context.ts'
 
 /** A time range that contains the moment in which something has begun. */
-export interface Period {
+export interface OnsetWindow {
   readonly from: number
   readonly until: number
 }
 
-export interface Loss {
+export interface ServerLoss {
   readonly fault: Fault
-  readonly manner: Manner
+  readonly manner: FailureLocation
   readonly directors: readonly string[]
   readonly pools: readonly Pool[]
   readonly servers: readonly Server[]
-  readonly onset: Period
+  readonly onset: OnsetWindow
 }
 
 /** Matches what the repeated health checks of keepalived report if no packet returns. */
@@ -28,7 +28,7 @@ const ofSilence: RegExp =
   /^(?:silent|no-ping|no-host|denied|unreachable|own-drops|no-own-route|no-route-at-router|E[A-Z]+)$/
 
 /** Returns where the connections to the servers fail; undefined unless this problem of a director shows that. */
-export function findManner(problem: Problem): Manner | undefined {
+export function findFailureLocation(problem: Problem): FailureLocation | undefined {
   const { rule, place, shows, servers, values } = problem
   if (place !== 'director' || !servers?.size) return undefined
   if (blamesDirector(problem)) return 'way'
@@ -44,7 +44,7 @@ export function blamesDirector({ rule }: Problem): boolean {
   return rule === 'real-server-filtered' || rule === 'real-server-unroutable'
 }
 
-export function listLosses(faults: readonly Fault[], context: Context): Loss[] {
+export function listServerLosses(faults: readonly Fault[], context: FaultContext): ServerLoss[] {
   const entries = Map.groupBy(
     context.trees.flatMap(({ director, pools }) =>
       pools.flatMap(pool => pool.servers.map(server => ({ director, pool, server }))),
@@ -60,8 +60,8 @@ export function listLosses(faults: readonly Fault[], context: Context): Loss[] {
       .filter(({ pool }) => about.pools?.includes(pool.name) ?? true)
       .filter(({ pool }) => services.size === 0 || pool.services.some(key => services.has(key)))
   }
-  return faults.flatMap((fault): Loss | [] => {
-    const manner: Manner | undefined = findManner(fault.cause)
+  return faults.flatMap((fault): ServerLoss | [] => {
+    const manner: FailureLocation | undefined = findFailureLocation(fault.cause)
     if (manner === undefined) return []
     const own = fault.alike.flatMap(listEntries)
     if (own.length === 0) return []
@@ -88,9 +88,9 @@ function isDown(server: Server): boolean {
  */
 export function findOnset(
   { cause }: Fault,
-  { sightings, began, ended }: Context,
+  { sightings, began, ended }: FaultContext,
   servers: readonly Server[] = [],
-): Period {
+): OnsetWindow {
   const id: string = identifyProblem(cause)
   const { before = Number.NEGATIVE_INFINITY, first = ended } =
     sightings.find(({ subject, after }) => subject === id && after === undefined) ?? {}
@@ -107,7 +107,7 @@ const usualNoticeSeconds: number = 60
 const slackSeconds: number = 5
 
 /** Returns the time range in which the cause of a loss has occurred. Its health checks have needed some time to notice it. */
-export function findStrike({ onset: { from, until }, pools }: Loss): Period {
+export function findCauseWindow({ onset: { from, until }, pools }: ServerLoss): OnsetWindow {
   const seconds: number = pools.reduce(
     (longest, { noticeSeconds = usualNoticeSeconds }) => Math.max(longest, noticeSeconds),
     0,
@@ -115,6 +115,6 @@ export function findStrike({ onset: { from, until }, pools }: Loss): Period {
   return { from: from - (seconds + slackSeconds) * 1000, until }
 }
 
-export function doCoincide(one: Period, other: Period): boolean {
+export function doCoincide(one: OnsetWindow, other: OnsetWindow): boolean {
   return one.from <= other.until && other.from <= one.until
 }

@@ -2,13 +2,13 @@ import { type NonEmpty, unique, worstImpact } from '@lvs/checks/core'
 import { worst } from '@lvs/plugin'
 import type { Fault, Harm } from '../../fault.ts'
 import { problemsOf } from '../../problem.ts'
-import type { Context } from '../context.ts'
+import type { FaultContext } from '../context.ts'
 
 /**
  * Joins each group of faults, and returns all faults of the context.
  * The first fault of a group takes the others as its consequences, and the place of the one that came first.
  */
-export function absorb(groups: readonly NonEmpty<Fault>[], context: Context): Fault[] {
+export function absorbFaults(groups: readonly NonEmpty<Fault>[], context: FaultContext): Fault[] {
   const joined = new Map<Fault, Fault>()
   for (const members of groups.filter(({ length }) => length > 1)) {
     const [leader, ...followers] = members
@@ -27,7 +27,7 @@ export function absorb(groups: readonly NonEmpty<Fault>[], context: Context): Fa
  * Merges faults into one, whose cause is that of the first.
  * Each keeps its problems and its impacts, so the keys of the notifications stay the same.
  */
-export function mergeFaults(members: NonEmpty<Fault>, context: Context): Fault {
+export function mergeFaults(members: NonEmpty<Fault>, context: FaultContext): Fault {
   const [first] = members
   const felt: Fault[] = members.filter(({ hurtsUsers }) => hurtsUsers)
   return {
@@ -47,7 +47,7 @@ export function mergeFaults(members: NonEmpty<Fault>, context: Context): Fault {
 }
 
 /** Joins the impacts of several faults. One that a check only expects adds nothing to an outage that a request has shown. */
-function joinHarms(harms: readonly Harm[], { trees }: Context): Harm[] {
+function joinHarms(harms: readonly Harm[], { trees }: FaultContext): Harm[] {
   const allWebsites = new Set(
     trees.flatMap(({ websites }) => websites.flatMap(({ names }) => names[0] ?? [])),
   )

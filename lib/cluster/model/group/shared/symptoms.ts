@@ -6,9 +6,9 @@ import { hasTrait } from '#rules/rule-index.ts'
 import type { Fault } from '../../fault.ts'
 import type { Problem } from '../../problem.ts'
 import { findOutliers } from '../../traffic.ts'
-import type { Context } from '../context.ts'
-import { findOnset, type Period } from './losses.ts'
-import { absorb } from './merge.ts'
+import type { FaultContext } from '../context.ts'
+import { findOnset, type OnsetWindow } from './losses.ts'
+import { absorbFaults } from './merge.ts'
 
 /** A failure that test requests or real clients get: an HTTP status, no response or a slow response. */
 interface Symptom {
@@ -18,10 +18,10 @@ interface Symptom {
   readonly servers: ReadonlySet<string>
 }
 
-interface Candidate {
+interface MergeCandidate {
   readonly fault: Fault
   readonly symptoms: readonly Symptom[]
-  readonly onset: Period
+  readonly onset: OnsetWindow
   /** True if a rule knows more about the fault than the response that clients get. */
   readonly hasCause: boolean
 }
@@ -32,31 +32,31 @@ const maxFaults: number = 50
 const trafficLagMs: number = 60_000
 
 /** Makes each fault without a known cause a consequence of the first fault that has the same symptoms. */
-export function joinSymptoms(context: Context): readonly Fault[] {
+export function joinSymptoms(context: FaultContext): readonly Fault[] {
   const { faults } = context
   const felt: Fault[] = faults.filter(each => each.hurtsUsers && !each.isUnproven && !each.cause.isDoubted)
   if (felt.length < 2) return faults
-  const candidates: Candidate[] = felt
+  const candidates: MergeCandidate[] = felt
     .slice(0, maxFaults)
     .map(each => describeFault(each, context))
     .sort((one, other) => rank(other) - rank(one))
-  const groups = new Map<Candidate, NonEmpty<Fault>>()
+  const groups = new Map<MergeCandidate, NonEmpty<Fault>>()
   for (const each of candidates) {
-    const leader: Candidate = groups.keys().find(other => follows(each, other)) ?? each
+    const leader: MergeCandidate = groups.keys().find(other => follows(each, other)) ?? each
     groups.set(leader, [...(groups.get(leader) ?? []), each.fault])
   }
-  return absorb([...groups.values()], context)
+  return absorbFaults([...groups.values()], context)
 }
 
 /**
  * Returns the priority of a fault as the leader of a group. A known cause comes first, because it has the best next step.
  * Client traffic comes second, because it shows more about the servers than one test request.
  */
-function rank({ hasCause, fault: { cause } }: Candidate): number {
+function rank({ hasCause, fault: { cause } }: MergeCandidate): number {
   return hasCause ? 2 : Number(cause.traffic !== undefined)
 }
 
-function describeFault(fault: Fault, context: Context): Candidate {
+function describeFault(fault: Fault, context: FaultContext): MergeCandidate {
   const { cause, hurting } = fault
   const seen: Problem[] = hurting.filter(({ place }) => place === 'service')
   const symptoms: Symptom[] = seen.flatMap(problem => {
@@ -67,7 +67,7 @@ function describeFault(fault: Fault, context: Context): Candidate {
   const isSymptom: boolean = cause.place === 'service' || cause.traffic !== undefined
   return {
     fault,
-    symptoms: [...symptoms, ...expectSilence(cause, context)],
+    symptoms: [...symptoms, ...listExpectedTimeouts(cause, context)],
     onset: { from: cause.traffic ? from - trafficLagMs : from, until },
     hasCause: !isSymptom || symptoms.length === 0 || symptoms.length < seen.length,
   }
@@ -77,7 +77,7 @@ function describeFault(fault: Fault, context: Context): Candidate {
  * Returns the symptom to expect from a backend that times out but still gets clients: some requests to its websites get no
  * response.
  */
-function expectSilence(cause: Problem, { trees }: Context): Symptom[] {
+function listExpectedTimeouts(cause: Problem, { trees }: FaultContext): Symptom[] {
   const { rule, clients, values, host, servers } = cause
   if (rule !== 'back-end-down' || clients !== 'some fail' || values.defect !== 'timeout') return []
   const websites: string[] = trees
@@ -112,18 +112,22 @@ function listBlamed({ traffic, servers }: Problem): ReadonlySet<string> {
   return new Set(blamed.map(({ name, host = name }) => host))
 }
 
-function follows(own: Candidate, leader: Candidate): boolean {
+function follows(own: MergeCandidate, leader: MergeCandidate): boolean {
   // The user may have lowered the state of one rule.
   if (!leader.hasCause && own.fault.state === 'CRITICAL' && leader.fault.state !== 'CRITICAL') return false
   const isTogether: boolean = own.onset.from < leader.onset.until && leader.onset.from < own.onset.until
   const { servers, about } = leader.fault.cause
   // A dead back end does not explain the errors of a website that has other ones.
   const isOfPart: boolean = leader.hasCause && (servers ?? about.pools ?? about.websites) !== undefined
-  return !own.hasCause && isTogether && own.symptoms.every(each => isCovered(each, leader.symptoms, isOfPart))
+  return (
+    !own.hasCause &&
+    isTogether &&
+    own.symptoms.every(each => isSymptomCovered(each, leader.symptoms, isOfPart))
+  )
 }
 
 /** True if symptoms in `all` have the same response as this one, and the same servers, websites or services. */
-function isCovered(
+function isSymptomCovered(
   { answer, servers, problem }: Symptom,
   all: readonly Symptom[],
   isOfPart: boolean,

@@ -15,7 +15,7 @@ import { isFailing } from '../../evidence/clients.ts'
 import type { Fault } from '../../fault.ts'
 import type { Service } from '../../parts.ts'
 import type { Problem } from '../../problem.ts'
-import type { Context } from '../context.ts'
+import type { FaultContext } from '../context.ts'
 import { hasTakenOver } from './past.ts'
 
 /** The path of the clients that a fault affects, or would affect. */
@@ -68,7 +68,7 @@ const ofElection: readonly ClusterComponent[] = [
 export function findFaultPath(
   { cause, alike, consequences, hurting }: Fault,
   good: GoodSnapshot | undefined,
-  context: Context,
+  context: FaultContext,
 ): FaultPath {
   const { index, findVip } = context
   // A symptom of two faults is only among the consequences of the first.
@@ -166,7 +166,7 @@ function findStatus({ rule, values, traffic }: Problem): number | undefined {
 function splitTrees(
   all: readonly Problem[],
   services: readonly Service[],
-  { trees }: Context,
+  { trees }: FaultContext,
 ): { pools: Pool[]; names: string[]; otherNames: string[] } {
   const list = (key: 'pools' | 'websites'): Set<string | undefined> =>
     new Set(all.flatMap(({ about }) => about[key] ?? []))
@@ -195,24 +195,24 @@ function splitTrees(
 }
 
 /** Splits the blocks, the name and both values of a changed setting into words. */
-export function listWords({ within, name, before = '', after = '' }: SectionDifference): string[] {
+export function listSettingWords({ within, name, before = '', after = '' }: SectionDifference): string[] {
   return withoutChecksum([...within, name, before, after].join(' ')).match(wordOfSetting) ?? []
 }
 
 /** True if a setting mentions an address or name that fails. A plain number does not count, because it is seldom a port. */
-export function namesFailing(difference: SectionDifference, { words }: FaultPath): boolean {
-  return listWords(difference).some(word => words.has(word) && !/^\d+$/.test(word))
+export function mentionsFailingPart(difference: SectionDifference, { words }: FaultPath): boolean {
+  return listSettingWords(difference).some(word => words.has(word) && !/^\d+$/.test(word))
 }
 
 /** True if a setting belongs to another service, website, pool or address family than the fault. */
-export function isBeside(difference: SectionDifference, path: FaultPath): boolean {
+export function isUnrelatedSetting(difference: SectionDifference, path: FaultPath): boolean {
   const { kind, name, within, before, after } = difference
   if (!path.usesIpv6 && /ipv6|ip6|::/i.test(name)) return true
   const block: string = withoutChecksum(kind === 'certificate' ? name : (within[0] ?? before ?? after ?? ''))
   // A website may take over the name of the failing one, and a frontend may have the name of a pool.
   if (
     kind === 'proxy' &&
-    (block.startsWith('frontend ') || (name !== 'server' && namesFailing(difference, path)))
+    (block.startsWith('frontend ') || (name !== 'server' && mentionsFailingPart(difference, path)))
   )
     return false
   // A renamed pool still works. But a virtual server with a new port or protocol has lost its clients.

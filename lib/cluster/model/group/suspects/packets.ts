@@ -3,30 +3,31 @@ import { unique } from '@lvs/checks/core'
 import { contains, parseAddressRange } from '@lvs/checks/parsers'
 import type { SectionDifference } from '#wire/settings/pack.ts'
 import type { OnHosts } from '../../settings/changes.ts'
-import { findArea } from '../../settings/effect.ts'
-import type { Context } from '../context.ts'
+import { findSettingArea } from '../../settings/effect.ts'
+import type { FaultContext } from '../context.ts'
 import type { FaultPath } from './fault-path.ts'
 
 /** Which packets a setting applies to. undefined if the setting names no packets, or if the failing packets are unknown. */
-type Match = 'failing' | 'unlikely' | 'others' | undefined
+type PacketMatch = 'failing' | 'unlikely' | 'others' | undefined
 
 const loopback: RegExp = /^(?:127\.|::1$|localhost$)/
 
 export function matchPackets(
   difference: OnHosts<SectionDifference>,
   path: FaultPath,
-  context: Context,
-): Match {
+  context: FaultContext,
+): PacketMatch {
   const { kind, name, within, before = '', after = before, hosts } = difference
   const setting: string = `${name} ${after}`
   const { services, endpoints } = path
   const isOnDirector: boolean = hosts.every(each => context.findDirector(each))
   // Any service may need DNS.
-  if (findArea(difference) !== 'packets' || services.length === 0 || /!|port 53\b/.test(setting))
+  if (findSettingArea(difference) !== 'packets' || services.length === 0 || /!|port 53\b/.test(setting))
     return undefined
   if (/(?<!,)\budp[ _]/.test(setting) && services.every(({ key }) => key.startsWith('TCP'))) return 'others'
   const targets: string[] = endpoints.map(({ host = '' }) => host)
-  if (path.defect !== undefined && isOnDirector && isRouteAside(difference, targets, context)) return 'others'
+  if (path.defect !== undefined && isOnDirector && isRouteBypassed(difference, targets, context))
+    return 'others'
   const usesNat: boolean = services.some(({ servers }) => servers.some(({ method }) => method === 'NAT'))
   // A real server may forward to its containers, and so may a director.
   if (/ forward /i.test(name) && !(usesNat && isOnDirector)) return 'unlikely'
@@ -34,7 +35,7 @@ export function matchPackets(
     (kind === 'link' && within[0] === 'lo') || /^address (?:127\.|::1)/.test(setting)
   if (isLoopback && isOnDirector)
     return endpoints.some(({ host = '' }) => loopback.test(host)) ? 'failing' : 'unlikely'
-  const matches: Match[] = [
+  const matches: PacketMatch[] = [
     matchPorts(setting, isOnDirector, path, context),
     matchAddress(name.startsWith('route ') ? name : setting, isOnDirector, path, context),
   ]
@@ -45,10 +46,10 @@ export function matchPackets(
  * True if a route does not carry the packets to these addresses: it leads to a wider network, and the directors reach the
  * addresses in their own subnets.
  */
-export function isRouteAside(
+export function isRouteBypassed(
   { name, before, after, hosts }: OnHosts<SectionDifference>,
   addresses: readonly string[],
-  { settings }: Context,
+  { settings }: FaultContext,
 ): boolean {
   const [route, length = 0] = /^route (?:default|\S+\/(\d+))$/.exec(name) ?? []
   const isNearer = (address: string): boolean =>
@@ -62,8 +63,8 @@ function matchPorts(
   rule: string,
   isOnDirector: boolean,
   { services, endpoints, defect, isOfElection }: FaultPath,
-  { directors }: Context,
-): Match {
+  { directors }: FaultContext,
+): PacketMatch {
   const [, side, list] = /\b([ds])ports? ([\d,:-]+)(?: |$)/.exec(rule) ?? []
   if (list === undefined) return undefined
   const isOutgoing: boolean = (side === 'd' ? / (?:output|postrouting) /i : / (?:input|prerouting) /i).test(
@@ -94,8 +95,8 @@ function matchAddress(
   setting: string,
   isOnDirector: boolean,
   path: FaultPath,
-  { directors, realServers }: Context,
-): Match {
+  { directors, realServers }: FaultContext,
+): PacketMatch {
   const named: string[] = setting.match(/\b\d{1,3}(?:\.\d{1,3}){3}(?:\/\d+)?/g) ?? []
   if (named.length === 0) return undefined
   const spans = named.map(parseAddressRange)

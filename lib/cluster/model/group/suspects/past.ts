@@ -1,22 +1,26 @@
 /** Lists the changes that somebody has made to the settings of the hosts, from the journals in a snapshot. */
 
 import { groupAlike, unique } from '@lvs/checks/core'
-import { ofHealth } from '#balancers/ipvs/settings.ts'
+import { healthCheckedSettings } from '#balancers/ipvs/settings.ts'
 import { namesOf } from '#core/lists.ts'
 import { findRule } from '#rules/rule-index.ts'
 import type { Change, SectionDifference } from '#wire/settings/pack.ts'
 import type { GoodSnapshot } from '#wire/settings/schema.ts'
 import { joinHosts, type OnHosts, sumChanges } from '../../settings/changes.ts'
-import type { Context } from '../context.ts'
+import type { FaultContext } from '../context.ts'
 
 /**
  * How long a change may take to show its impact, in milliseconds.
  * Health checks, caches and timeouts may hide it from some snapshots.
  */
-export const incubation: number = 15 * 60_000
+export const maxImpactDelayMs: number = 15 * 60_000
 
 /** True if the journal of a host has all changes since the last good snapshot. */
-export function isCovered(host: string, good: GoodSnapshot | undefined, { settings }: Context): boolean {
+export function isCoveredByJournal(
+  host: string,
+  good: GoodSnapshot | undefined,
+  { settings }: FaultContext,
+): boolean {
   return good !== undefined && Number(settings.readJournal(host)?.since) <= good.time
 }
 
@@ -24,21 +28,23 @@ export function isCovered(host: string, good: GoodSnapshot | undefined, { settin
 export function listChanges(
   hosts: readonly string[],
   since: number,
-  context: Context,
+  context: FaultContext,
 ): (OnHosts<Change> & { found: 'changed' })[] {
   const all = hosts.flatMap(host => {
     const changes = context.settings.readChanges(host).filter(({ until }) => until > since)
-    return withoutEchoes(sumChanges(changes), host, context)
+    return withoutKeepalivedIpvsChanges(sumChanges(changes), host, context)
   })
   return joinHosts(all).map(each => ({ ...each, found: 'changed' }))
 }
 
 /** Returns all changes after a time, including those that were undone: one list for each snapshot that found some, oldest first. */
-export function listAllChanges(since: number, context: Context): OnHosts<Change>[][] {
+export function listAllChanges(since: number, context: FaultContext): OnHosts<Change>[][] {
   const { settings, directors } = context
   const all = unique([...namesOf(directors), ...settings.listHosts()]).flatMap(host => {
     const changes = settings.readChanges(host).filter(({ until }) => until > since)
-    return groupAlike(changes, ({ until }) => until).flatMap(own => withoutEchoes(own, host, context))
+    return groupAlike(changes, ({ until }) => until).flatMap(own =>
+      withoutKeepalivedIpvsChanges(own, host, context),
+    )
   })
   return groupAlike(
     all.sort((one, other) => one.until - other.until),
@@ -46,7 +52,11 @@ export function listAllChanges(since: number, context: Context): OnHosts<Change>
   ).map(joinHosts)
 }
 
-export function hasTakenOver(host: string, { active }: GoodSnapshot, { findDirector }: Context): boolean {
+export function hasTakenOver(
+  host: string,
+  { active }: GoodSnapshot,
+  { findDirector }: FaultContext,
+): boolean {
   return findDirector(host)?.isActive === true && !active.includes(host)
 }
 
@@ -54,10 +64,10 @@ export function hasTakenOver(host: string, { active }: GoodSnapshot, { findDirec
  * Drops the IPVS changes that keepalived made itself, according to its file and its health checks.
  * Only changes that others made to the IPVS table count.
  */
-export function withoutEchoes<Own extends SectionDifference>(
+export function withoutKeepalivedIpvsChanges<Own extends SectionDifference>(
   all: readonly Own[],
   host: string,
-  { problems, findDirector }: Context,
+  { problems, findDirector }: FaultContext,
 ): OnHosts<Own>[] {
   const isByHand: boolean =
     all.some(({ kind }) => kind === 'ipvs') &&
@@ -68,11 +78,13 @@ export function withoutEchoes<Own extends SectionDifference>(
     if (kind !== 'ipvs') return false
     // The rules name a missing real server in any case.
     if (isByHand)
-      return name === ofHealth.server
+      return name === healthCheckedSettings.server
         ? after === undefined
-        : name === ofHealth.weight && edited.has(service ?? '')
+        : name === healthCheckedSettings.weight && edited.has(service ?? '')
     if (service === undefined) return name === 'virtual server'
-    return edited.has(service) || name === ofHealth.server || name === ofHealth.weight
+    return (
+      edited.has(service) || name === healthCheckedSettings.server || name === healthCheckedSettings.weight
+    )
   }
   return all.flatMap(each => (isEcho(each) ? [] : { ...each, hosts: [host] }))
 }

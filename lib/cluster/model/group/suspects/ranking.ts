@@ -10,11 +10,17 @@ import type { GoodSnapshot } from '#wire/settings/schema.ts'
 import type { Fault } from '../../fault.ts'
 import type { Problem } from '../../problem.ts'
 import { identifySetting, joinHosts, type OnHosts, sumChanges } from '../../settings/changes.ts'
-import { findSeverity } from '../../settings/effect.ts'
-import type { Context } from '../context.ts'
-import { type FaultPath, findFaultPath, listWords, namesFailing } from './fault-path.ts'
-import { hasTakenOver, incubation, isCovered, listChanges, withoutEchoes } from './past.ts'
-import { type Case, isBlamed, isReadAtStart, outranksCause, rate } from './rate.ts'
+import { findChangeSeverity } from '../../settings/effect.ts'
+import type { FaultContext } from '../context.ts'
+import { type FaultPath, findFaultPath, listSettingWords, mentionsFailingPart } from './fault-path.ts'
+import {
+  hasTakenOver,
+  isCoveredByJournal,
+  listChanges,
+  maxImpactDelayMs,
+  withoutKeepalivedIpvsChanges,
+} from './past.ts'
+import { type FaultAnalysis, isBlamed, isReadAtStart, outranksCause, rateSuspect } from './rate.ts'
 import { findWorkingSibling, hasWorkedWithSameSettings } from './weak.ts'
 
 export type Suspect =
@@ -24,8 +30,8 @@ export type Suspect =
   | (OnHosts<SectionDifference> & { readonly found: 'differs'; readonly other: string })
 
 /** All suspects of a fault, including those that no alert would show. */
-export interface Ranking {
-  readonly own: Case
+export interface SuspectRanking {
+  readonly own: FaultAnalysis
   readonly good: GoodSnapshot | undefined
   /** A host that works with the setting that the rule blames. */
   readonly workingHost: string | undefined
@@ -36,14 +42,14 @@ export interface Ranking {
   /** All changes since the last good snapshot. */
   readonly changes: readonly OnHosts<Change>[]
   /** The suspects, likeliest first. */
-  readonly rated: readonly Rated[]
+  readonly rated: readonly RatedSuspect[]
 }
 
 /**
  * Rates and sorts the suspects of a fault.
  * Returns undefined for planned work, for a failure of the privileged helper, and if no host has sent its settings.
  */
-export function rankSuspects(fault: Fault, context: Context): Ranking | undefined {
+export function rankSuspects(fault: Fault, context: FaultContext): SuspectRanking | undefined {
   const { alike, hurting, hurtsUsers } = fault
   const known: string[] = context.settings.listHosts()
   if (known.length === 0 || fault.isPlanned || fault.cause.rule === 'door-failed') return undefined
@@ -51,7 +57,7 @@ export function rankSuspects(fault: Fault, context: Context): Ranking | undefine
   const good = context.settings.findGoodLook(seen.length > 0 ? seen : hurtsUsers ? hurting : alike)
   const path: FaultPath = findFaultPath(fault, good, context)
   const hosts: string[] = known.filter(each => path.hosts.has(each))
-  const changes = listChanges(known, good?.time ?? context.ended - incubation, context)
+  const changes = listChanges(known, good?.time ?? context.ended - maxImpactDelayMs, context)
   const earlier =
     good === undefined ? [] : listEarlier(known, good, context).filter(each => isOnPath(each, path))
   const recent: Suspect[] = [
@@ -59,7 +65,8 @@ export function rankSuspects(fault: Fault, context: Context): Ranking | undefine
     ...earlier.filter(
       each =>
         good !== undefined &&
-        (each.until > good.time - incubation || each.hosts.some(host => hasTakenOver(host, good, context))),
+        (each.until > good.time - maxImpactDelayMs ||
+          each.hosts.some(host => hasTakenOver(host, good, context))),
     ),
   ]
   const isProxyLikelier: boolean = recent.some(each => outranksCause(each, fault, path, context))
@@ -71,18 +78,23 @@ export function rankSuspects(fault: Fault, context: Context): Ranking | undefine
   // After the removal of a rule that accepts, a check blames the next rule that drops.
   const lacksRule: boolean = fault.shared?.cut?.kind === 'filter' && fault.shared.cut.after === undefined
   const lacksFix: boolean = isWeak || lacksRule || (path.blamed.length === 0 && showsOnlySymptom(fault))
-  const own: Case = { fault, way: path, context, isOpen: lacksFix || fault.isUnproven, isWeak }
+  const own: FaultAnalysis = { fault, way: path, context, isOpen: lacksFix || fault.isUnproven, isWeak }
   const all: Suspect[] = [
     ...changes,
     // Without a reload, an edit has no effect. But the rules read keepalived.conf, and an old address or certificate may fail.
     ...listPending(known, context).filter(
-      each => each.kind !== 'proxy' || namesFailing(each, path) || isBlamed(each, own),
+      each => each.kind !== 'proxy' || mentionsFailingPart(each, path) || isBlamed(each, own),
     ),
     ...earlier.filter(each => good !== undefined && hasLateEffect(each, good, own)),
     ...listDifferences(hosts, path, good, context).filter(each => own.isOpen || isBlamed(each, own)),
   ]
-  const rated: Rated[] = all
-    .map((suspect): Rated => ({ suspect, rating: rate(suspect, own) - findPenalty(suspect, path) }))
+  const rated: RatedSuspect[] = all
+    .map(
+      (suspect): RatedSuspect => ({
+        suspect,
+        rating: rateSuspect(suspect, own) - findPenalty(suspect, path),
+      }),
+    )
     .filter(({ rating }) => rating >= minRating)
     .sort((one, other) => other.rating - one.rating)
   return { good, workingHost, isProxyLikelier, own, lacksFix, changes, rated }
@@ -96,12 +108,12 @@ export function isOnPath({ hosts }: Pick<Suspect, 'hosts'>, path: FaultPath): bo
  * True if a change from before the last good snapshot can still explain the fault.
  * The cluster has worked with it, so it must have just come into effect, or its impact must be delayed.
  */
-function hasLateEffect(change: OnHosts<Change>, good: GoodSnapshot, own: Case): boolean {
+function hasLateEffect(change: OnHosts<Change>, good: GoodSnapshot, own: FaultAnalysis): boolean {
   const { fault, way, context, isOpen } = own
   const { hosts, kind, until } = change
   if (hosts.every(host => hasTakenOver(host, good, context))) return true
   if (isReadAtStart(change) && hosts.some(host => hasRestarted(host, good, context))) return true
-  if (until <= good.time - incubation) return false
+  if (until <= good.time - maxImpactDelayMs) return false
   // A rule may see the wrong setting before clients are affected.
   if (isBlamed(change, own)) return until > (context.settings.findGoodLook(fault.alike)?.time ?? 0)
   // If the failures began with a failover, the former director has worked with this change.
@@ -110,11 +122,15 @@ function hasLateEffect(change: OnHosts<Change>, good: GoodSnapshot, own: Case): 
   if (!isOpen || kind === 'certificate' || kind === 'listener') return false
   // A closed port is nearly a proof. Only a new target may have waited for its health check.
   if (way.defect === 'port')
-    return change.before !== undefined && namesFailing(change, way) && findSeverity(change) === 'drastic'
-  return namesFailing(change, way) || !listWords(change).some(each => way.working.has(each))
+    return (
+      change.before !== undefined &&
+      mentionsFailingPart(change, way) &&
+      findChangeSeverity(change) === 'drastic'
+    )
+  return mentionsFailingPart(change, way) || !listSettingWords(change).some(each => way.working.has(each))
 }
 
-function hasRestarted(host: string, { time }: GoodSnapshot, { settings }: Context): boolean {
+function hasRestarted(host: string, { time }: GoodSnapshot, { settings }: FaultContext): boolean {
   return settings
     .readChanges(host)
     .some(
@@ -138,12 +154,12 @@ function showsOnlySymptom(fault: Fault): boolean {
 function listEarlier(
   hosts: readonly string[],
   good: GoodSnapshot,
-  context: Context,
+  context: FaultContext,
 ): (OnHosts<Change> & { found: 'earlier' })[] {
   const all = hosts.flatMap(host => {
     // Over the whole journal, the repair of an older change is not a change.
     const changes = sumChanges(context.settings.readChanges(host))
-    return withoutEchoes(
+    return withoutKeepalivedIpvsChanges(
       changes.filter(({ until }) => until <= good.time),
       host,
       context,
@@ -154,9 +170,9 @@ function listEarlier(
     .map(each => ({ ...each, found: 'earlier' }))
 }
 
-function listPending(hosts: readonly string[], context: Context): Suspect[] {
+function listPending(hosts: readonly string[], context: FaultContext): Suspect[] {
   const all = hosts.flatMap(host =>
-    withoutEchoes(context.settings.comparePending(host).differences, host, context),
+    withoutKeepalivedIpvsChanges(context.settings.comparePending(host).differences, host, context),
   )
   return joinHosts(all).map(each => ({ ...each, found: 'not loaded' }))
 }
@@ -168,12 +184,12 @@ function listDifferences(
   hosts: readonly string[],
   path: FaultPath,
   good: GoodSnapshot | undefined,
-  context: Context,
+  context: FaultContext,
 ): Suspect[] {
   const { settings, directors, findDirector } = context
   // A difference with which a host has worked explains nothing, and a newer one is among the changes.
   const unproven = hosts.filter(
-    host => !good || !isCovered(host, good, context) || hasTakenOver(host, good, context),
+    host => !good || !isCoveredByJournal(host, good, context) || hasTakenOver(host, good, context),
   )
   const all = unproven.slice(0, maxCompared).flatMap(host => {
     const twins: string[] = findDirector(host) ? namesOf(directors) : [...path.siblings]
@@ -188,14 +204,14 @@ function listDifferences(
     const own = compareWith(other).filter(each => confirmed.every(keys => keys.has(identifySetting(each))))
     // A stopped keepalived has emptied its table.
     const hasTable: boolean = findDirector(other)?.keepalived.or(true) === true
-    return withoutEchoes(own, host, context).flatMap(each =>
+    return withoutKeepalivedIpvsChanges(own, host, context).flatMap(each =>
       each.kind === 'ipvs' && !hasTable ? [] : { ...each, other },
     )
   })
   return joinHosts(all).map(each => ({ ...each, found: 'differs' }))
 }
 
-export interface Rated {
+export interface RatedSuspect {
   readonly suspect: Suspect
   readonly rating: number
 }

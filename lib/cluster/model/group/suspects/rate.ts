@@ -5,26 +5,31 @@ import type { SectionDifference } from '#wire/settings/pack.ts'
 import type { Fault } from '../../fault.ts'
 import type { Problem } from '../../problem.ts'
 import type { OnHosts } from '../../settings/changes.ts'
-import { type Area, findArea, findSeverity, type Severity } from '../../settings/effect.ts'
-import type { Context } from '../context.ts'
-import { type FaultPath, isBeside, listWords, namesFailing } from './fault-path.ts'
+import {
+  type ChangeSeverity,
+  findChangeSeverity,
+  findSettingArea,
+  type SettingArea,
+} from '../../settings/effect.ts'
+import type { FaultContext } from '../context.ts'
+import { type FaultPath, isUnrelatedSetting, listSettingWords, mentionsFailingPart } from './fault-path.ts'
 import { matchPackets } from './packets.ts'
 
 /** A fault, with everything that is needed to rate its suspects. */
-export interface Case {
+export interface FaultAnalysis {
   readonly fault: Fault
   readonly way: FaultPath
-  readonly context: Context
+  readonly context: FaultContext
   /** True if no rule has proven a cause. */
   readonly isOpen: boolean
   /** True if the cluster has worked with the setting that the rule blames. */
   readonly isWeak: boolean
 }
 
-export const points: Readonly<Record<Severity, number>> = { drastic: 6, unknown: 3, mild: -1 }
+export const severityPoints: Readonly<Record<ChangeSeverity, number>> = { drastic: 6, unknown: 3, mild: -1 }
 
 /** Rates a setting as a suspect: higher is likelier. 0 or less means that the setting cannot explain the fault. */
-export function rate(difference: OnHosts<SectionDifference>, own: Case): number {
+export function rateSuspect(difference: OnHosts<SectionDifference>, own: FaultAnalysis): number {
   const { fault, way, context, isOpen } = own
   const { kind, hosts } = difference
   const isOn = (some: ReadonlySet<string>): boolean => hosts.some(each => some.has(each))
@@ -37,14 +42,15 @@ export function rate(difference: OnHosts<SectionDifference>, own: Case): number 
   )
     return 0
   const blamed: boolean = isBlamed(difference, own)
-  if (!blamed && (!isOn(way.hosts) || isBeside(difference, way) || !canCause(difference, own))) return 0
+  if (!blamed && (!isOn(way.hosts) || isUnrelatedSetting(difference, way) || !canCause(difference, own)))
+    return 0
   const isOnDirector: boolean = hosts.some(each => context.findDirector(each))
   // Only a director runs IPVS.
   if (kind === 'sysctl' && difference.name.includes('.vs.') && !isOnDirector) return 0
   const packets = matchPackets(difference, way, context)
   if (packets === 'others' && !blamed) return 0
-  const isNamed: boolean = namesFailing(difference, way)
-  const severity: Severity = findSeverity(difference)
+  const isNamed: boolean = mentionsFailingPart(difference, way)
+  const severity: ChangeSeverity = findChangeSeverity(difference)
   const isAimed: boolean = packets === 'failing' || (packets === undefined && isNamed)
   const isOfBackEnd: boolean = way.defect !== undefined && isOnDirector
   const reasons: readonly (readonly [applies: boolean, points: number])[] = [
@@ -53,17 +59,21 @@ export function rate(difference: OnHosts<SectionDifference>, own: Case): number 
     [kind === fault.shared?.cut?.kind && severity === 'drastic', 4],
     [isAimed, severity === 'mild' ? 0 : 2],
     [packets === 'others' || packets === 'unlikely', -5],
-    [kind === 'proxy' && !isNamed && listWords(difference).some(each => way.working.has(each)), -4],
+    [kind === 'proxy' && !isNamed && listSettingWords(difference).some(each => way.working.has(each)), -4],
     [kind === 'proxy' && way.isAnswered && way.defect === undefined, 1],
     [takesAddress(difference, context), 4],
     // A mark only acts through another setting.
     [kind === 'filter' && /-j (?:CONN)?MARK\b|\bmark set\b/.test(difference.after ?? ''), -2],
     // Most sysctls only tune, and a listener usually follows from another change.
     [kind === 'sysctl' || kind === 'listener', -1],
-    [severity === 'mild' && fault.clients === 'slow' && findArea(difference) === 'balancing', 2],
+    [severity === 'mild' && fault.clients === 'slow' && findSettingArea(difference) === 'balancing', 2],
     // A setting for all packets would hit the other back ends too, and one of a single director would spare the others.
     [
-      isOfBackEnd && way.reachesOthers && !isAimed && findArea(difference) === 'packets' && kind !== 'link',
+      isOfBackEnd &&
+        way.reachesOthers &&
+        !isAimed &&
+        findSettingArea(difference) === 'packets' &&
+        kind !== 'link',
       severity === 'drastic' ? -2 : -4,
     ],
     [isOfBackEnd && fault.alike.some(({ host }) => context.findDirector(host) && !hosts.includes(host)), -4],
@@ -76,11 +86,14 @@ export function rate(difference: OnHosts<SectionDifference>, own: Case): number 
     // Other real servers work with this setting, or behind this director.
     [isOn(way.siblings) || (isOnDirector && way.siblings.size > 0 && !isOn(way.failing)), -2],
   ]
-  return reasons.reduce((sum, [applies, more]) => sum + (applies ? more : 0), points[severity])
+  return reasons.reduce((sum, [applies, more]) => sum + (applies ? more : 0), severityPoints[severity])
 }
 
 /** True if a real server has got an address of the directors, on an interface that answers ARP. */
-function takesAddress({ kind, after = '', hosts }: OnHosts<SectionDifference>, context: Context): boolean {
+function takesAddress(
+  { kind, after = '', hosts }: OnHosts<SectionDifference>,
+  context: FaultContext,
+): boolean {
   const [address = ''] = after.split('/')
   const { index, directors, findDirector } = context
   if (kind !== 'address' || / on (?:lo|tunl|dummy)/.test(after) || hosts.some(each => findDirector(each)))
@@ -89,7 +102,10 @@ function takesAddress({ kind, after = '', hosts }: OnHosts<SectionDifference>, c
 }
 
 /** True if the rule of the cause blames this kind of setting on this host. */
-export function isBlamed(difference: OnHosts<SectionDifference>, { fault, way, isWeak }: Case): boolean {
+export function isBlamed(
+  difference: OnHosts<SectionDifference>,
+  { fault, way, isWeak }: FaultAnalysis,
+): boolean {
   const { kind, name, hosts } = difference
   const { check, rule } = fault.cause
   if (isWeak || !hosts.some(each => (kind === 'certificate' ? way.hosts : way.failing).has(each)))
@@ -98,19 +114,19 @@ export function isBlamed(difference: OnHosts<SectionDifference>, { fault, way, i
   if (kind === 'keepalived' && fault.cause.breaks?.includes('loaded file')) return true
   if (kind === 'sysctl' && !name.includes(findRule(check, rule)?.sysctl ?? '')) return false
   if (kind === 'program' && name === 'max open files')
-    return way.blamed.includes(kind) && findSeverity(difference) !== 'mild'
+    return way.blamed.includes(kind) && findChangeSeverity(difference) !== 'mild'
   if (kind === 'program') return difference.after === 'stopped' && way.blamed.includes('listener')
-  if ((kind === 'proxy' || kind === 'filter') && findSeverity(difference) === 'mild') return false
-  return way.blamed.includes(kind) && !isBeside(difference, way)
+  if ((kind === 'proxy' || kind === 'filter') && findChangeSeverity(difference) === 'mild') return false
+  return way.blamed.includes(kind) && !isUnrelatedSetting(difference, way)
 }
 
-function canCause(difference: OnHosts<SectionDifference>, own: Case): boolean {
+function canCause(difference: OnHosts<SectionDifference>, own: FaultAnalysis): boolean {
   const { fault, way, isOpen } = own
   const { kind, name, hosts } = difference
   const { check, rule, values, place } = fault.cause
   // No setting has stopped keepalived. But the failover may have activated a wrong setting that no check sees.
   if (values.ending === 'stopped')
-    return findSeverity(difference) === 'drastic' && hosts.every(each => way.successors.includes(each))
+    return findChangeSeverity(difference) === 'drastic' && hosts.every(each => way.successors.includes(each))
   if (values.program !== undefined) return isReadAtStart(difference) || kind === 'proxy' || name === 'script'
   if (
     values.unit !== undefined &&
@@ -122,21 +138,26 @@ function canCause(difference: OnHosts<SectionDifference>, own: Case): boolean {
     return false
   if (way.blamed.includes('certificate')) return kind === 'proxy' && /ssl|crt|bind|listen|server/.test(name)
   // The server has named the reason for its error, so only another target can have led there.
-  if (values.namesCause && findSeverity(difference) !== 'drastic') return false
+  if (values.namesCause && findChangeSeverity(difference) !== 'drastic') return false
   if (isOpen || (way.blamed.length === 0 && !isMistakeInFile(check, rule)))
     return fitsSymptom(difference, own)
   // The rule knows the wrong setting, but another one may have taken it away, or have made it necessary.
-  return findSeverity(difference) === 'drastic' && (fault.hurtsUsers || namesFailing(difference, way))
+  return (
+    findChangeSeverity(difference) === 'drastic' && (fault.hurtsUsers || mentionsFailingPart(difference, way))
+  )
 }
 
 /** True if what a setting controls fits the way in which clients fail. */
-function fitsSymptom(difference: OnHosts<SectionDifference>, { fault, way, context }: Case): boolean {
+function fitsSymptom(
+  difference: OnHosts<SectionDifference>,
+  { fault, way, context }: FaultAnalysis,
+): boolean {
   const { kind, name, within, hosts } = difference
   const { defect, isAnswered, isGatewayError, isOfElection, services } = way
-  const isDrastic: boolean = findSeverity(difference) === 'drastic'
+  const isDrastic: boolean = findChangeSeverity(difference) === 'drastic'
   const isOnDirector: boolean = hosts.every(each => context.findDirector(each))
   const usesProxy: boolean = services.some(({ scheduler }) => scheduler === undefined)
-  const area: Area = findArea(difference)
+  const area: SettingArea = findSettingArea(difference)
   // Neither IPVS nor a proxy answers ping or ARP.
   if ((area === 'balancing' || area === 'requests') && isOfAddress(fault.cause)) return false
   switch (area) {
@@ -147,7 +168,7 @@ function fitsSymptom(difference: OnHosts<SectionDifference>, { fault, way, conte
     case 'requests':
       if (defect === undefined) return true
       if (name === 'server_name') return false
-      if ((within[0] ?? name).startsWith('frontend')) return namesFailing(difference, way)
+      if ((within[0] ?? name).startsWith('frontend')) return mentionsFailingPart(difference, way)
       return defect === 'program' || isDrastic || /connect|check|source|bind|server|resolver/.test(name)
     case 'packets':
       // An application may fail because it does not reach its database.
@@ -156,7 +177,7 @@ function fitsSymptom(difference: OnHosts<SectionDifference>, { fault, way, conte
       if (defect === 'port')
         return kind === 'filter'
           ? !/\bdrop\b/i.test(difference.after ?? '') && isDrastic
-          : namesFailing(difference, way)
+          : mentionsFailingPart(difference, way)
       if (defect !== undefined)
         return defect === 'way' || isDrastic || (defect === 'program' && kind === 'link')
       // A response of the application has passed the director in both directions.
@@ -173,7 +194,7 @@ function isOfAddress({ place, shows, rule }: Problem): boolean {
   return place === 'VIP' || shows === 'holder' || shows === 'sole owner' || hasTrait(rule, 'silent host')
 }
 
-function runsProxy(host: string, { section }: SectionDifference, { settings }: Context): boolean {
+function runsProxy(host: string, { section }: SectionDifference, { settings }: FaultContext): boolean {
   return settings.of(host).sections.some(({ name, isStopped }) => name === section && !isStopped)
 }
 
@@ -190,11 +211,11 @@ export function outranksCause(
   change: OnHosts<SectionDifference>,
   fault: Fault,
   path: FaultPath,
-  context: Context,
+  context: FaultContext,
 ): boolean {
   const { kind, name, before = '', hosts } = change
   const { rule, check, values, host } = fault.cause
-  if (kind !== 'proxy' || !hosts.includes(host) || isBeside(change, path)) return false
+  if (kind !== 'proxy' || !hosts.includes(host) || isUnrelatedSetting(change, path)) return false
   if (!runsProxy(host, change, context)) return false
   if (isMistakeInFile(check, rule)) return fault.isUnproven && path.isAnswered
   const [, port = ''] = /^\S*?(\d+)(?: |$)/.exec(before) ?? []

@@ -5,11 +5,11 @@
 
 import type { Fault } from '../../fault.ts'
 import type { Problem } from '../../problem.ts'
-import type { Context } from '../context.ts'
+import type { FaultContext } from '../context.ts'
 import type { Suspect } from './ranking.ts'
 
 /** Repeats the cause of a fault for each standby that has the change which the fix undoes. */
-export function addStandbys(fault: Fault, change: Suspect | undefined, context: Context): Fault {
+export function addStandbys(fault: Fault, change: Suspect | undefined, context: FaultContext): Fault {
   const { cause, alike } = fault
   const { findDirector, problems, services, index } = context
   const [step] = cause.actions

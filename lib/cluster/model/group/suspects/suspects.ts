@@ -5,15 +5,15 @@ import type { Change } from '#wire/settings/pack.ts'
 import type { Fault } from '../../fault.ts'
 import { hostsOf } from '../../problem.ts'
 import { identifySetting, type OnHosts } from '../../settings/changes.ts'
-import { findSeverity } from '../../settings/effect.ts'
-import type { Context } from '../context.ts'
-import { isCovered } from './past.ts'
-import { isOnPath, type Ranking, type Rated, rankSuspects, type Suspect } from './ranking.ts'
-import { type Case, isBlamed, points } from './rate.ts'
+import { findChangeSeverity } from '../../settings/effect.ts'
+import type { FaultContext } from '../context.ts'
+import { isCoveredByJournal } from './past.ts'
+import { isOnPath, type RatedSuspect, rankSuspects, type Suspect, type SuspectRanking } from './ranking.ts'
+import { type FaultAnalysis, isBlamed, severityPoints } from './rate.ts'
 import { listTriggers } from './triggers.ts'
 import { findUnprovenHarm } from './unproven.ts'
 
-export interface Inquiry extends Pick<Ranking, 'good' | 'workingHost' | 'isProxyLikelier'> {
+export interface SuspectSelection extends Pick<SuspectRanking, 'good' | 'workingHost' | 'isProxyLikelier'> {
   /** The chosen suspects, likeliest first. */
   readonly suspects: readonly Suspect[]
   /** True if the first suspect is a good lead, and no rule knows better. */
@@ -34,12 +34,12 @@ export interface Inquiry extends Pick<Ranking, 'good' | 'workingHost' | 'isProxy
   readonly isWeak: boolean
 }
 
-export function inquire(fault: Fault, context: Context): Inquiry | undefined {
-  const ranking: Ranking | undefined = rankSuspects(fault, context)
+export function selectSuspects(fault: Fault, context: FaultContext): SuspectSelection | undefined {
+  const ranking: SuspectRanking | undefined = rankSuspects(fault, context)
   if (ranking === undefined) return undefined
   const { good, workingHost, isProxyLikelier, own, lacksFix, changes } = ranking
   const { way, isWeak } = own
-  const rated: Rated[] = choose(ranking)
+  const rated: RatedSuspect[] = choose(ranking)
   const suspects: Suspect[] = rated.map(({ suspect }) => suspect)
   const isLead: boolean = hasLead(rated, ranking)
   const onWay: OnHosts<Change>[] = changes.filter(each => isOnPath(each, way))
@@ -57,7 +57,9 @@ export function inquire(fault: Fault, context: Context): Inquiry | undefined {
     isClear: isLead && good !== undefined && rated.length === 1 && rated.every(each => isStrong(each, own)),
     moreSince: hasMore ? firstTime : undefined,
     unchanged: isCalm
-      ? context.settings.listHosts().filter(host => way.hosts.has(host) && isCovered(host, good, context))
+      ? context.settings
+          .listHosts()
+          .filter(host => way.hosts.has(host) && isCoveredByJournal(host, good, context))
       : [],
     isWeak,
     workingHost,
@@ -65,21 +67,23 @@ export function inquire(fault: Fault, context: Context): Inquiry | undefined {
   }
 }
 
-function seesWholePath({ way, context }: Case): boolean {
+function seesWholePath({ way, context }: FaultAnalysis): boolean {
   return way.defect === undefined && [...way.hosts].every(each => context.settings.hasSent(each))
 }
 
-function hasLead([best]: readonly Rated[], ranking: Ranking): boolean {
+function hasLead([best]: readonly RatedSuspect[], ranking: SuspectRanking): boolean {
   const { own, lacksFix } = ranking
   if (best === undefined) return false
   if (!lacksFix && best.suspect.kind === 'certificate') return best.suspect.found === 'not loaded'
   if (!lacksFix) return isBetterThanRule(best, ranking)
   // A host without an agent may have changed too, so a suspect elsewhere must be a better one.
-  return own.isWeak || best.rating >= (seesWholePath(own) ? points.unknown : points.drastic - 1)
+  return (
+    own.isWeak || best.rating >= (seesWholePath(own) ? severityPoints.unknown : severityPoints.drastic - 1)
+  )
 }
 
 /** True if undoing the triggering change helps more than the next step that the rule proposes. */
-function isBetterThanRule(best: Rated, ranking: Ranking): boolean {
+function isBetterThanRule(best: RatedSuspect, ranking: SuspectRanking): boolean {
   const { own } = ranking
   if (!isStrong(best, own) || !listTriggers(ranking).includes(best)) return false
   const { cause, absorbed = [] } = own.fault
@@ -96,34 +100,34 @@ function isBetterThanRule(best: Rated, ranking: Ranking): boolean {
  * True if a suspect is new, drastic and highly rated.
  * An earlier change on a standby counts as new, because it only meets clients after the takeover.
  */
-function isStrong({ suspect, rating }: Rated, { way }: Case): boolean {
+function isStrong({ suspect, rating }: RatedSuspect, { way }: FaultAnalysis): boolean {
   const isNew: boolean =
     suspect.found === 'changed' ||
     (suspect.found === 'earlier' && suspect.hosts.every(each => way.successors.includes(each)))
-  return isNew && findSeverity(suspect) === 'drastic' && rating > points.drastic
+  return isNew && findChangeSeverity(suspect) === 'drastic' && rating > severityPoints.drastic
 }
 
 /**
  * Returns the hosts of a fault that have sent their settings before, but do not respond.
  * Only their console shows what has changed.
  */
-export function listCutOff({ alike }: Fault, { settings }: Context): string[] {
+export function listCutOffHosts({ alike }: Fault, { settings }: FaultContext): string[] {
   const silent = hostsOf(alike.filter(({ rule }) => rule === 'agent-silent' || hasTrait(rule, 'silent host')))
   return silent.filter(host => settings.readJournal(host) !== undefined && !settings.hasSent(host))
 }
 
 /** Returns the best suspect, and a second one if that is nearly as good. */
-function choose({ rated: [best, ...others], own }: Ranking): Rated[] {
+function choose({ rated: [best, ...others], own }: SuspectRanking): RatedSuspect[] {
   if (best === undefined || isSideIssue(own)) return []
   // Two directors differ because only one has loaded their common edit.
-  const unloaded: Rated | undefined = others.find(
+  const unloaded: RatedSuspect | undefined = others.find(
     ({ suspect }) =>
       suspect.found === 'not loaded' &&
       suspect.after === best.suspect.after &&
       identifySetting(suspect) === identifySetting(best.suspect),
   )
   if (unloaded !== undefined && own.fault.cause.peer !== undefined && !own.fault.hurtsUsers) return [unloaded]
-  const rival: Rated | undefined = others.find(
+  const rival: RatedSuspect | undefined = others.find(
     ({ suspect, rating }) => rating >= best.rating - 1 && isRival(suspect, best.suspect),
   )
   return rival === undefined ? [best] : [best, rival]
@@ -133,7 +137,7 @@ function choose({ rated: [best, ...others], own }: Ranking): Rated[] {
  * True if the fault is minor and something else may affect clients.
  * The change behind a known cause or a missing result would then only distract.
  */
-function isSideIssue({ fault, context, isOpen }: Case): boolean {
+function isSideIssue({ fault, context, isOpen }: FaultAnalysis): boolean {
   const { hurtsUsers, state, cause } = fault
   const isMinor: boolean =
     cause.values.ending === 'stopped' || (!hurtsUsers && (!isOpen || state === 'UNKNOWN'))

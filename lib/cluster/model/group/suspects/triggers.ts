@@ -3,15 +3,15 @@
 import type { RuleId } from '#rules/findings.ts'
 import { hasTrait, isMistakeInFile } from '#rules/rule-index.ts'
 import type { Problem } from '../../problem.ts'
-import { findArea, findSeverity } from '../../settings/effect.ts'
-import { findOnset, listLosses } from '../shared/losses.ts'
-import { namesFailing } from './fault-path.ts'
-import type { Ranking, Rated } from './ranking.ts'
-import { type Case, isBlamed, points } from './rate.ts'
+import { findChangeSeverity, findSettingArea } from '../../settings/effect.ts'
+import { findOnset, listServerLosses } from '../shared/losses.ts'
+import { mentionsFailingPart } from './fault-path.ts'
+import type { RatedSuspect, SuspectRanking } from './ranking.ts'
+import { type FaultAnalysis, isBlamed, severityPoints } from './rate.ts'
 import { canCompare } from './weak.ts'
 
 /** The lowest rating of a trigger. A drastic sysctl on a standby that has taken over just reaches it. */
-const minRating: number = points.drastic - 1.5
+const minRating: number = severityPoints.drastic - 1.5
 
 /** The rules that only see that a service or a certificate differs from what it was. */
 const followingEdits: readonly RuleId[] = [
@@ -22,27 +22,31 @@ const followingEdits: readonly RuleId[] = [
 ]
 
 /** Returns the triggers of a fault, likeliest first. */
-export function listTriggers({ own, good, lacksFix, rated }: Ranking): Rated[] {
+export function listTriggers({ own, good, lacksFix, rated }: SuspectRanking): RatedSuspect[] {
   const { fault, way, context, isWeak } = own
   const { cause } = fault
   // The cause of such a fault may have nothing to do with its impact.
   if (good === undefined || isWeak || fault.isUnproven) return []
-  const { until: onset } = findOnset(fault, context, listLosses([fault], context)[0]?.servers)
-  const changes: Rated[] = rated.filter(
+  const { until: onset } = findOnset(fault, context, listServerLosses([fault], context)[0]?.servers)
+  const changes: RatedSuspect[] = rated.filter(
     ({ suspect }) => (suspect.found === 'changed' || suspect.found === 'earlier') && suspect.from <= onset,
   )
-  const blamed: Rated[] = changes.filter(({ suspect }) => isBlamed(suspect, own))
+  const blamed: RatedSuspect[] = changes.filter(({ suspect }) => isBlamed(suspect, own))
   if (blamed.length > 0)
-    return blamed.filter(each => isAtMistake(each, cause) || (blamed.length === 1 && mayFollow(each, own)))
+    return blamed.filter(
+      each => isAtReportedLine(each, cause) || (blamed.length === 1 && mayFollow(each, own)),
+    )
   // A back end that answers, or one of many, fails for a reason of its own, unless the change names it.
   const isSpecific: boolean = way.defect !== undefined && (way.defect !== 'way' || way.reachesOthers)
-  const likely: Rated[] = changes.filter(
+  const likely: RatedSuspect[] = changes.filter(
     ({ suspect, rating }) =>
-      rating > points.drastic || (!isSpecific && rating >= minRating && findSeverity(suspect) === 'drastic'),
+      rating > severityPoints.drastic ||
+      (!isSpecific && rating >= minRating && findChangeSeverity(suspect) === 'drastic'),
   )
   if (showsLostPackets(cause))
     return likely.filter(
-      ({ suspect }) => findArea(suspect) === 'packets' && suspect.hosts.some(each => way.failing.has(each)),
+      ({ suspect }) =>
+        findSettingArea(suspect) === 'packets' && suspect.hosts.some(each => way.failing.has(each)),
     )
   // If the setting that a rule blames is unchanged, something else has made the rule fire.
   const hasNoCause: boolean = lacksFix || canCompare(way) || followingEdits.includes(cause.rule)
@@ -50,14 +54,14 @@ export function listTriggers({ own, good, lacksFix, rated }: Ranking): Rated[] {
 }
 
 /** True if the rule reports exactly the line that has changed. */
-export function isAtMistake({ suspect: { place } }: Rated, { values }: Problem): boolean {
+export function isAtReportedLine({ suspect: { place } }: RatedSuspect, { values }: Problem): boolean {
   return place === `${values.file}:${values.line}`
 }
 
 /** True if the fault may result from the change. A small mistake in a file may be old, so the change must name its block. */
-function mayFollow({ suspect }: Rated, { fault, way }: Case): boolean {
+function mayFollow({ suspect }: RatedSuspect, { fault, way }: FaultAnalysis): boolean {
   const { check, rule, state } = fault.cause
-  return state === 'CRITICAL' || !isMistakeInFile(check, rule) || namesFailing(suspect, way)
+  return state === 'CRITICAL' || !isMistakeInFile(check, rule) || mentionsFailingPart(suspect, way)
 }
 
 function showsLostPackets({ rule, shows, place }: Problem): boolean {

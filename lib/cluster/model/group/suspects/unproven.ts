@@ -8,9 +8,9 @@ import { wordOfSetting } from '#core/setting-values.ts'
 import type { Change } from '#wire/settings/pack.ts'
 import { isFailing, measureSilence } from '../../evidence/clients.ts'
 import type { OnHosts } from '../../settings/changes.ts'
-import { type Area, findArea, findSeverity } from '../../settings/effect.ts'
+import { findChangeSeverity, findSettingArea, type SettingArea } from '../../settings/effect.ts'
 import { listActiveTrees, listSeen } from '../../traffic.ts'
-import type { Context } from '../context.ts'
+import type { FaultContext } from '../context.ts'
 import { listChanges } from './past.ts'
 
 /** A sign in the traffic that raises no alert, with a new change that can explain it. */
@@ -22,7 +22,7 @@ export interface UnprovenHarm {
 /** The maximum age of the change. The traffic only shows the last minute, so an older change would be a coincidence. */
 const maxAgeMs: number = 120_000
 
-export function findUnprovenHarm(context: Context): UnprovenHarm | undefined {
+export function findUnprovenHarm(context: FaultContext): UnprovenHarm | undefined {
   const { faults, settings, findDirector, ended } = context
   const sign = faults.some(({ hurtsUsers }) => hurtsUsers) ? undefined : findSign(context)
   if (sign === undefined) return undefined
@@ -30,14 +30,14 @@ export function findUnprovenHarm(context: Context): UnprovenHarm | undefined {
     each =>
       each.hosts.some(host => findDirector(host)?.isActive !== false) && canExplain(each, sign, context),
   )
-  const likelyArea: Area = sign === 'silence' ? 'packets' : 'requests'
+  const likelyArea: SettingArea = sign === 'silence' ? 'packets' : 'requests'
   const rate = (each: Change): number =>
-    2 * Number(findArea(each) === likelyArea) + Number(findSeverity(each) === 'drastic')
+    2 * Number(findSettingArea(each) === likelyArea) + Number(findChangeSeverity(each) === 'drastic')
   const [change] = changes.sort((one, other) => rate(other) - rate(one))
   return change && { sign, change }
 }
 
-function findSign(context: Context): UnprovenHarm['sign'] | undefined {
+function findSign(context: FaultContext): UnprovenHarm['sign'] | undefined {
   // After a failover, only the former director has seen the clients.
   if (measureSilence(context.trees.flatMap(listSeen).map(({ traffic }) => traffic)) > 0) return 'silence'
   const all: Traffic[] = listActiveTrees(context)
@@ -49,8 +49,8 @@ function findSign(context: Context): UnprovenHarm['sign'] | undefined {
     : undefined
 }
 
-function canExplain(change: OnHosts<Change>, sign: UnprovenHarm['sign'], context: Context): boolean {
-  const [area, severity] = [findArea(change), findSeverity(change)]
+function canExplain(change: OnHosts<Change>, sign: UnprovenHarm['sign'], context: FaultContext): boolean {
+  const [area, severity] = [findSettingArea(change), findChangeSeverity(change)]
   if (area === 'requests') return severity === 'drastic'
   if (area !== 'packets' || sign === 'rejections' || severity === 'mild') return false
   return sign === 'failures' ? severity === 'drastic' : canHitOnlyClients(change, context)
@@ -62,7 +62,7 @@ function canExplain(change: OnHosts<Change>, sign: UnprovenHarm['sign'], context
  */
 function canHitOnlyClients(
   { kind, name, before, after }: Change,
-  { directors, realServers }: Context,
+  { directors, realServers }: FaultContext,
 ): boolean {
   if (kind === 'sysctl' || kind === 'link') return /rp_filter|default_ttl/.test(name)
   if (name === 'route default' || (kind === 'filter' && after === undefined)) return true

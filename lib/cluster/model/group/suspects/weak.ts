@@ -6,12 +6,13 @@ import type { GoodSnapshot } from '#wire/settings/schema.ts'
 import type { Fault } from '../../fault.ts'
 import type { Problem } from '../../problem.ts'
 import type { OnHosts } from '../../settings/changes.ts'
-import type { Context } from '../context.ts'
-import { type FaultPath, isBeside, namesFailing } from './fault-path.ts'
-import { hasTakenOver, incubation, isCovered } from './past.ts'
+import type { FaultContext } from '../context.ts'
+import { type FaultPath, isUnrelatedSetting, mentionsFailingPart } from './fault-path.ts'
+import { hasTakenOver, isCoveredByJournal, maxImpactDelayMs } from './past.ts'
 
 /** The keywords of keepalived.conf from which the checks derive what the other settings must be. */
-const demanding: RegExp = /^(?:lb_kind|lvs_method|virtual_server|real_server|protocol|connect_port)$/
+const requirementKeywords: RegExp =
+  /^(?:lb_kind|lvs_method|virtual_server|real_server|protocol|connect_port)$/
 
 /**
  * True if comparing settings can confirm or refute the cause.
@@ -42,7 +43,7 @@ export function hasWorkedWithSameSettings(
   path: FaultPath,
   good: GoodSnapshot | undefined,
   changes: readonly OnHosts<SectionDifference>[],
-  context: Context,
+  context: FaultContext,
 ): boolean {
   const { alike } = fault
   if (good === undefined || !canCompare(path)) return false
@@ -52,7 +53,7 @@ export function hasWorkedWithSameSettings(
     const isBlamed = ({ kind, name }: SectionDifference): boolean =>
       path.blamed.includes(kind) && (kind !== 'sysctl' || name.includes(findRule(check, rule)?.sysctl ?? ''))
     return (
-      isCovered(host, good, context) &&
+      isCoveredByJournal(host, good, context) &&
       !context.settings.listUncovered(host, good.time).some(({ kind }) => path.blamed.includes(kind)) &&
       !changes.some(each => each.hosts.includes(host) && isBlamed(each))
     )
@@ -60,12 +61,12 @@ export function hasWorkedWithSameSettings(
   const hasNewDemand: boolean = changes.some(
     each =>
       each.kind === 'keepalived' &&
-      demanding.test(each.name) &&
+      requirementKeywords.test(each.name) &&
       // A new server has never worked.
       (each.before !== undefined || !each.name.endsWith('_server')) &&
-      (namesFailing(each, path) || path.words.size === 0) &&
-      !isBeside(each, path),
+      (mentionsFailingPart(each, path) || path.words.size === 0) &&
+      !isUnrelatedSetting(each, path),
   )
-  const isOlder: boolean = (context.settings.findGoodLook(alike)?.time ?? 0) < good.time - incubation
+  const isOlder: boolean = (context.settings.findGoodLook(alike)?.time ?? 0) < good.time - maxImpactDelayMs
   return (hasNewDemand || (fault.isUnproven && isOlder)) && alike.every(isSame)
 }

@@ -9,17 +9,23 @@ import { count, joinWords, plural, withVerb } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
-import type { ServiceCourse } from '#simulation/ipvs/course.ts'
-import { serve } from '#simulation/ipvs/outcome.ts'
-import { hasHealthCheck, isDown, isServing, type Member } from '#simulation/ipvs/pool.ts'
+import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
+import { predictOutcome } from '#simulation/ipvs/outcome.ts'
+import { hasHealthCheck, isDown, isServing, type SimulatedServer } from '#simulation/ipvs/pool.ts'
 import { findMax } from '../../prediction.ts'
 import { aboutServices, expireTemplates, formatSeconds, nameServices, setOnDirectors } from '../../words.ts'
 import { reportUncounted } from '../losses.ts'
 import { adviseOnHash, harms } from '../outcomes.ts'
 import { nameServers } from '../places.ts'
-import { formatConnections, keepsClients, type Progress, type Share, type Use } from './progress.ts'
+import {
+  type DrainProgress,
+  formatConnections,
+  keepsClients,
+  type PoolUse,
+  type VirtualServerMembership,
+} from './progress.ts'
 
-function describe(shares: readonly Share[], { host }: Progress) {
+function describe(shares: readonly VirtualServerMembership[], { host }: DrainProgress) {
   const pools = shares.map(({ pool }) => pool)
   return {
     services: nameServices(pools),
@@ -28,7 +34,7 @@ function describe(shares: readonly Share[], { host }: Progress) {
   }
 }
 
-function describeUses(uses: readonly Use[], { host }: Progress) {
+function describeUses(uses: readonly PoolUse[], { host }: DrainProgress) {
   const services = uses.flatMap(each => each.services)
   const isBehindProxy: boolean = uses.some(({ membership }) => membership)
   return {
@@ -42,7 +48,7 @@ function describeUses(uses: readonly Use[], { host }: Progress) {
 }
 
 /** Reports that the server is the leader of a database. A drain takes the writers away from it, but gives them no other leader. */
-export function* judgeLeading({ host, leading }: Progress): Generator<Concern> {
+export function* judgeLeading({ host, leading }: DrainProgress): Generator<Concern> {
   const services = leading.flatMap(each => (each.isCertain ? each.services : []))
   if (services.length === 0) return
   yield {
@@ -57,12 +63,15 @@ export function* judgeLeading({ host, leading }: Progress): Generator<Concern> {
 }
 
 /** True if keepalived has a health check for the server in each of these virtual servers. */
-function isChecked(uses: readonly Use[]): boolean {
+function isChecked(uses: readonly PoolUse[]): boolean {
   return uses.every(({ share }) => share?.own.some(hasHealthCheck))
 }
 
 /** Warns if the server still gets new clients, or would get them after a failover. */
-export function* judgeWeights(progress: Progress, courses: readonly ServiceCourse[]): Generator<Concern> {
+export function* judgeWeights(
+  progress: DrainProgress,
+  courses: readonly PredictedServiceImpact[],
+): Generator<Concern> {
   const { host, uses } = progress
   const { active = [], standby = [] } = Object.groupBy(
     uses.filter(({ isServing }) => isServing),
@@ -70,7 +79,9 @@ export function* judgeWeights(progress: Progress, courses: readonly ServiceCours
   )
   const hasWeights: boolean = [...active, ...standby].every(({ share }) => share)
   // The weights change on the standby first.
-  const ordered: readonly Use[] = hasWeights ? [...standby, ...active] : uses.filter(each => each.isServing)
+  const ordered: readonly PoolUse[] = hasWeights
+    ? [...standby, ...active]
+    : uses.filter(each => each.isServing)
   const where: string = joinWords(describeUses(ordered, progress).directors)
   const drain = elsewhere(
     fix(hasWeights ? `Set the weight of ${host.name} to 0 on ${where} first` : `Drain ${host.name} first`),
@@ -107,7 +118,7 @@ export function* judgeWeights(progress: Progress, courses: readonly ServiceCours
 }
 
 /** Reports the clients that the server still has, or that come back although it has weight 0. */
-export function* judgeClients(progress: Progress): Generator<Concern> {
+export function* judgeClients(progress: DrainProgress): Generator<Concern> {
   const { host, uses, open, flows, sticky, remembered, reusable } = progress
   const busy = uses.filter(
     ({ isActive, share, open }) =>
@@ -119,7 +130,7 @@ export function* judgeClients(progress: Progress): Generator<Concern> {
   const list = elsewhere(
     inspect(`List the connections on ${directors}`, formatConnections(busy) ?? 'ipvsadm -Lnc'),
   )
-  const proxy: Use | undefined = busy.find(({ membership, open }) => membership && open === undefined)
+  const proxy: PoolUse | undefined = busy.find(({ membership, open }) => membership && open === undefined)
   const uncounted: string = proxy
     ? `${proxy.balancer.name} does not show the agent its connections`
     : `${directors} has entries for ${host.name}, but its agent does not report which of them are open`
@@ -168,7 +179,7 @@ export function* judgeClients(progress: Progress): Generator<Concern> {
 }
 
 /** Reports the impact that an earlier step has already had. */
-export function* judgeOrder(progress: Progress): Generator<Concern> {
+export function* judgeOrder(progress: DrainProgress): Generator<Concern> {
   const { host, shares, serving, service, binding, open = 0 } = progress
   const isRemoved = binding === 'removed' || binding === 'partly removed'
   if (isRemoved && service === 'runs') {
@@ -188,7 +199,7 @@ export function* judgeOrder(progress: Progress): Generator<Concern> {
     ({ isActive, own, pool }) =>
       isActive && own.some(each => each.real?.weight === 0 || (each.weight === 0 && !isDown(each, pool))),
   )
-  for (const [outcome, same] of Map.groupBy(drained, ({ pool }) => serve(pool).outcome)) {
+  for (const [outcome, same] of Map.groupBy(drained, ({ pool }) => predictOutcome(pool).outcome)) {
     const { services, directors, about } = describe(same, progress)
     const isOwn = same.some(({ own }) => own.some(({ weight }) => weight === 0))
     if (outcome === 'some refused' && isOwn) {
@@ -217,12 +228,12 @@ export function* judgeOrder(progress: Progress): Generator<Concern> {
 }
 
 /** Warns if other real servers of the same services are out too. That only matters as long as this server has clients. */
-export function* judgeOthers(progress: Progress, cluster: Cluster): Generator<Concern> {
+export function* judgeOthers(progress: DrainProgress, cluster: Cluster): Generator<Concern> {
   const { host, serving } = progress
   const others = serving.flatMap(({ pool }) =>
     pool.members.filter(({ address, real }) => real !== undefined && !host.addresses.includes(address)),
   )
-  const name = (members: readonly Member[]) =>
+  const name = (members: readonly SimulatedServer[]) =>
     nameServers(
       cluster,
       members.map(({ address }) => address),
@@ -248,7 +259,7 @@ export function* judgeOthers(progress: Progress, cluster: Cluster): Generator<Co
 }
 
 /** Advises, before the drain, on a setting with which persistent clients would never leave. */
-export function* advisePersistence(progress: Progress): Generator<Concern> {
+export function* advisePersistence(progress: DrainProgress): Generator<Concern> {
   const own = progress.serving.filter(
     each => keepsClients(each) && each.director.kernel?.settings.expire_quiescent_template === 0,
   )

@@ -3,50 +3,50 @@
 import { type Balancer, ipvs, listChosen, listServing } from '@lvs/checks/balancers'
 import { sumOf, unique } from '@lvs/checks/core'
 import type { Cluster } from '#model/cluster.ts'
-import type { ServiceCourse } from '#simulation/ipvs/course.ts'
-import type { Placed } from '#simulation/ipvs/holders.ts'
-import { countOpen, hasHealthCheck, isServing, type Member } from '#simulation/ipvs/pool.ts'
+import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
+import type { PlacedPool } from '#simulation/ipvs/holders.ts'
+import { countOpen, hasHealthCheck, isServing, type SimulatedServer } from '#simulation/ipvs/pool.ts'
 import { findBrokenCheck } from '../../broken.ts'
 import { addUpKnown, findMax } from '../../prediction.ts'
 import { listPlaces } from '../places.ts'
-import { findWebsites, listMemberships, type Membership, type Subject } from '../subjects.ts'
+import { findWebsites, listMemberships, type Membership, type ServerOrHost } from '../subjects.ts'
 
 /** A virtual server on one director, with the entries of the real server in it. */
-export interface Share extends Placed {
-  readonly own: readonly Member[]
+export interface VirtualServerMembership extends PlacedPool {
+  readonly own: readonly SimulatedServer[]
 }
 
 /** One pool of one director that contains the server, with any balancer. */
-export interface Use {
+export interface PoolUse {
   readonly director: string
   readonly isActive: boolean
   readonly balancer: Balancer
-  readonly services: readonly Pick<ServiceCourse, 'key' | 'vip' | 'websites'>[]
+  readonly services: readonly Pick<PredictedServiceImpact, 'key' | 'vip' | 'websites'>[]
   /** True if the server gets new clients there, or may. */
   readonly isServing: boolean
   /** The established connections. undefined if they are unknown. */
   readonly open: number | undefined
   /** Either `share` or `membership` is set: the entries in an IPVS table, or the pool of a proxy. */
-  readonly share?: Share
+  readonly share?: VirtualServerMembership
   readonly membership?: Membership
 }
 
 /** How far the removal of a server has come. */
-export interface Progress {
-  readonly host: Subject
-  readonly uses: readonly Use[]
+export interface DrainProgress {
+  readonly host: ServerOrHost
+  readonly uses: readonly PoolUse[]
   /** The pools for writers in which the server is the leader, or may be. */
-  readonly leading: readonly (Pick<Use, 'services'> & { readonly isCertain: boolean })[]
+  readonly leading: readonly (Pick<PoolUse, 'services'> & { readonly isCertain: boolean })[]
   /** The virtual servers that contain the server. This and the following fields are about IPVS, apart from `open`. */
-  readonly shares: readonly Share[]
+  readonly shares: readonly VirtualServerMembership[]
   /** The virtual servers with clients in which the server has a weight above 0. */
-  readonly serving: readonly Share[]
+  readonly serving: readonly VirtualServerMembership[]
   /** The number of established connections. undefined if it is unknown which entries are established. */
   readonly open: number | undefined
   /** The number of UDP entries. Their clients stay until they have been silent for some minutes. */
   readonly flows: number
   /** The virtual servers whose persistent clients still come, although the server has weight 0. */
-  readonly sticky: readonly Share[]
+  readonly sticky: readonly VirtualServerMembership[]
   /** The number of persistent clients, and the longest time that is left for one. undefined if they are unknown. */
   readonly remembered?: { readonly clients: number; readonly seconds: number }
   /**
@@ -60,7 +60,7 @@ export interface Progress {
   readonly binding: 'bound' | 'partly removed' | 'removed' | 'unknown'
 }
 
-export function findProgress(cluster: Cluster, host: Subject): Progress {
+export function findDrainProgress(cluster: Cluster, host: ServerOrHost): DrainProgress {
   const shares = listPlaces(cluster, host).map(place => ({
     ...place,
     own: place.pool.members.filter(({ address }) => host.addresses.includes(address)),
@@ -69,7 +69,7 @@ export function findProgress(cluster: Cluster, host: Subject): Progress {
   const drained = active.filter(({ own }) => own.some(({ weight }) => weight === 0))
   const udp = active.filter(({ pool }) => pool.key.startsWith('UDP'))
   const memberships: Membership[] = listMemberships(cluster, host)
-  const uses: Use[] = [
+  const uses: PoolUse[] = [
     ...shares.map(describeShare),
     ...memberships.flatMap(each => (each.tree.balancer.proxy ? describeMembership(each, cluster) : [])),
   ]
@@ -93,7 +93,7 @@ export function findProgress(cluster: Cluster, host: Subject): Progress {
   }
 }
 
-function describeShare(share: Share): Use {
+function describeShare(share: VirtualServerMembership): PoolUse {
   const { director, isActive, pool, own } = share
   const isIdle: boolean =
     pool.key.startsWith('UDP') || (countOpen(own) === undefined && countEntries(own) === 0)
@@ -109,7 +109,7 @@ function describeShare(share: Share): Use {
   }
 }
 
-function describeMembership(membership: Membership, cluster: Cluster): Use {
+function describeMembership(membership: Membership, cluster: Cluster): PoolUse {
   const { tree, pool, own, active } = membership
   const chosen = new Set(listChosen(pool))
   const counts = own.map(({ connections, alive }) => connections ?? (alive === 'no' ? 0 : undefined))
@@ -124,13 +124,13 @@ function describeMembership(membership: Membership, cluster: Cluster): Use {
   }
 }
 
-function listServices({ tree, pool }: Membership, { index }: Cluster): Use['services'] {
+function listServices({ tree, pool }: Membership, { index }: Cluster): PoolUse['services'] {
   const named = pool.name === '' ? {} : findWebsites(tree, pool)
   return pool.services.map(key => ({ key, vip: index.findServices(key)[0]?.vip, ...named }))
 }
 
 /** Returns the pool if the server is its leader, or may be. Another leader can only be chosen if the pool has another server. */
-function findLeading(membership: Membership, cluster: Cluster): Progress['leading'] {
+function findLeading(membership: Membership, cluster: Cluster): DrainProgress['leading'] {
   const { pool, own, active, unseen } = membership
   const serving = new Set(listServing(pool))
   const leaders = own.filter(each => serving.has(each) && each.role !== 'follower')
@@ -141,11 +141,11 @@ function findLeading(membership: Membership, cluster: Cluster): Progress['leadin
   ]
 }
 
-function countEntries(members: readonly Member[]): number {
+function countEntries(members: readonly SimulatedServer[]): number {
   return sumOf(members, ({ entries }) => entries)
 }
 
-function countMarkedFlows(active: readonly Share[], { addresses }: Subject): number {
+function countMarkedFlows(active: readonly VirtualServerMembership[], { addresses }: ServerOrHost): number {
   const marks = active.filter(({ pool, own }) => pool.vip === undefined && countEntries(own) > 0)
   const flows = unique(marks.map(({ director }) => director)).flatMap(
     ({ kernel }) => kernel?.sample?.flows ?? [],
@@ -153,14 +153,14 @@ function countMarkedFlows(active: readonly Share[], { addresses }: Subject): num
   return sumOf(flows, ([address, entries]) => (addresses.includes(address) ? entries : 0))
 }
 
-export function keepsClients({ director, pool }: Share): boolean {
+export function keepsClients({ director, pool }: VirtualServerMembership): boolean {
   return pool.block.persistence !== undefined && director.kernel?.settings.expire_quiescent_template !== 1
 }
 
 function findRemembered(
-  drained: readonly Share[],
-  { addresses }: Subject,
-): Pick<Progress, 'sticky' | 'remembered'> {
+  drained: readonly VirtualServerMembership[],
+  { addresses }: ServerOrHost,
+): Pick<DrainProgress, 'sticky' | 'remembered'> {
   const sticky = drained.filter(keepsClients)
   const samples = unique(sticky.map(({ director }) => director.kernel?.sample))
   const found = samples.flatMap(
@@ -176,16 +176,16 @@ function findRemembered(
 
 function readAgent(
   cluster: Cluster,
-  host: Subject,
-  active: readonly Share[],
-): Pick<Progress, 'service' | 'vips' | 'binding'> {
+  host: ServerOrHost,
+  active: readonly VirtualServerMembership[],
+): Pick<DrainProgress, 'service' | 'vips' | 'binding'> {
   const { services, isFilesOnly } = cluster
-  const isDirect = ({ real, isSorry }: Member, { pool }: Share) =>
+  const isDirect = ({ real, isSorry }: SimulatedServer, { pool }: VirtualServerMembership) =>
     (isSorry ? pool.block.sorryServer : real)?.method !== 'NAT'
   const marks = new Map(services.map(({ key, vip }) => [key, vip]))
   const direct = active.filter(share => share.own.some(each => isDirect(each, share)))
   const vips = unique(direct.flatMap(({ pool }) => pool.vip ?? marks.get(pool.key) ?? []))
-  const isChecked = (member: Member, { director, pool }: Share) =>
+  const isChecked = (member: SimulatedServer, { director, pool }: VirtualServerMembership) =>
     hasHealthCheck(member) && !findBrokenCheck(cluster, director.name, pool.key, member)
   const passes =
     !isFilesOnly && active.some(share => share.own.some(each => isChecked(each, share) && isServing(each)))
@@ -198,7 +198,7 @@ function readAgent(
 }
 
 /** Returns the command that lists the connections of a proxy to each port of the server, including the idle ones. */
-export function formatConnections(uses: readonly Use[]): string | undefined {
+export function formatConnections(uses: readonly PoolUse[]): string | undefined {
   const addresses: string[] = uses
     .flatMap(({ membership }) => membership?.own.map(({ address }) => address) ?? [])
     .filter(address => /^[\w.:[\]-]+$/.test(address))

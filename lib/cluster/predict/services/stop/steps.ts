@@ -3,13 +3,18 @@
 import { ipvs, isPaused, type ServerAdminState, type SwitchRequest } from '@lvs/checks/balancers'
 import { type Action, elsewhere, familyOf, fix, groupAlike, unique } from '@lvs/checks/core'
 import { count, joinWords, plural } from '@lvs/plugin/text'
-import type { ServiceCourse } from '#simulation/ipvs/course.ts'
+import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
 import { lacksFallback } from '#simulation/ipvs/outcome.ts'
 import { isDown, isServing } from '#simulation/ipvs/pool.ts'
 import type { Step } from '../../prediction.ts'
 import { formatSeconds, lowerFirst, nameServices } from '../../words.ts'
 import { adviseOnHash } from '../outcomes.ts'
-import { formatConnections, type Progress, type Share, type Use } from './progress.ts'
+import {
+  type DrainProgress,
+  formatConnections,
+  type PoolUse,
+  type VirtualServerMembership,
+} from './progress.ts'
 
 /** A step before it gets its status. `isDone` is undefined if no check can see it. */
 type Draft = readonly [isDone: boolean | undefined, action: Action, detail?: string]
@@ -18,7 +23,7 @@ interface Findings {
   /** True if the tables of all directors are known. */
   readonly isSeen: boolean
   /** The pools whose other servers cannot serve the clients of this one. */
-  readonly short: readonly ServiceCourse[]
+  readonly short: readonly PredictedServiceImpact[]
   readonly hasStandby: boolean
 }
 
@@ -26,7 +31,7 @@ interface Findings {
  * Lists the steps in the order in which no client notices: the leader, the standby, the active director, the connections,
  * the service, the VIP, the files.
  */
-export function listSteps(progress: Progress, findings: Findings): Step[] {
+export function listSteps(progress: DrainProgress, findings: Findings): Step[] {
   return toSteps([...draftSteps(progress, findings)])
 }
 
@@ -34,12 +39,12 @@ export function listSteps(progress: Progress, findings: Findings): Step[] {
  * Lists only the steps before the service on a director stops.
  * Its VIPs move in the meantime, so each other director may have clients.
  */
-export function listDrainSteps(progress: Progress, isSeen: boolean): Step[] {
+export function listDrainSteps(progress: DrainProgress, isSeen: boolean): Step[] {
   return toSteps([...draftLeader(progress), ...draftDrain(progress, isSeen, () => true)])
 }
 
 /** Lists the steps that undo a drain. */
-export function listReturnSteps({ host, uses }: Progress): Step[] {
+export function listReturnSteps({ host, uses }: DrainProgress): Step[] {
   return switchAll(uses, 'ready', host.name).map(action => ({ status: 'later', action: elsewhere(action) }))
 }
 
@@ -52,7 +57,7 @@ function toSteps(drafts: readonly Draft[]): Step[] {
   }))
 }
 
-function* draftLeader({ host, leading }: Progress): Generator<Draft> {
+function* draftLeader({ host, leading }: DrainProgress): Generator<Draft> {
   if (leading.length === 0) return
   const isCertain: boolean = leading.some(each => each.isCertain)
   const change: string = 'another server the leader of the database, and wait until its pool uses that one'
@@ -61,23 +66,23 @@ function* draftLeader({ host, leading }: Progress): Generator<Draft> {
     : [undefined, fix(`If ${host.name} is the leader, make ${change}`)]
 }
 
-function nameDirectors(uses: readonly Use[]): string {
+function nameDirectors(uses: readonly PoolUse[]): string {
   return joinWords(unique(uses.map(({ director }) => director)))
 }
 
-function listServers(uses: readonly Use[]): SwitchRequest['servers'] {
+function listServers(uses: readonly PoolUse[]): SwitchRequest['servers'] {
   return uses.flatMap(({ membership: each }) => each?.own.map(server => ({ pool: each.pool, server })) ?? [])
 }
 
 /** Returns a command that prints nothing once the server has no clients. */
-function formatCount(uses: readonly Use[]): string | undefined {
+function formatCount(uses: readonly PoolUse[]): string | undefined {
   const [[first] = [], other] = groupAlike(uses, ({ balancer }) => balancer.name)
   const request = { servers: listServers(uses), socket: first?.membership?.tree.socket }
   return (other === undefined ? first?.balancer.spellCount?.(request) : undefined) ?? formatConnections(uses)
 }
 
 /** Returns one action for each balancer that puts the server into the given state. */
-function switchAll(uses: readonly Use[], to: ServerAdminState, subject: string): Action[] {
+function switchAll(uses: readonly PoolUse[], to: ServerAdminState, subject: string): Action[] {
   return groupAlike(uses, ({ balancer }) => balancer.name).flatMap(same => {
     const [{ balancer, membership }] = same
     const servers = listServers(same)
@@ -91,7 +96,7 @@ function switchAll(uses: readonly Use[], to: ServerAdminState, subject: string):
  * Returns the pools in which the server is not drained.
  * HAProxy does not show the drain of a server that has another role, but another pool of the same director may show it.
  */
-function listUndrained(uses: readonly Use[]): Use[] {
+function listUndrained(uses: readonly PoolUse[]): PoolUse[] {
   const draining = new Set(uses.flatMap(each => (each.membership?.own.some(isPaused) ? each.director : [])))
   return uses.filter(
     ({ director, membership }) =>
@@ -102,21 +107,21 @@ function listUndrained(uses: readonly Use[]): Use[] {
 }
 
 function* draftDrain(
-  progress: Progress,
+  progress: DrainProgress,
   isSeen: boolean,
-  mayHaveClients: (use: Use) => boolean,
+  mayHaveClients: (use: PoolUse) => boolean,
 ): Generator<Draft> {
   const { host, uses, shares, serving, open } = progress
   const { active = [], standby = [] } = Object.groupBy(shares, each => (each.isActive ? 'active' : 'standby'))
   yield* drain(standby, host.name)
   yield* drain(active, host.name)
-  const ofProxies: Use[] = uses.filter(({ membership }) => membership)
-  const undrained: Use[] = listUndrained(ofProxies)
+  const ofProxies: PoolUse[] = uses.filter(({ membership }) => membership)
+  const undrained: PoolUse[] = listUndrained(ofProxies)
   for (const action of switchAll(undrained.length > 0 ? undrained : ofProxies, 'drain', host.name))
     yield [undrained.length === 0, action]
   const left = describeLeft(progress)
   const isDrained: boolean = serving.length === 0 && undrained.length === 0
-  const counted: Use[] = ofProxies.filter(mayHaveClients)
+  const counted: PoolUse[] = ofProxies.filter(mayHaveClients)
   const where: string = counted.length === 0 ? '' : ` on ${nameDirectors(counted)}`
   const isKnown: boolean = isSeen && open !== undefined && (!isDrained || !active.some(hidesWeight))
   const isIdle = isKnown ? isDrained && left === undefined : undefined
@@ -131,7 +136,7 @@ function* draftDrain(
   for (const action of switchAll(ofProxies, 'maintenance', host.name)) yield [isOff, action]
 }
 
-function* draftSteps(progress: Progress, { isSeen, short, hasStandby }: Findings): Generator<Draft> {
+function* draftSteps(progress: DrainProgress, { isSeen, short, hasStandby }: Findings): Generator<Draft> {
   const { host, uses, shares, leading, service, binding, vips } = progress
   yield* draftLeader(progress)
   const lacking = short.filter(
@@ -139,7 +144,7 @@ function* draftSteps(progress: Progress, { isSeen, short, hasStandby }: Findings
   )
   if (lacking.length > 0) yield [false, fix(describeNeed(lacking, uses))]
   yield* draftDrain(progress, isSeen, ({ isActive }) => isActive)
-  const ofProxies: Use[] = uses.filter(({ membership }) => membership)
+  const ofProxies: PoolUse[] = uses.filter(({ membership }) => membership)
   if (shares.length === 0 && ofProxies.length > 0) yield [false, fix(`Do your work on ${host.name}`)]
   else
     yield [service === 'unknown' ? undefined : service === 'stopped', fix(`Stop the service on ${host.name}`)]
@@ -154,7 +159,7 @@ function* draftSteps(progress: Progress, { isSeen, short, hasStandby }: Findings
     yield [false, fix(`If ${host.name} leaves for good, remove it from keepalived.conf${order}`)]
 }
 
-function describeNeed(lacking: readonly ServiceCourse[], [first]: readonly Use[]): string {
+function describeNeed(lacking: readonly PredictedServiceImpact[], [first]: readonly PoolUse[]): string {
   const names: string[] = unique(
     lacking.flatMap(({ websites, pool }) => websites?.map(each => each.replace(/\/.*/, '')) ?? pool ?? []),
   )
@@ -166,11 +171,11 @@ function describeNeed(lacking: readonly ServiceCourse[], [first]: readonly Use[]
  * True if the table lacks the virtual server, but the file gives the server a weight.
  * A script may fill the table when the director becomes MASTER.
  */
-function hidesWeight({ own, pool }: Share): boolean {
+function hidesWeight({ own, pool }: VirtualServerMembership): boolean {
   return pool.isMissing && own.some(({ real }) => (real?.weight ?? 0) > 0)
 }
 
-function drain(shares: readonly Share[], host: string): Draft[] {
+function drain(shares: readonly VirtualServerMembership[], host: string): Draft[] {
   const weighted = shares.filter(({ own }) => own.some(({ isSorry }) => !isSorry))
   if (weighted.length === 0) return []
   const directors = joinWords(unique(weighted.map(({ director }) => director.name)))
@@ -197,7 +202,7 @@ function drain(shares: readonly Share[], host: string): Draft[] {
 }
 
 /** Describes the connections and clients that are left. Returns undefined if there are none. */
-function describeLeft({ open = 0, flows, sticky, remembered, reusable }: Progress): string | undefined {
+function describeLeft({ open = 0, flows, sticky, remembered, reusable }: DrainProgress): string | undefined {
   const parts = [
     open > 0 && count(open, 'open connection'),
     flows > 0 && count(flows, 'UDP flow'),

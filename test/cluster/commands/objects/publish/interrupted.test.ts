@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { lockFolder } from '../../../../../lib/cluster/commands/objects/publish/lock.ts'
 import { commit, publish, stage } from '../../../../../lib/cluster/commands/objects/publish/publish.ts'
-import { survey } from '../../../../../lib/cluster/commands/objects/publish/survey.ts'
+import { compareOutputDirectory } from '../../../../../lib/cluster/commands/objects/publish/survey.ts'
 import { besideOf } from '../../../../../lib/cluster/commands/objects/publish/temporary-files.ts'
 import { runProgram } from '../../../../support/binary.ts'
 import { within } from '../../../../support/deadline.ts'
@@ -51,7 +51,7 @@ describe('a file that cannot be put in its place', () => {
     await run(publicationOf(folder.path, { 'a.cfg': '# old\n', 'gone.cfg': '' }))
     const before = contentOf(folder.path)
     const publication = publicationOf(folder.path, { 'a.cfg': '# new\n', 'b.cfg': '', 'c.cfg': '' })
-    const { changes, removals } = survey(publication, {}, folder.path)
+    const { changes, removals } = compareOutputDirectory(publication, {}, folder.path)
     stage(changes)
     unlinkSync(besideOf(join(folder.path, 'c.cfg'), 'new'))
     expect(() => commit(changes, removals)).toThrow(`${folder.path}/c.cfg`)
@@ -60,7 +60,11 @@ describe('a file that cannot be put in its place', () => {
 
   test('because somebody has written it during the run, does not change', () => {
     using folder = makeFolder()
-    const { changes } = survey(publicationOf(folder.path, { 'a.cfg': '# new\n' }), {}, folder.path)
+    const { changes } = compareOutputDirectory(
+      publicationOf(folder.path, { 'a.cfg': '# new\n' }),
+      {},
+      folder.path,
+    )
     const discard = stage(changes)
     writeFileSync(join(folder.path, 'a.cfg'), '# mine\n')
     expect(() => commit(changes, [])).toThrow(`${folder.path}/a.cfg`)

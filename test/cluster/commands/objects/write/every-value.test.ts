@@ -6,8 +6,8 @@ import { renderFiles } from '../../../../../lib/cluster/commands/objects/write/r
 import type { DirectorSource } from '../../../../../lib/cluster/site/file/directors.ts'
 import { readSite } from '../../../../../lib/cluster/site/file/read-site.ts'
 import { siteSchema } from '../../../../../lib/cluster/site/file/site.ts'
-import type { Shape } from '../../../../../lib/cluster/site/file/site-shape.ts'
-import { Refusal } from '../../../../../lib/cluster/site/options/refusal.ts'
+import type { SiteSchemaNode } from '../../../../../lib/cluster/site/file/site-shape.ts'
+import { UserError } from '../../../../../lib/cluster/site/options/refusal.ts'
 import { makePlan } from '../../../../../lib/cluster/site/plan/make-plan.ts'
 import { readDescription } from '../../../../../lib/cluster/wire/description/read.ts'
 import { checks, planOf, siteOf, sourceOf } from '../../../../support/plan.ts'
@@ -41,12 +41,12 @@ function generate(yaml: string, source: DirectorSource = copy): string | undefin
       .map(({ path, text }) => `${path}\n${text}`)
       .join('\n')
   } catch (error) {
-    if (error instanceof Refusal || error instanceof RangeError) return undefined
+    if (error instanceof UserError || error instanceof RangeError) return undefined
     throw error
   }
 }
 
-interface Limited extends Shape {
+interface Limited extends SiteSchemaNode {
   readonly minimum?: number
   readonly maximum?: number
   readonly maxItems?: number
@@ -63,9 +63,9 @@ const neighbours: Readonly<Record<string, object>> = {
 }
 const keys: Readonly<Record<string, string>> = { vips: '192.0.2.99', services: '192.0.2.10:80' }
 
-function listPlaces(shape: Shape, path: string, write: Place[2]): Place[] {
+function listPlaces(shape: SiteSchemaNode, path: string, write: Place[2]): Place[] {
   const { properties = {}, additionalProperties: rest, items } = shape
-  const below = (key: string, each: Shape, name: string): Place[] =>
+  const below = (key: string, each: SiteSchemaNode, name: string): Place[] =>
     listPlaces(each, path === '' ? name : `${path}.${name}`, value =>
       write({ ...neighbours[path], [key]: value }),
     )
