@@ -33,7 +33,7 @@ import {
   nodeVersion,
   seedPkgHome,
 } from './build/node-runtime.ts'
-import { isCurrent, makeWorkFolder, program, publish, writeStamp } from './build/output.ts'
+import { isCurrent, makeWorkDirectory, program, publish, writeStamp } from './build/output.ts'
 import type { PackOrder } from './build/pack.ts'
 import { hashSources } from './build/sources.ts'
 import { listCaches } from './build/warm-calls.ts'
@@ -99,7 +99,7 @@ async function build(options: Options): Promise<void> {
   }
   const node = await findNode(options.arch, say)
   const parts = await bundleParts(names)
-  const work = makeWorkFolder(dist)
+  const work = makeWorkDirectory(dist)
   try {
     await pack(options, names, parts, await prepareNode(node, options.arch, work), work)
     await publish(dist, work, names, options.separate)

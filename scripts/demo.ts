@@ -8,7 +8,7 @@ const words: string[] = process.argv.slice(2)
 if (words.length === 0) await (await import('./demo/tour.ts')).showTour()
 else {
   // npm has changed to the folder of the project, but the user's paths begin in this one.
-  const folder: string = process.env.INIT_CWD ?? process.cwd()
-  process.chdir(folder)
-  process.execve?.(program, [program, ...words], { ...process.env, PWD: folder })
+  const directory: string = process.env.INIT_CWD ?? process.cwd()
+  process.chdir(directory)
+  process.execve?.(program, [program, ...words], { ...process.env, PWD: directory })
 }

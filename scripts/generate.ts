@@ -102,19 +102,19 @@ function withoutEngines(lock: string): string {
 }
 
 /** The generated files in a folder that are missing, out of date, or left over from a deleted check or host. */
-export function findStale(files: ReadonlyMap<string, string>, folder: string = root): string[] {
+export function findStale(files: ReadonlyMap<string, string>, directory: string = root): string[] {
   const patterns: string[] = ['docs/checks/*.md', 'nagios-cfg/{classic,example}/*/*']
-  const paths = new Set([...files.keys(), ...globSync(patterns, { cwd: folder })])
+  const paths = new Set([...files.keys(), ...globSync(patterns, { cwd: directory })])
   return [...paths].filter(path => {
-    const full = join(folder, path)
+    const full = join(directory, path)
     return !existsSync(full) || readFileSync(full, 'utf8') !== files.get(path)
   })
 }
 
 /** Writes or removes each stale file, and returns one line about each. */
-export function updateFiles(files: ReadonlyMap<string, string>, folder: string = root): string[] {
-  return findStale(files, folder).map(path => {
-    const [full, text] = [join(folder, path), files.get(path)]
+export function updateFiles(files: ReadonlyMap<string, string>, directory: string = root): string[] {
+  return findStale(files, directory).map(path => {
+    const [full, text] = [join(directory, path), files.get(path)]
     if (text === undefined) {
       rmSync(full)
       return `removed ${path}`

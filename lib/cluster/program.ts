@@ -5,7 +5,7 @@ import { type Check, ownProcess, parts, realProbes } from '@lvs/checks/runtime'
 import { mayColour, type Result } from '@lvs/plugin/runner'
 import { unknownCheck } from './core/command.ts'
 import { registry, runCheck } from './registry.ts'
-import { siteFolder } from './site/file/site-folder.ts'
+import { siteDirectory } from './site/file/site-folder.ts'
 
 /** What the program can do besides running checks. */
 const commands: Readonly<Record<string, (words: readonly string[], signal: AbortSignal) => Promise<Result>>> =
@@ -64,17 +64,17 @@ async function list(word: string | undefined): Promise<Result> {
 
 async function status(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runStatus } = await import('./commands/status/command.ts')
-  return runStatus(words, signal, { ...ownProcess(), checks: parts, siteFolder })
+  return runStatus(words, signal, { ...ownProcess(), checks: parts, siteFolder: siteDirectory })
 }
 
 async function whatIf(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runWhatIf } = await import('./commands/what-if/command.ts')
-  return runWhatIf(words, signal, { ...ownProcess(), checks: parts, siteFolder })
+  return runWhatIf(words, signal, { ...ownProcess(), checks: parts, siteFolder: siteDirectory })
 }
 
 async function diff(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runDiff } = await import('./commands/diff/command.ts')
-  return runDiff(words, signal, { ...ownProcess(), checks: parts, siteFolder })
+  return runDiff(words, signal, { ...ownProcess(), checks: parts, siteFolder: siteDirectory })
 }
 
 async function setup(words: readonly string[], signal: AbortSignal): Promise<Result> {
@@ -85,7 +85,7 @@ async function setup(words: readonly string[], signal: AbortSignal): Promise<Res
 
 async function init(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runInit } = await import('./commands/init/init.ts')
-  return runInit(words, signal, { checks: parts, probes: realProbes, siteFolder })
+  return runInit(words, signal, { checks: parts, probes: realProbes, siteFolder: siteDirectory })
 }
 
 async function explain(words: readonly string[]): Promise<Result> {

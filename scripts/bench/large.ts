@@ -22,8 +22,8 @@ export async function measureLarge(given: string | undefined): Promise<Timing[]>
   if (missing !== undefined) throw new Error(missing)
   const released: string = join(await makeReleaseLayer(given), 'usr/lib/nagios/plugins')
   await using large = await makeLargeSite()
-  const run = (folder: string): Promise<Measured> =>
-    runStatus(large, folder, folder === released ? '/run/cache-of-release' : '/run/cache')
+  const run = (directory: string): Promise<Measured> =>
+    runStatus(large, directory, directory === released ? '/run/cache-of-release' : '/run/cache')
   const compare = async (each: Case, count: number): Promise<Timing[]> => {
     const [before, today]: [Measured[], Measured[]] = [[], []]
     while (today.length < count) {
@@ -35,12 +35,19 @@ export async function measureLarge(given: string | undefined): Promise<Timing[]>
     return [old, { ...own, share: own.cpuSeconds / old.cpuSeconds }]
   }
   // The first run saves the descriptions of the directors.
-  for (const folder of [released, builtChecks]) await run(folder)
+  for (const directory of [released, builtChecks]) await run(directory)
   const timings: Timing[] = await compare(healthy, rounds.healthy)
   await drop(large.server, 'ip daddr 198.51.100.0/23')
   return [...timings, ...(await compare(silent, rounds.silent))]
 }
 
-function runStatus({ measure, site }: LargeSite, folder: string, cache: string): Promise<Measured> {
-  return measure(['env', `LVS_CHECKS_CACHE=${cache}`, join(folder, 'lvs-checks'), 'status', '--site', site])
+function runStatus({ measure, site }: LargeSite, directory: string, cache: string): Promise<Measured> {
+  return measure([
+    'env',
+    `LVS_CHECKS_CACHE=${cache}`,
+    join(directory, 'lvs-checks'),
+    'status',
+    '--site',
+    site,
+  ])
 }

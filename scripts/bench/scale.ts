@@ -63,9 +63,9 @@ function measure(realServers: number, rounds: number): Scale {
 }
 
 function sourcesOf(text: string): Sources {
-  const folder = '/etc/keepalived'
-  const path = `${folder}/keepalived.conf`
-  return { main: [{ path, status: 'read', text, folder, identity: path }], includes: new Map() }
+  const directory = '/etc/keepalived'
+  const path = `${directory}/keepalived.conf`
+  return { main: [{ path, status: 'read', text, folder: directory, identity: path }], includes: new Map() }
 }
 
 function time<T>(work: () => T): [T, number] {

@@ -18,13 +18,13 @@ export interface Ports {
 }
 
 function writeClusters(): string {
-  const folder = mkdtempSync(join(tmpdir(), 'lvs-bench-'))
+  const directory = mkdtempSync(join(tmpdir(), 'lvs-bench-'))
   for (const realServers of [40, 10_000]) {
-    writeFileSync(join(folder, `${realServers}.conf`), writeConfig(realServers))
-    writeFileSync(join(folder, `${realServers}.table`), writeTable(realServers))
+    writeFileSync(join(directory, `${realServers}.conf`), writeConfig(realServers))
+    writeFileSync(join(directory, `${realServers}.table`), writeTable(realServers))
   }
-  writeFileSync(join(folder, 'director.conf'), keepOnLoopback(writeConfig(40)))
-  return folder
+  writeFileSync(join(directory, 'director.conf'), keepOnLoopback(writeConfig(40)))
+  return directory
 }
 
 if (import.meta.main) {

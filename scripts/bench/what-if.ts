@@ -24,11 +24,11 @@ vrrp_instance VI_${id} {\n interface eth0\n virtual_router_id ${id}\n priority $
 
 export function benchWhatIf(): string {
   const rows = Object.entries(designs).map(([design, write]) => {
-    using folder = makeFolder()
-    for (const name of names) folder.write(`${name}.conf`, write(name))
+    using directory = makeFolder()
+    for (const name of names) directory.write(`${name}.conf`, write(name))
     const runs = Array.from({ length: rounds }, () => [
-      measure(folder.path, []),
-      measure(folder.path, ['--fail', 'lvs2:eth0']),
+      measure(directory.path, []),
+      measure(directory.path, ['--fail', 'lvs2:eth0']),
     ])
     const [all, one] = [0, 1].map(at => median(runs.map(each => each[at]?.seconds ?? 0)).toFixed(2))
     return `| ${design} | ${/\d+(?= single failures)/.exec(runs[0]?.[0]?.stdout ?? '')} | ${all} s | ${one} s |`

@@ -34,7 +34,7 @@ export function nodeVersion(): string {
 
 /** Finds Node for an architecture: the installed package, or else one that is fetched and verified. */
 export async function findNode(arch: Architecture, say: (text: string) => void): Promise<string> {
-  if (!hasNode(arch)) await fetchPackage(`node-linux-${arch}`, folderOfFetched(arch), say)
+  if (!hasNode(arch)) await fetchPackage(`node-linux-${arch}`, directoryOfFetched(arch), say)
   return pathOfNode(arch)
 }
 
@@ -45,18 +45,18 @@ export function hasNode(arch: Architecture): boolean {
 
 function pathOfNode(arch: Architecture): string {
   const installed = join(root, `node_modules/node-linux-${arch}/bin/node`)
-  return existsSync(installed) ? installed : join(folderOfFetched(arch), 'package/bin/node')
+  return existsSync(installed) ? installed : join(directoryOfFetched(arch), 'package/bin/node')
 }
 
-function folderOfFetched(arch: Architecture): string {
+function directoryOfFetched(arch: Architecture): string {
   return join(cache, `node-linux-${arch}-${nodeVersion()}`)
 }
 
 /** Fetches the package for the other architecture, which npm does not install. */
-async function fetchPackage(name: string, folder: string, say: (text: string) => void): Promise<void> {
+async function fetchPackage(name: string, directory: string, say: (text: string) => void): Promise<void> {
   const spec = `${name}@${nodeVersion()}`
   say(`fetching ${spec}`)
-  const partial = `${folder}.${process.pid}`
+  const partial = `${directory}.${process.pid}`
   rmSync(partial, { recursive: true, force: true })
   mkdirSync(partial, { recursive: true })
   try {
@@ -65,8 +65,8 @@ async function fetchPackage(name: string, folder: string, say: (text: string) =>
     verifyIntegrity(name, archive)
     await run('tar', ['-xzf', archive, '-C', partial, 'package/bin/node'])
     rmSync(archive)
-    rmSync(folder, { recursive: true, force: true })
-    renameSync(partial, folder)
+    rmSync(directory, { recursive: true, force: true })
+    renameSync(partial, directory)
   } catch (error) {
     if (error instanceof BuildProblem) throw error
     throw new BuildProblem(`cannot fetch ${spec}: ${firstLine(error)}`)

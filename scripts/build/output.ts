@@ -21,7 +21,7 @@ const stamp = '.build.json'
 const workPrefix = '.building-'
 
 /** Makes a folder inside DIST, so that finished files can be renamed to their place. */
-export function makeWorkFolder(dist: string): string {
+export function makeWorkDirectory(dist: string): string {
   mkdirSync(dist, { recursive: true })
   for (const name of readdirSync(dist)) {
     // Removes folders of builds that were killed, but not of running ones.
@@ -29,10 +29,10 @@ export function makeWorkFolder(dist: string): string {
       rmSync(join(dist, name), { recursive: true, force: true })
     }
   }
-  const folder = join(dist, `${workPrefix}${process.pid}`)
-  rmSync(folder, { recursive: true, force: true })
-  mkdirSync(folder)
-  return folder
+  const directory = join(dist, `${workPrefix}${process.pid}`)
+  rmSync(directory, { recursive: true, force: true })
+  mkdirSync(directory)
+  return directory
 }
 
 function isAlive(pid: number): boolean {

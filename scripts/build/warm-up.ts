@@ -35,14 +35,14 @@ const mailServer = createTcpServer(socket => {
 })
 for (const each of [server, mailServer]) await once(each.listen(0, '127.0.0.1'), 'listening')
 // The build removes this folder. The calls must not touch the store of this machine.
-const folder: string = mkdtempSync(join(dirname(cacheFile), 'warm-'))
-process.env.LVS_CHECKS_CACHE = folder
+const directory: string = mkdtempSync(join(dirname(cacheFile), 'warm-'))
+process.env.LVS_CHECKS_CACHE = directory
 const startAgent: string[] = [
   ...[process.execPath, '-e', 'eval(fs.readFileSync(process.argv[1], "latin1"))(require)'],
   join(dirname(scriptFile), 'script:check_lvs_cluster'),
 ]
 writeFileSync(
-  join(folder, 'check_nrpe'),
+  join(directory, 'check_nrpe'),
   `#!/bin/sh\ncd ${quoteWord(import.meta.dirname)}\nexec ${startAgent.map(quoteWord).join(' ')} ${warmAgent}\n`,
   { mode: 0o755 },
 )
@@ -54,16 +54,16 @@ const logged: readonly string[] = [
   'kernel: IPVS: ipvs loaded.',
 ]
 writeFileSync(
-  join(folder, 'syslog'),
+  join(directory, 'syslog'),
   logged.map(line => `${new Date().toISOString()} lvs1 ${line}\n`).join(''),
 )
 const samples = new Map([
   ['PORT', String((server.address() as AddressInfo).port)],
   ['MAIL', String((mailServer.address() as AddressInfo).port)],
   ['CONFIG', 'warm-keepalived.conf'],
-  ['LOG', relative(import.meta.dirname, join(folder, 'syslog'))],
+  ['LOG', relative(import.meta.dirname, join(directory, 'syslog'))],
   ['TABLE', 'warm-ip_vs'],
-  ['NRPE', quoteWord(join(folder, 'check_nrpe'))],
+  ['NRPE', quoteWord(join(directory, 'check_nrpe'))],
   ['SITE', 'warm-site.yaml'],
 ])
 

@@ -43,8 +43,8 @@ Each check prints a line for Nagios: the state, the reason, and performance data
 async function showRecorded(): Promise<void> {
   showHeading('3. Recorded, because IPVS and ARP need a real cluster: each check first healthy, then broken.')
   for (const scene of ['running', 'server-failed']) {
-    const folder = `test/fixtures/drift/${scene}`
-    const files = `-f ${folder}/keepalived.conf --table ${folder}/list.txt`
+    const directory = `test/fixtures/drift/${scene}`
+    const files = `-f ${directory}/keepalived.conf --table ${directory}/list.txt`
     await showCheck(`dist/check_ipvs_drift --virtual-server 10.99.0.100:80 ${files}`)
   }
   for (const title of ['a VIP with one owner', 'two directors answer ARP'])

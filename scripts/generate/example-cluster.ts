@@ -12,7 +12,7 @@ import { readSiteFile } from '../../lib/cluster/site/file/read-cluster.ts'
 import { readCopy } from '../../lib/cluster/site/file/read-copy.ts'
 import { refuseSkipped } from '../../lib/cluster/site/file/read-site.ts'
 import { emptySite, type Site, type SiteDirector } from '../../lib/cluster/site/file/site.ts'
-import { siteFolder } from '../../lib/cluster/site/file/site-folder.ts'
+import { siteDirectory } from '../../lib/cluster/site/file/site-folder.ts'
 import type { Checks } from '../../lib/cluster/site/options/call.ts'
 import { startDeadline } from '../../lib/plugin/run/clock.ts'
 
@@ -28,7 +28,7 @@ export async function renderExampleCluster(all: readonly Check[]): Promise<[path
   const site: Site = refuseSkipped(await readSiteFile(join(root, example, 'shop.yaml'), realProbes))
   const sources: DirectorSource[] = await Promise.all((site.directors ?? []).map(readDirector))
   return (['nagios', 'icinga2', 'nrpe'] as const).flatMap(format => {
-    const plan = planObjects(format, { site, sources }, { site: join(siteFolder, 'shop.yaml') }, checks)
+    const plan = planObjects(format, { site, sources }, { site: join(siteDirectory, 'shop.yaml') }, checks)
     const files = renderFiles(format, plan, site, checks)
     const publication = { folder: join(example, format), cluster: site.cluster, format, files }
     return files.map((file): [string, string] => [
@@ -40,7 +40,7 @@ export async function renderExampleCluster(all: readonly Check[]): Promise<[path
 
 /** The copies of keepalived.conf in nagios-cfg/classic/, and the files that `lvs-checks objects --classic` writes for them. */
 export async function renderClassicCluster(all: readonly Check[]): Promise<[path: string, text: string][]> {
-  const folder = 'nagios-cfg/classic'
+  const directory = 'nagios-cfg/classic'
   const checks: Checks = new Map(all.map(each => [each.name, each]))
   const names: string[] = ['lvs1', 'lvs2']
   const copied: DirectorSource[] = await Promise.all(names.map(name => readDirector({ name })))
@@ -49,11 +49,11 @@ export async function renderClassicCluster(all: readonly Check[]): Promise<[path
   const written = (['nagios', 'icinga2'] as const).flatMap(format => {
     const plan = planObjects(format, { site, sources }, undefined, checks)
     const files = renderClassicFiles(format, plan, site, checks)
-    const publication = { folder, cluster: site.cluster, format, files }
-    return files.map((file): [string, string] => [join(folder, file.path), withHeader(file, publication)])
+    const publication = { folder: directory, cluster: site.cluster, format, files }
+    return files.map((file): [string, string] => [join(directory, file.path), withHeader(file, publication)])
   })
   const copies = names.map((name): [string, string] => [
-    `${folder}/keepalived/${name}.conf`,
+    `${directory}/keepalived/${name}.conf`,
     readFileSync(locateConfig(name), 'utf8'),
   ])
   return [...copies, ...written]

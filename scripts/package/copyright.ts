@@ -37,18 +37,18 @@ export function renderCopyright(): string {
 }
 
 /** @param folder contains the text of the licence */
-function describe(files: string, licence: string, folder: string): string {
-  const text = readLicence(join(root, folder)).trim()
+function describe(files: string, licence: string, directory: string): string {
+  const text = readLicence(join(root, directory)).trim()
   const [, owner = 'the authors'] = /^copyright (?:\(c\) )?(.+)/im.exec(text) ?? []
   const lines = text.split('\n').map(line => ` ${line.trimEnd() || '.'}\n`)
   return `Files: ${files}\nCopyright: ${owner}\nLicense: ${licence}\n${lines.join('')}`
 }
 
 /** Some packages have it at the end of their README. */
-function readLicence(folder: string): string {
-  const name = readdirSync(folder).find(each => /^(?:un)?license/i.test(each))
-  if (name !== undefined) return readFileSync(join(folder, name), 'utf8')
-  const [, text] = readFileSync(join(folder, 'README.md'), 'utf8').split(/^## license$/im)
-  if (text === undefined) throw new Error(`${folder} has no file with its licence`)
+function readLicence(directory: string): string {
+  const name = readdirSync(directory).find(each => /^(?:un)?license/i.test(each))
+  if (name !== undefined) return readFileSync(join(directory, name), 'utf8')
+  const [, text] = readFileSync(join(directory, 'README.md'), 'utf8').split(/^## license$/im)
+  if (text === undefined) throw new Error(`${directory} has no file with its licence`)
   return text
 }

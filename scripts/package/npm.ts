@@ -7,14 +7,14 @@ import { renderCopyright } from './copyright.ts'
 import { renderShellFiles, type ShellFiles } from './shell-files.ts'
 
 /** Removes the older files, because npm packs the whole folder. */
-function replaceFolder(folder: string, files: Iterable<readonly [name: string, text: string]>): void {
-  rmSync(join(root, folder), { recursive: true, force: true })
-  mkdirSync(join(root, folder))
-  for (const [name, text] of files) writeFileSync(join(root, folder, name), text)
+function replaceDirectory(directory: string, files: Iterable<readonly [name: string, text: string]>): void {
+  rmSync(join(root, directory), { recursive: true, force: true })
+  mkdirSync(join(root, directory))
+  for (const [name, text] of files) writeFileSync(join(root, directory, name), text)
 }
 
 const { man, completion }: ShellFiles = await renderShellFiles()
-replaceFolder('docs/man', man)
-replaceFolder('nagios-cfg/completion', Object.entries(completion))
+replaceDirectory('docs/man', man)
+replaceDirectory('nagios-cfg/completion', Object.entries(completion))
 writeFileSync(join(root, 'dist/LICENSE'), renderCopyright())
 writeFileSync(join(root, 'dist/MACHINE'), `${machine()}\n`)

@@ -52,7 +52,8 @@ export async function makeRpm({ binary, arch, release, fast, work, output }: Ord
  * folders with its name. All others belong to Nagios, Icinga 2 and the shells.
  */
 function listFiles(content: Content): string {
-  const isOwn = (path: string): boolean => [docs, licences].some(folder => path.startsWith(`${folder}/`))
+  const isOwn = (path: string): boolean =>
+    [docs, licences].some(directory => path.startsWith(`${directory}/`))
   const others: readonly string[] = [...content.keys()].filter(path => !isOwn(path))
   return [
     '%defattr(-,root,root)',

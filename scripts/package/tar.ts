@@ -11,7 +11,7 @@ import { stage } from './stage.ts'
 
 /** Makes an archive for all other distributions, and returns its name. */
 export async function makeTar({ binary, arch, release, fast, work, output }: Order): Promise<string> {
-  const folder = `${packageName}-${release.version}-linux-${arch}`
+  const directory = `${packageName}-${release.version}-linux-${arch}`
   const content = new Map<string, Item>([
     [program, { copyOf: binary }],
     ['README', { text: readText('packaging/tar/README') }],
@@ -23,19 +23,19 @@ export async function makeTar({ binary, arch, release, fast, work, output }: Ord
   const { man, completion }: ShellFiles = await renderShellFiles()
   for (const [name, text] of man) content.set(`man/${name}`, { text })
   for (const [name, text] of Object.entries(completion)) content.set(`completion/${name}`, { text })
-  const copyFolder = (from: string, to: string) => {
+  const copyDirectory = (from: string, to: string) => {
     for (const name of readdirSync(join(root, from)))
       content.set(`${to}/${name}`, { text: readText(`${from}/${name}`) })
   }
-  copyFolder('packaging/systemd', 'systemd')
+  copyDirectory('packaging/systemd', 'systemd')
   for (const name of ['icinga2', 'icinga-director', 'nagios', 'nrpe', 'sudoers.d', 'without-binary'])
-    copyFolder(`nagios-cfg/${name}`, name)
-  stage(content, join(work, folder))
-  const name = `${folder}.tar.xz`
+    copyDirectory(`nagios-cfg/${name}`, name)
+  stage(content, join(work, directory))
+  const name = `${directory}.tar.xz`
   const words = [
     ...['--create', '--file', join(output, name), `--use-compress-program=xz -T2 ${fast ? '-0' : '-6'}`],
     ...['--sort=name', '--owner=root:0', '--group=root:0', `--mtime=${release.date.toISOString()}`],
-    ...['--directory', work, folder],
+    ...['--directory', work, directory],
   ]
   await pack('tar', words, release)
   return name

@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import { readFirstSection } from './changelog.ts'
 
 /** Why the project in FOLDER cannot be released as it is: one instruction for each reason. */
-export function findObstacles(folder: string): string[] {
-  const read = (name: string) => readFileSync(join(folder, name), 'utf8')
-  const git = (...words: string[]) => execFileSync('git', words, { cwd: folder, encoding: 'utf8' }).trim()
+export function findObstacles(directory: string): string[] {
+  const read = (name: string) => readFileSync(join(directory, name), 'utf8')
+  const git = (...words: string[]) => execFileSync('git', words, { cwd: directory, encoding: 'utf8' }).trim()
   const { version } = JSON.parse(read('package.json')) as { version: string }
   const section = readFirstSection(read('CHANGELOG.md'))
   const tag = `v${version}`
@@ -16,7 +16,7 @@ export function findObstacles(folder: string): string[] {
       `Use one version: package.json has ${version}, but CHANGELOG.md starts with ${section.version}`,
     !/^\d{4}-\d\d-\d\d$/.test(section.date) &&
       `Write the date of the release into CHANGELOG.md: ## ${version} (${new Date().toISOString().slice(0, 10)})`,
-    !existsSync(join(folder, 'test/fixtures/releases', version)) &&
+    !existsSync(join(directory, 'test/fixtures/releases', version)) &&
       'Keep what this version writes, for the tests of later ones: npm run record -- release',
     !git('tag', '--points-at', 'HEAD').split('\n').includes(tag) &&
       `Tag this commit, after everything else is done: git tag ${tag}`,

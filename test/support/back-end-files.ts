@@ -15,18 +15,18 @@ export const librariesOfBackEnds: readonly string[] = [
   ...['libjemalloc2', 'liblzf1', 'libdb5.3', 'libnsl2', 'libsasl2-2', 'netbase', 'python3'],
 ]
 
-export const backEndFolder: string = join(buildFolder, 'back-ends')
-const stamp: string = join(backEndFolder, 'complete')
+export const backEndDirectory: string = join(buildFolder, 'back-ends')
+const stamp: string = join(backEndDirectory, 'complete')
 
 export function hasBackEnds(): boolean {
   return existsSync(stamp) && readFileSync(stamp, 'utf8') === packages.join(' ')
 }
 
 export async function downloadBackEnds(): Promise<void> {
-  rmSync(backEndFolder, { recursive: true, force: true })
-  mkdirSync(backEndFolder, { recursive: true })
+  rmSync(backEndDirectory, { recursive: true, force: true })
+  mkdirSync(backEndDirectory, { recursive: true })
   const script = `apt-get -qq -o APT::Sandbox::User=root download ${packages.join(' ')}
     for each in *.deb; do dpkg-deb --extract "$each" .; rm "$each"; done`
-  await promisify(execFile)('sh', ['-ec', script], { cwd: backEndFolder })
+  await promisify(execFile)('sh', ['-ec', script], { cwd: backEndDirectory })
   writeFileSync(stamp, packages.join(' '))
 }

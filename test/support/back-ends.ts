@@ -1,12 +1,12 @@
 import { readFileSync, writeFileSync } from 'node:fs'
-import { backEndFolder } from './back-end-files.ts'
+import { backEndDirectory } from './back-end-files.ts'
 import type { StoredIdentity } from './certificates.ts'
 import type { Host } from './hosts/host.ts'
 import { until } from './until.ts'
 
 /** Adds MariaDB, PostgreSQL, Redis, Postfix and fail2ban to the /usr of one host. Call it before other mounts in /usr. */
 export async function addBackEnds(host: Host): Promise<void> {
-  await host.shell(`mount -t overlay overlay -o lowerdir=${backEndFolder}/usr:/usr /usr`)
+  await host.shell(`mount -t overlay overlay -o lowerdir=${backEndDirectory}/usr:/usr /usr`)
 }
 
 /** The log of each server. Postfix and sshd use syslog. */
@@ -66,7 +66,7 @@ async function startRedis(host: Host): Promise<void> {
 }
 
 async function startPostfix(host: Host): Promise<void> {
-  await host.shell(`rm -rf /etc/postfix; cp -r ${backEndFolder}/etc/postfix /etc; mkdir /run/spool
+  await host.shell(`rm -rf /etc/postfix; cp -r ${backEndDirectory}/etc/postfix /etc; mkdir /run/spool
     echo 'postfix:x:64001:64001::/run/spool:/bin/false' >>/etc/passwd
     printf 'postfix:x:64001:\\npostdrop:x:64002:\\n' >>/etc/group
     cp /usr/share/postfix/master.cf.dist /etc/postfix/master.cf; : >/etc/postfix/main.cf
@@ -97,6 +97,6 @@ export async function findFailures(host: Host, filter: string, log: string): Pro
   const stdin: string = log.replace(/^(.{15} \S+) \w+\.\w+ /gm, '$1 ')
   const file = `/run/log-${filter.replace(/\W/g, '')}`
   writeFileSync(host.path(file), stdin)
-  const command = `fail2ban-regex -c ${backEndFolder}/etc/fail2ban --raw -o ip ${file} '${filter}'`
+  const command = `fail2ban-regex -c ${backEndDirectory}/etc/fail2ban --raw -o ip ${file} '${filter}'`
   return [...new Set((await host.shell(command)).match(/^\S+$/gm))]
 }

@@ -34,12 +34,12 @@ export interface Certificates extends Readonly<Record<CertificateName, StoredIde
 
 /** Makes the test authority and all certificates, within milliseconds. Call it once for each test file. */
 export function makeCertificates(): Certificates {
-  const folder = mkdtempSync(join(tmpdir(), 'lvs-certificates-'))
+  const directory = mkdtempSync(join(tmpdir(), 'lvs-certificates-'))
   const authority = makeIdentity({ name: 'Test authority', from: -400, until: 400, isAuthority: true })
   const signed = (request: CertificateRequest) => makeIdentity({ ...request, issuer: authority })
-  const store = (file: string, identity: Identity) => storeIdentity(folder, file, identity)
+  const store = (file: string, identity: Identity) => storeIdentity(directory, file, identity)
   return {
-    folder,
+    folder: directory,
     authority: store('authority', authority),
     valid: store('valid', signed(requests.valid)),
     expired: store('expired', signed(requests.expired)),
@@ -48,13 +48,13 @@ export function makeCertificates(): Certificates {
     wrongName: store('wrong-name', signed(requests.wrongName)),
     client: store('client', signed(requests.client)),
     selfSigned: store('self-signed', makeIdentity(requests.valid)),
-    remove: () => rmSync(folder, { recursive: true, force: true }),
+    remove: () => rmSync(directory, { recursive: true, force: true }),
   }
 }
 
-function storeIdentity(folder: string, file: string, identity: Identity): StoredIdentity {
-  const certFile = join(folder, `${file}.crt`)
-  const keyFile = join(folder, `${file}.key`)
+function storeIdentity(directory: string, file: string, identity: Identity): StoredIdentity {
+  const certFile = join(directory, `${file}.crt`)
+  const keyFile = join(directory, `${file}.key`)
   writeFileSync(certFile, identity.cert)
   writeFileSync(keyFile, identity.key, { mode: 0o600 })
   return { ...identity, certFile, keyFile }

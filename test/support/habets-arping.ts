@@ -4,14 +4,14 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { buildFolder } from '../lab/machine/build.ts'
 
-const folder = join(buildFolder, 'habets-arping')
+const directory = join(buildFolder, 'habets-arping')
 
 /** The arping of Thomas Habets. Its package conflicts with the arping of iputils, so it is only unpacked. */
-export const habetsArping: string = join(folder, 'usr/sbin/arping')
+export const habetsArping: string = join(directory, 'usr/sbin/arping')
 
 export async function downloadHabetsArping(): Promise<void> {
-  rmSync(folder, { recursive: true, force: true })
-  mkdirSync(folder, { recursive: true })
+  rmSync(directory, { recursive: true, force: true })
+  mkdirSync(directory, { recursive: true })
   const script = 'apt-get -qq -o APT::Sandbox::User=root download arping && dpkg-deb --extract arping_*.deb .'
-  await promisify(execFile)('sh', ['-c', script], { cwd: folder })
+  await promisify(execFile)('sh', ['-c', script], { cwd: directory })
 }

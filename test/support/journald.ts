@@ -18,9 +18,9 @@ export interface JournalLine {
  * `using` removes it.
  */
 export function writeJournal(lines: readonly JournalLine[]): { readonly path: string } & Disposable {
-  const folder = makeFolder()
-  chmodSync(folder.path, 0o755)
-  const path = join(folder.path, 'journal')
+  const directory = makeFolder()
+  chmodSync(directory.path, 0o755)
+  const path = join(directory.path, 'journal')
   const calls = lines.map(({ identifier, priority = 'daemon.info', text, times }) => {
     const logger = `logger --size 4096 -u /run/systemd/journal/dev-log -t ${word(identifier)} -p ${priority}`
     return times === undefined
@@ -43,7 +43,7 @@ export function writeJournal(lines: readonly JournalLine[]): { readonly path: st
   const { status, stderr } = spawnSync('unshare', ['--mount', 'sh', '-c', script], { encoding: 'utf8' })
   if (status !== 0) throw new Error(`journald did not write a journal: ${stderr}`)
   chmodSync(join(path, 'system.journal'), 0o640)
-  return { path, [Symbol.dispose]: () => folder[Symbol.dispose]() }
+  return { path, [Symbol.dispose]: () => directory[Symbol.dispose]() }
 }
 
 /** Copies a journal to another path, where everybody may read it. */

@@ -16,8 +16,8 @@ import { sourceFile as fileOf } from './config-sources.ts'
 import { probesThatAnswer } from './probes.ts'
 
 /** The folder of all these files. */
-export const folder = '/etc/keepalived'
-export const mainPath = `${folder}/keepalived.conf`
+export const directory = '/etc/keepalived'
+export const mainPath = `${directory}/keepalived.conf`
 
 /** A script that only root can change. */
 export const scriptFacts: FileFacts = {
@@ -48,8 +48,8 @@ export function configFiles(
   { configId = 'lvs1', version = newestVersion, includes = {}, path = mainPath, status }: ConfigParts = {},
 ): ConfigFiles {
   const found = Object.entries(includes).map(([pattern, content]) => {
-    const files = typeof content === 'string' ? [sourceFile(content, `${folder}/${pattern}`)] : content
-    return [includeKey({ folder, pattern }), files] as const
+    const files = typeof content === 'string' ? [sourceFile(content, `${directory}/${pattern}`)] : content
+    return [includeKey({ folder: directory, pattern }), files] as const
   })
   const sources: Sources = { main: [sourceFile(text, path, status)], includes: new Map(found) }
   return { sources, configId, version, diagnostics: [] }

@@ -10,22 +10,22 @@ const root = fileURLToPath(new URL('../..', import.meta.url))
 
 /** Runs one test file with our reporter and an empty LAB_BUILD. */
 async function runTests(name: string, body: string) {
-  using folder = makeFolder()
-  symlinkSync(`${root}node_modules`, `${folder.path}/node_modules`)
-  folder.write(
+  using directory = makeFolder()
+  symlinkSync(`${root}node_modules`, `${directory.path}/node_modules`)
+  directory.write(
     'vitest.config.mjs',
     `import { TallyReporter } from '${root}test/support/reporter.ts'
-    export default { cacheDir: '${folder.path}/cache', test: { reporters: ['dot', new TallyReporter()] } }`,
+    export default { cacheDir: '${directory.path}/cache', test: { reporters: ['dot', new TallyReporter()] } }`,
   )
-  folder.write(
+  directory.write(
     name,
     `import { expect, test } from 'vitest'
     test('runs', () => expect(1).toBe(1))
     ${body}`,
   )
   const words = [process.execPath, `${root}node_modules/vitest/vitest.mjs`, 'run', '--configLoader=native']
-  const env = { LAB_BUILD: folder.path, HOME: folder.path, NO_COLOR: '1' }
-  const { exitCode, stdout, stderr } = await runProgram(words, { env, cwd: folder.path })
+  const env = { LAB_BUILD: directory.path, HOME: directory.path, NO_COLOR: '1' }
+  const { exitCode, stdout, stderr } = await runProgram(words, { env, cwd: directory.path })
   return { exitCode, stderr, lines: stdout.trimEnd().split('\n') }
 }
 

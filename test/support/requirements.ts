@@ -28,7 +28,7 @@ export interface Requirement {
 
 /** The example configurations in Debian's package of keepalived. */
 export const samples = '/usr/share/doc/keepalived/samples'
-const peerFolder = '/usr/lib/nagios/plugins'
+const peerDirectory = '/usr/lib/nagios/plugins'
 const peers = ['check_tcp', 'check_http', 'check_icmp', 'check_ping', 'check_curl']
 const thisFile = fileURLToPath(import.meta.url)
 const builtBinary = fileURLToPath(new URL('../../dist/lvs-checks', import.meta.url))
@@ -94,7 +94,7 @@ export const requirements = {
   nagios4: program('nagios4', 'nagios4-core'),
   icinga2: program('icinga2', 'icinga2-bin', 'icinga2-common'),
   nrpe: {
-    met: () => findProgram('nrpe') !== undefined && isExecutable(`${peerFolder}/check_nrpe`),
+    met: () => findProgram('nrpe') !== undefined && isExecutable(`${peerDirectory}/check_nrpe`),
     packages: ['nagios-nrpe-server', 'nagios-nrpe-plugin'],
   },
   nspawn: program('systemd-nspawn', 'systemd-container'),
@@ -110,7 +110,7 @@ export const requirements = {
   analyze: program('systemd-analyze', 'systemd'),
   zsh: program('zsh', 'zsh'),
   peers: {
-    met: () => peers.every(name => isExecutable(`${peerFolder}/${name}`)),
+    met: () => peers.every(name => isExecutable(`${peerDirectory}/${name}`)),
     packages: ['monitoring-plugins-basic', 'monitoring-plugins-standard', 'liburiparser1'],
   },
   qemu: {

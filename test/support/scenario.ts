@@ -47,7 +47,7 @@ export type Scenarios = Readonly<Record<string, Scenario>>
  * change of wording, `vitest run test/checks -u` writes these files again: read their diff.
  * @param folder of the test: import.meta.dirname
  */
-export function testScenarios(check: Check, folder: string, scenarios: Scenarios): void {
+export function testScenarios(check: Check, directory: string, scenarios: Scenarios): void {
   // Some scenarios wait for a second look. So each runs only once, and several run at the same time.
   const results = new Map<Scenario, Promise<JsonResult>>()
   const runOnce = (scenario: Scenario) =>
@@ -143,12 +143,12 @@ export function testScenarios(check: Check, folder: string, scenarios: Scenarios
         const lines = (remarks.length === 0 ? [finding] : remarks).flatMap(describeFinding)
         entries.push([title, ...lines.map(line => `  ${line}`), ''].join('\n'))
       }
-      await expect(entries.join('\n')).toMatchFileSnapshot(`${folder}/wording.txt`)
+      await expect(entries.join('\n')).toMatchFileSnapshot(`${directory}/wording.txt`)
       await expect(describeLabels(check.name, findings.flatMap(metricsOf))).toMatchFileSnapshot(
-        `${folder}/perfdata.txt`,
+        `${directory}/perfdata.txt`,
       )
       const actions = findings.flatMap(remarksOf).flatMap(each => each.actions ?? [])
-      await expect(describeKinds(actions)).toMatchFileSnapshot(`${folder}/fixes.txt`)
+      await expect(describeKinds(actions)).toMatchFileSnapshot(`${directory}/fixes.txt`)
       expect([...silent], 'rules without a scenario').toEqual([])
     })
   })

@@ -15,11 +15,11 @@ export const helperWorkerStateDirectory = '/var/cache/lvs-checks-reader'
 /** The directory with a file for each user of the helper. The file lists the further options that this user's calls may have. */
 export const doorSettings = '/etc/lvs-checks-door'
 
-export const doorFolder = '/run/lvs-checks-door'
+export const doorDirectory = '/run/lvs-checks-door'
 
 /** Returns the path of the helper's socket for a user. Only this user may connect to it. */
 export function locateDoor(uid: number): string {
-  return `${doorFolder}/${uid}`
+  return `${doorDirectory}/${uid}`
 }
 
 /** The bytes that the helper sends before a result, so that a caller can distinguish a busy helper from a frozen one. */

@@ -44,7 +44,7 @@ export interface DistributionProfile {
 }
 
 /** The directories of two programs that set up the network on Debian. */
-export const networkFolders = { ifupdown: '/etc/network', netplan: '/etc/netplan' } as const
+export const networkDirectories = { ifupdown: '/etc/network', netplan: '/etc/netplan' } as const
 
 /** The rules files of IPVS that the boot loads. Red Hat overwrites its file with the table when ipvsadm.service stops. */
 export const rulesFiles = { debian: '/etc/ipvsadm.rules', redHat: '/etc/sysconfig/ipvsadm' } as const

@@ -23,7 +23,7 @@ export { decodeBytes } from '../core/bytes.ts'
 export { checksum, checksumOfSecret } from '../core/checksum.ts'
 export { describeAge, describeDays } from '../core/days.ts'
 export {
-  doorFolder,
+  doorDirectory,
   doorRefusal,
   doorService,
   doorSettings,
@@ -89,7 +89,7 @@ export {
   install,
   keepalivedUnit,
   listSystems,
-  networkFolders,
+  networkDirectories,
   rulesFiles,
   systems,
   type Tool,

@@ -74,7 +74,12 @@ export {
   textLimit,
 } from '../probe/host/script-start.ts'
 export { readSockets } from '../probe/host/sockets.ts'
-export { netFolder, readKernelFile, readKernelFileStart, readProgramOutput } from '../probe/host/sources.ts'
+export {
+  netDirectory,
+  readKernelFile,
+  readKernelFileStart,
+  readProgramOutput,
+} from '../probe/host/sources.ts'
 export { readSetting, readSysctl } from '../probe/host/sysctl.ts'
 export { findBootStartBlocker, readLastReload } from '../probe/host/systemd.ts'
 export {

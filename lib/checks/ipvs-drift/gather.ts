@@ -14,7 +14,7 @@ import {
 } from '#probe/host/keepalived-config.ts'
 import { readLocalAddresses } from '#probe/host/local-addresses.ts'
 import { compareNetworkNamespace } from '#probe/host/processes.ts'
-import { netFolder } from '#probe/host/sources.ts'
+import { netDirectory } from '#probe/host/sources.ts'
 import { type Outcome, success, valueIfOk } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { readSettled } from '#probe/read-settled.ts'
@@ -164,7 +164,7 @@ async function readConfigAndTable(
   }
   if (!value.virtualServers.some(({ haSuspend }) => haSuspend)) return facts
   const { pid } = table.value
-  const addresses = await readLocalAddresses(netFolder(pid), probes)
+  const addresses = await readLocalAddresses(netDirectory(pid), probes)
   return { ...facts, addresses }
 }
 

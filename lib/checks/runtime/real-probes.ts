@@ -42,7 +42,7 @@ export const realProbes: Probes = {
   readFile: async (...asked) => (await import('#probe/files/file.ts')).readFile(...asked),
   readFileStart: async (...asked) => (await import('#probe/files/file.ts')).readFileStart(...asked),
   readFileEnd: async (...asked) => (await import('#probe/files/file-end.ts')).readFileEnd(...asked),
-  listFolder: async (...asked) => (await import('#probe/files/folder.ts')).listFolder(...asked),
+  listFolder: async (...asked) => (await import('#probe/files/folder.ts')).listDirectory(...asked),
   readSysctls: async (...asked) =>
     (await import('#probe/files/network-sysctls.ts')).readNetworkSysctls(...asked),
   configFiles: async (...asked) => (await import('#probe/files/config-files.ts')).readConfigFiles(...asked),

@@ -8,7 +8,7 @@ import { type Connection, formats, parseConnections, type TableService } from '@
 import {
   type Failure,
   hasNetAdmin,
-  netFolder,
+  netDirectory,
   type Outcome,
   type Probes,
   readKernelFileStart,
@@ -62,7 +62,7 @@ export async function readKernel(pid: number | undefined, probes: Probes): Promi
 }
 
 function readList(pid: number | undefined, probes: Probes): Promise<Outcome<string>> {
-  const path = `${netFolder(pid)}/ip_vs_conn_sync`
+  const path = `${netDirectory(pid)}/ip_vs_conn_sync`
   return readKernelFileStart(path, sampleSize, formats.connections, probes)
 }
 

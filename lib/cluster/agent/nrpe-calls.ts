@@ -34,18 +34,21 @@ export async function readNrpe(probes: Probes): Promise<Pick<NrpeConfig, 'comman
     probes.door?.demandRoot(path)
     const { commands, user, files, folders } = parseNrpeConfig(text.value)
     const found = { commands: { ...commands }, user }
-    for (const each of [...files, ...(await Promise.all(folders.map(folder => list(folder, probes)))).flat()])
+    for (const each of [
+      ...files,
+      ...(await Promise.all(folders.map(directory => list(directory, probes)))).flat(),
+    ])
       Object.assign(found.commands, (await read(each)).commands)
     return found
   }
   return read(mainFile)
 }
 
-async function list(folder: string, probes: Probes): Promise<string[]> {
-  const names = await listNames(folder, nameLimit, probes)
-  const entries = names.map(name => join(folder, name))
-  const inFolders = entries.filter(path => !path.endsWith('.cfg')).map(path => list(path, probes))
-  return [...entries.filter(path => path.endsWith('.cfg')), ...(await Promise.all(inFolders)).flat()]
+async function list(directory: string, probes: Probes): Promise<string[]> {
+  const names = await listNames(directory, nameLimit, probes)
+  const entries = names.map(name => join(directory, name))
+  const inDirectories = entries.filter(path => !path.endsWith('.cfg')).map(path => list(path, probes))
+  return [...entries.filter(path => path.endsWith('.cfg')), ...(await Promise.all(inDirectories)).flat()]
 }
 
 /**

@@ -75,8 +75,8 @@ export function explainNrpe(
     )
   if (/timed out|Socket timeout/i.test(output)) return explain('no answer in time')
   if (/not defined/.test(output)) {
-    const folder = formatForDistribution(family, ({ nrpe }) => nrpe.folder)
-    const copy = fix(`Copy its file from lvs-checks objects nrpe to ${folder} there, and restart NRPE`)
+    const directory = formatForDistribution(family, ({ nrpe }) => nrpe.folder)
+    const copy = fix(`Copy its file from lvs-checks objects nrpe to ${directory} there, and restart NRPE`)
     return { ...explain('it does not know the command', copy), cause: 'older-agent' }
   }
   if (/SSL handshake|Connection reset/.test(output)) {

@@ -172,11 +172,11 @@ function mayBeDropped(message: string): boolean {
  */
 export function writeRemoteCommand(
   words: readonly string[],
-  folders: readonly string[],
+  directories: readonly string[],
   { ssh }: Site,
   newer: readonly string[] = [],
 ): string {
-  const variables = `PATH=${quoteWord(folders.join(':'))}:"$PATH" ${sshVariable}=${ssh.sudo ? 'sudo' : 'user'}`
+  const variables = `PATH=${quoteWord(directories.join(':'))}:"$PATH" ${sshVariable}=${ssh.sudo ? 'sudo' : 'user'}`
   const more = newer.length === 0 ? '' : ` ${newerOptionsVariable}=${quoteWord(quoteWords(newer))}`
   return `env ${variables}${more} ${quoteWords(words)}`
 }

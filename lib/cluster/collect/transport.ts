@@ -58,7 +58,7 @@ export type TransportContext = Pick<Context, 'probes' | 'deadline' | 'progress'>
 }
 
 const anyCluster: ClusterKey = { site: undefined, 'ssh-option': [] }
-const pluginFolders = [...listSystems().map(({ plugins }) => plugins), '/usr/local/nagios/libexec']
+const pluginDirectories = [...listSystems().map(({ plugins }) => plugins), '/usr/local/nagios/libexec']
 /**
  * The size of an output that NRPE has cut off.
  * A packet of version 2 has 1,023 bytes of text. check_nrpe adds a newline, and half a character grows by up to two bytes.
@@ -156,7 +156,10 @@ function isLongerAnswer({ stdout }: CommandResult, cut: CommandResult): boolean 
 
 async function findCheckNrpe({ site, options, probes }: TransportContext): Promise<Outcome<string>> {
   if (options['check-nrpe'] !== undefined) return probes.findProgram(options['check-nrpe'])
-  for (const path of [...listPluginFolders(site).map(folder => `${folder}/check_nrpe`), 'check_nrpe']) {
+  for (const path of [
+    ...listPluginDirectories(site).map(directory => `${directory}/check_nrpe`),
+    'check_nrpe',
+  ]) {
     const found = await probes.findProgram(path)
     if (found.ok) return found
   }
@@ -173,7 +176,7 @@ async function callBySsh<Answer>(
   const login = await chooseLogin(address, site, probes, deadline)
   const writeCommand = (): string => {
     const seconds = Math.max(1, Math.floor(secondsLeft(deadline) - 1))
-    return writeRemoteCommand([check, ...words(seconds)], listPluginFolders(site), site, newer)
+    return writeRemoteCommand([check, ...words(seconds)], listPluginDirectories(site), site, newer)
   }
   const listWords = (): string[] => [...familyWords(options), '--', address, writeCommand()]
   const run = await (probes.runAsAdmin?.(address, writeCommand(), deadline) ??
@@ -195,8 +198,8 @@ async function explainLimit({ stdout }: CommandResult): Promise<Failure | undefi
   return (await import('#wire/read-answer.ts')).findExceededLimit(stdout)
 }
 
-function listPluginFolders({ nrpe }: Site): string[] {
-  return unique([nrpe.plugins ?? [], pluginFolders].flat())
+function listPluginDirectories({ nrpe }: Site): string[] {
+  return unique([nrpe.plugins ?? [], pluginDirectories].flat())
 }
 
 function familyWords(options: TransportContext['options']): string[] {

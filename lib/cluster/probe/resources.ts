@@ -60,7 +60,7 @@ export function findLack({
 /** Finds the nearly full file systems to which a process may write, as that process sees them. */
 export async function findTightDisks(
   pid: number,
-  folders: readonly string[],
+  directories: readonly string[],
   probes: Probes,
 ): Promise<TightDisk[]> {
   const read = await readKernelFile(`/proc/${pid}/mountinfo`, 16 * 1024 * 1024, formats.mounts, probes)
@@ -73,9 +73,12 @@ export async function findTightDisks(
     if (tight === undefined) return []
     const mounts: Mount[] = parseMounts(text)
     const own: string[] = []
-    for (const folder of folders)
-      if (findMount(folder, mounts)?.device === device && (await probes.describeSpace(root + folder)).ok)
-        own.push(folder)
+    for (const directory of directories)
+      if (
+        findMount(directory, mounts)?.device === device &&
+        (await probes.describeSpace(root + directory)).ok
+      )
+        own.push(directory)
     const onHost: string = translatePath(place, mounts, await readMounts('self', probes)) ?? root + place
     return [{ ...tight, place: onHost, folders: own }]
   })
@@ -148,9 +151,9 @@ export interface ControlGroupUse {
 }
 
 export async function readGroupUse(pid: number, probes: Probes): Promise<ControlGroupUse> {
-  const read = async (folder: string | undefined, name: string): Promise<string | undefined> => {
-    if (folder === undefined) return undefined
-    const text = await readKernelFile(`${folder}/${name}`, 65_536, formats.controlGroup, probes)
+  const read = async (directory: string | undefined, name: string): Promise<string | undefined> => {
+    if (directory === undefined) return undefined
+    const text = await readKernelFile(`${directory}/${name}`, 65_536, formats.controlGroup, probes)
     return valueIfOk(text)
   }
   const { pids, memory }: ControlGroups = parseControlGroups((await read(`/proc/${pid}`, 'cgroup')) ?? '')

@@ -7,7 +7,7 @@ import { registry } from '../../../lib/cluster/registry.ts'
 import manifest from '../../../package.json' with { type: 'json' }
 import { root as project } from '../../../scripts/build/bundle.ts'
 import { type BareHost, makeBareHost } from '../../support/bare-host.ts'
-import { npmFolder, type npmVersions } from '../../support/npm-downloads.ts'
+import { npmDirectory, type npmVersions } from '../../support/npm-downloads.ts'
 import { expectWorks } from './calls.ts'
 import { expectStatus, mustType } from './printed.ts'
 
@@ -35,12 +35,12 @@ export async function makeNpmRoot(): Promise<BareHost> {
   for (const folder of ['npm/node', 'src/origin']) mkdirSync(join(root.folder, folder), { recursive: true })
   await Promise.all([
     root.install('--no-install-recommends', 'nodejs', 'git', 'libatomic1'),
-    run('cp', ['-a', '--reflink=auto', `${npmFolder}/.`, join(root.folder, 'npm')]),
+    run('cp', ['-a', '--reflink=auto', `${npmDirectory}/.`, join(root.folder, 'npm')]),
     run('sh', ['-ec', copyCheckout, join(root.folder, 'src/origin')], { cwd: project }),
   ])
   copyFileSync(process.execPath, join(root.folder, 'npm/node/node'))
   copyFileSync(join(import.meta.dirname, 'quick-gzip.cjs'), join(root.folder, 'npm/quick-gzip.cjs'))
-  const url = readFileSync(join(npmFolder, 'registry'), 'utf8').trim()
+  const url = readFileSync(join(npmDirectory, 'registry'), 'utf8').trim()
   const settings = { registry: url, cache: '/npm/cache', offline: true, prefix: '/usr/local' }
   const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}\n`)
   writeFileSync(join(root.folder, 'root/.npmrc'), lines.join(''))

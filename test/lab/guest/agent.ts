@@ -16,7 +16,7 @@ import { parts } from '../../../lib/checks/registry.ts'
 import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { runStatus } from '../../../lib/cluster/commands/status/command.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
-import { siteFolder } from '../../../lib/cluster/site/file/site-folder.ts'
+import { siteDirectory } from '../../../lib/cluster/site/file/site-folder.ts'
 import { waitForDirector } from './director.ts'
 
 // The shims are for this process only, not for its children: see fork.c and clock.c.
@@ -57,7 +57,12 @@ async function askStatus(words: readonly string[]) {
   const { threadCpuUsage } = process
   process.threadCpuUsage = () => ({ user: process.uptime() * 1e6, system: 0 })
   try {
-    return await runStatus(words, never, { checks: parts, probes: realProbes, siteFolder, colour: false })
+    return await runStatus(words, never, {
+      checks: parts,
+      probes: realProbes,
+      siteFolder: siteDirectory,
+      colour: false,
+    })
   } finally {
     process.threadCpuUsage = threadCpuUsage
   }

@@ -11,7 +11,7 @@ import { explain } from '../../../lib/cluster/commands/explain/explain.ts'
 import { runObjects } from '../../../lib/cluster/commands/objects/objects.ts'
 import { runStatus } from '../../../lib/cluster/commands/status/command.ts'
 import { registry, runCheck } from '../../../lib/cluster/registry.ts'
-import { siteFolder } from '../../../lib/cluster/site/file/site-folder.ts'
+import { siteDirectory } from '../../../lib/cluster/site/file/site-folder.ts'
 import { splitWords } from '../../../lib/plugin/text/shell-word.ts'
 import { runProgram } from '../../support/binary.ts'
 import type { Entry, Played } from './corpus.ts'
@@ -47,7 +47,8 @@ async function runSources(words: readonly string[]): Promise<Ended> {
   const around = { probes: words.includes('--site') ? sharing : realProbes, colour: false }
   const runOne = (argv: readonly string[]) => runCheck(argv, signal, around)
   if (first === 'objects') return runObjects(rest, signal, { ...around, checks, runCheck: runOne })
-  if (first === 'status') return runStatus(rest, signal, { ...around, checks: parts, siteFolder })
+  if (first === 'status')
+    return runStatus(rest, signal, { ...around, checks: parts, siteFolder: siteDirectory })
   return first === 'explain' ? explain(rest, checks) : runOne(words)
 }
 

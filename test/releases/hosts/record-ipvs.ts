@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { helperWorkerStateDirectory } from '../../../lib/checks/core/door.ts'
-import { systemFolder } from '../../../lib/checks/probe/files/store.ts'
+import { systemDirectory } from '../../../lib/checks/probe/files/store.ts'
 import { bootGuest } from '../../lab/machine/guest.ts'
 import { perform } from '../../lab/runner/work.ts'
 import { write } from '../../lab/topologies/lvs/cluster.ts'
@@ -43,7 +43,7 @@ mount --bind /run/older ${pluginFolder}/check_nrpe`)
     return hasLearnt && text.includes('"lifetimes"') ? text : undefined
   }
   const look: string = await until('the slow server', findSlow, 300)
-  await copyFiles(host('monitor'), [siteFile, systemFolder], join(folder, 'ipvs-monitor'))
+  await copyFiles(host('monitor'), [siteFile, systemDirectory], join(folder, 'ipvs-monitor'))
   writeFileSync(join(folder, 'ipvs-monitor/look.json'), look)
   await copyFiles(host('lvs1'), [helperWorkerStateDirectory], join(folder, 'ipvs-director'))
   await copyFiles(host('web2'), [helperWorkerStateDirectory], join(folder, 'real-server'))

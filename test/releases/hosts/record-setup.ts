@@ -3,9 +3,9 @@ import { appendFileSync, copyFileSync, existsSync, globSync, readFileSync, write
 import { join } from 'node:path'
 import { doorSettings, helperWorkerStateDirectory } from '../../../lib/checks/core/door.ts'
 import { missingProgramsFile } from '../../../lib/checks/core/missing-programs.ts'
-import { systemFolder } from '../../../lib/checks/probe/files/store.ts'
-import { setupFolder } from '../../../lib/cluster/site/file/ssh-login.ts'
-import { backEndFolder } from '../../support/back-end-files.ts'
+import { systemDirectory } from '../../../lib/checks/probe/files/store.ts'
+import { setupDirectory } from '../../../lib/cluster/site/file/ssh-login.ts'
+import { backEndDirectory } from '../../support/back-end-files.ts'
 import { makeHostPackage } from '../../support/host-package.ts'
 import type { BootedHost } from '../../support/hosts/systemd.ts'
 import { until } from '../../support/until.ts'
@@ -18,7 +18,7 @@ import { allowedOption, ownUnit } from './scene.ts'
 const ofMonitor: readonly string[] = [
   '/etc/lvs-checks',
   '/var/lib/lvs-checks-monitoring',
-  setupFolder,
+  setupDirectory,
   '/usr/lib/systemd/system/lvs-checks*',
 ]
 const ofDirector: readonly string[] = [
@@ -52,11 +52,11 @@ export async function recordSetup(folder: string): Promise<void> {
   await takeSnapshot(pair)
   copyFileSync(monitor.path('/run/look.json'), join(monitorFolder, 'look.json'))
   await runWithSudo(master)
-  await copyFiles(monitor, [systemFolder], monitorFolder)
+  await copyFiles(monitor, [systemDirectory], monitorFolder)
   await copyFiles(master, [helperWorkerStateDirectory, '/var/tmp/lvs-checks-*'], directorFolder)
 
   await interruptReplacement(pair)
-  await copyFiles(monitor, [site, setupFolder], join(folder, 'replacing-monitor'))
+  await copyFiles(monitor, [site, setupDirectory], join(folder, 'replacing-monitor'))
   hidePrivateKeys(folder)
 }
 
@@ -92,7 +92,7 @@ async function addServices(pair: WatchedPair): Promise<void> {
       host.path('/etc/nginx/sites-available/default'),
       `upstream app { server ${web.address}:8081; }\nserver { listen 8000; location / { proxy_pass http://app; } }\n`,
     )
-    copyFileSync(join(backEndFolder, 'usr/bin/redis-server'), host.path('/usr/bin/redis-server'))
+    copyFileSync(join(backEndDirectory, 'usr/bin/redis-server'), host.path('/usr/bin/redis-server'))
     for (const library of globSync('/usr/lib/*/lib{jemalloc,lzf,atomic}.so.?'))
       if (!existsSync(host.path(library))) copyFileSync(library, host.path(library))
     await host.shell(`systemctl restart haproxy nginx

@@ -1,7 +1,7 @@
 /** A monitoring host times two real servers on its loopback. In a guest, the quick one would seem slow too. */
 import { copyFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { systemFolder } from '../../../lib/checks/probe/files/store.ts'
+import { systemDirectory } from '../../../lib/checks/probe/files/store.ts'
 import { write } from '../../lab/topologies/lvs/cluster.ts'
 import { makeHost } from '../../support/hosts/namespaces.ts'
 import { prepareForSsh } from '../../support/sshd.ts'
@@ -37,6 +37,6 @@ busybox httpd -p 127.0.0.22:80 -h /run/slow`)
   await host.run(['/usr/local/bin/lvs-checks', 'status', '-t', '60', '--save', '/run/look.json'], {
     seconds: 90,
   })
-  await copyFiles(host, ['/etc/lvs-checks', systemFolder], join(folder, 'timing-monitor'))
+  await copyFiles(host, ['/etc/lvs-checks', systemDirectory], join(folder, 'timing-monitor'))
   copyFileSync(host.path('/run/look.json'), join(folder, 'timing-monitor/look.json'))
 }

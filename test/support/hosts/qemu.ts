@@ -27,11 +27,11 @@ const patience: number = 20 * 60_000
 
 export async function bootQemu(
   { image, kernel, initrd }: Disk,
-  folder: string,
+  directory: string,
   ownHost: string,
 ): Promise<Qemu> {
-  const share: string = join(folder, 'share')
-  const log: string = join(folder, 'console.log')
+  const share: string = join(directory, 'share')
+  const log: string = join(directory, 'console.log')
   mkdirSync(share)
   const words: string[] = [
     ...['-nodefaults', '-nic', 'none', '-display', 'none', '-cpu', 'Westmere', '-m', '3G'],

@@ -207,8 +207,10 @@ export class BootedHost implements Host {
   }
 
   private findGroup(): string {
-    const folders: string[] = ['', '/unified'].map(hierarchy => `/sys/fs/cgroup${hierarchy}/${this.group}`)
-    return folders.find(folder => existsSync(`${folder}/cpu.stat`)) ?? ''
+    const directories: string[] = ['', '/unified'].map(
+      hierarchy => `/sys/fs/cgroup${hierarchy}/${this.group}`,
+    )
+    return directories.find(directory => existsSync(`${directory}/cpu.stat`)) ?? ''
   }
 
   private isRunning(): boolean {
@@ -251,9 +253,9 @@ function readOfProcess(pid: number | undefined, file: string): string {
 
 /** Only empty cgroups can be removed. Returns undefined while a process remains. */
 async function removeGroups(group: string): Promise<true | undefined> {
-  const folders: string[] = ['', '/systemd', '/unified']
+  const directories: string[] = ['', '/systemd', '/unified']
     .map(hierarchy => `/sys/fs/cgroup${hierarchy}/${group}`)
     .filter(path => existsSync(path))
-  if (folders.length === 0) return true
-  return (await runProgram(['find', ...folders, '-type', 'd', '-delete'])).exitCode === 0 || undefined
+  if (directories.length === 0) return true
+  return (await runProgram(['find', ...directories, '-type', 'd', '-delete'])).exitCode === 0 || undefined
 }

@@ -4,12 +4,12 @@ import type { ProxyResources, ResourceError } from '../proxy/proxy.ts'
 import { type Directive, flatten, select } from './directives.ts'
 
 /** The default temporary directories of Debian, of Red Hat, and of the packages from nginx.org. */
-const usualFolders = {
+const usualDirectories = {
   client_body: ['/var/lib/nginx/body', '/var/lib/nginx/tmp', '/var/cache/nginx/client_temp'],
   proxy: ['/var/lib/nginx/proxy', '/var/lib/nginx/tmp', '/var/cache/nginx/proxy_temp'],
 } as const
 const usualConnections: number = 512
-const maxFolders: number = 20
+const maxDirectories: number = 20
 
 export function listNeeds(top: readonly Directive[]): ProxyResources {
   const all: Directive[] = flatten(top)
@@ -17,12 +17,12 @@ export function listNeeds(top: readonly Directive[]): ProxyResources {
     all.flatMap(({ words: [name = '', path = ''] }) =>
       key.test(name) && /^\/(?!dev\/)[^$]*$/.test(path) ? path : [],
     )
-  const usual: string[] = Object.entries(usualFolders).flatMap(([kind, paths]) =>
+  const usual: string[] = Object.entries(usualDirectories).flatMap(([kind, paths]) =>
     select(top, 'http').some(({ block = [] }) => select(block, `${kind}_temp_path`).length === 0)
       ? paths
       : [],
   )
-  const cut = (paths: readonly string[]): string[] => [...new Set(paths)].slice(0, maxFolders)
+  const cut = (paths: readonly string[]): string[] => [...new Set(paths)].slice(0, maxDirectories)
   return {
     temporary: cut([...usual, ...listPaths(/_temp_path$/)]),
     logs: cut(listPaths(/^(?:access|error)_log$/).map(path => posix.dirname(path))),

@@ -29,14 +29,15 @@ export async function examineCertificates(
     const { type, modified, entered = 0 } = about.value
     // A copy may keep the time of its source, and certbot only moves a link.
     if (type === 'file') files.push({ path, isChanged: isAfterLoad(Math.max(modified, entered), proxy) })
-    else if (type === 'directory' && at < certificates.length) queue.push(...(await listFolder(path, probes)))
+    else if (type === 'directory' && at < certificates.length)
+      queue.push(...(await listDirectory(path, probes)))
   }
   files.sort((one, other) => Number(other.isChanged) - Number(one.isChanged))
   return files[0]?.isChanged ? files.slice(0, maxCertificateFiles) : undefined
 }
 
-async function listFolder(folder: string, probes: Probes): Promise<string[]> {
-  const names = await probes.listFolder(folder, maxExamined)
+async function listDirectory(directory: string, probes: Probes): Promise<string[]> {
+  const names = await probes.listFolder(directory, maxExamined)
   if (!names.ok) return []
-  return names.value.flatMap(name => (companions.test(name) ? [] : `${folder.replace(/\/$/, '')}/${name}`))
+  return names.value.flatMap(name => (companions.test(name) ? [] : `${directory.replace(/\/$/, '')}/${name}`))
 }

@@ -63,19 +63,19 @@ export class ProxyFiles {
   }
 
   /** Lists the files of a directory that match a pattern. Returns undefined if it is not a directory. */
-  async list(folder: string, pattern: string): Promise<string[] | undefined> {
-    const names = await this.#probes.listFolder(folder || '/', 10_000)
+  async list(directory: string, pattern: string): Promise<string[] | undefined> {
+    const names = await this.#probes.listFolder(directory || '/', 10_000)
     if (!names.ok) {
       if (names.kind === 'denied') this.problem ??= names
       return undefined
     }
-    this.distrust ??= await checkPathTrust(folder || '/', this.#own)
-    this.#addPath(folder || '/')
+    this.distrust ??= await checkPathTrust(directory || '/', this.#own)
+    this.#addPath(directory || '/')
     // A pattern in a snippet may list a folder again and again.
     this.#spend(leastBytes * (1 + names.value.length))
     const found: string[] = names.value
       .toSorted()
-      .flatMap(name => (!name.startsWith('.') && matches(pattern, name) ? `${folder}/${name}` : []))
+      .flatMap(name => (!name.startsWith('.') && matches(pattern, name) ? `${directory}/${name}` : []))
     for (const path of found) this.listed.add(path)
     return found
   }
@@ -88,9 +88,9 @@ export class ProxyFiles {
     for (const part of parts) {
       isPattern ||= /[*?[]/.test(part)
       const next: string[] = []
-      for (const folder of found)
+      for (const directory of found)
         if (this.problem === undefined)
-          next.push(...(isPattern ? ((await this.list(folder, part)) ?? []) : [`${folder}/${part}`]))
+          next.push(...(isPattern ? ((await this.list(directory, part)) ?? []) : [`${directory}/${part}`]))
       found = next
     }
     return found

@@ -11,7 +11,7 @@ import { readInterfaces } from '#probe/host/iproute.ts'
 import { readServiceCounters, readStatistics } from '#probe/host/ipvs.ts'
 import { locateByOptions, readLocated } from '#probe/host/keepalived-config.ts'
 import { readLocalAddresses, selectLocal } from '#probe/host/local-addresses.ts'
-import { netFolder } from '#probe/host/sources.ts'
+import { netDirectory } from '#probe/host/sources.ts'
 import { failure, type Outcome, success, valueIfOk } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { compareFacts } from '../compare/compare.ts'
@@ -87,7 +87,7 @@ async function findStandby(
 ): Promise<Outcome<string[]>> {
   if (enter.length > 0 && pid === undefined)
     return failure('missing', 'the IPVS table is in another network namespace')
-  const local = await readLocalAddresses(netFolder(pid), probes)
+  const local = await readLocalAddresses(netDirectory(pid), probes)
   if (!local.ok) return local
   const vips = (await readInstances(options, probes, deadline)).flatMap(({ vips, interface: own }) =>
     vips.map(({ address, device = own?.value }) => ({ address, device })),

@@ -23,10 +23,10 @@ export async function compareWithBackup(
   if (main === undefined) return []
   if (about.value.type !== 'directory')
     return [await readBackup(main.identity, main.text, backup, probes, deadline)]
-  const folder = posix.dirname(main.identity)
+  const directory = posix.dirname(main.identity)
   const facts: BackupFact[] = []
   for (const { identity, text } of files) {
-    facts.push(await readBackup(identity, text, backupPathOf(identity, folder, backup), probes, deadline))
+    facts.push(await readBackup(identity, text, backupPathOf(identity, directory, backup), probes, deadline))
   }
   return facts
 }
@@ -36,9 +36,9 @@ export async function compareWithBackup(
  * directory, as rsync -R and tar do it.
  * @param folder the absolute directory of the main file
  */
-export function backupPathOf(file: string, folder: string, backupFolder: string): string {
-  const relative = posix.relative(folder, file)
-  return posix.join(backupFolder, relative.startsWith('..') ? file : relative)
+export function backupPathOf(file: string, directory: string, backupDirectory: string): string {
+  const relative = posix.relative(directory, file)
+  return posix.join(backupDirectory, relative.startsWith('..') ? file : relative)
 }
 
 async function readBackup(

@@ -6,7 +6,7 @@ import { formats } from '#parsers/host/formats.ts'
 import { findSyncDaemons, type SyncRole } from '#parsers/host/sync-sockets.ts'
 import type { Table } from '#parsers/ipvs/table.ts'
 import { readProcTable, readStatistics } from '#probe/host/ipvs.ts'
-import { netFolder, readKernelFile } from '#probe/host/sources.ts'
+import { netDirectory, readKernelFile } from '#probe/host/sources.ts'
 import { readSysctl } from '#probe/host/sysctl.ts'
 import { failure, type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
@@ -32,7 +32,7 @@ export async function gatherTable(
     const hint = [inspect('Run the check there', `ip netns exec ${quoteWord(namespace)} check_lvs_director`)]
     return { ipvs: failure('denied', text, hint) }
   }
-  const path = `${netFolder(pid)}/ip_vs`
+  const path = `${netDirectory(pid)}/ip_vs`
   if (table.value === 'no-module') {
     return { ipvs: success({ from: path, noModule: true, services: 0, destinations: 0 }) }
   }
@@ -52,7 +52,7 @@ export async function gatherSyncDaemons(
   pid: number | undefined,
   probes: Probes,
 ): Promise<Outcome<readonly SyncRole[]>> {
-  const net = netFolder(pid)
+  const net = netDirectory(pid)
   const path = `${net}/${familyOf(group) === 6 ? 'udp6' : 'udp'}`
   const content = await readKernelFile(path, socketLimit, formats.sockets, probes)
   return content.ok ? success(findSyncDaemons(content.value, group, port)) : content

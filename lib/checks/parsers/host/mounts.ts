@@ -32,8 +32,8 @@ function decode(field: string): string {
 }
 
 /** True if the path is the directory itself, or anything in it. */
-export function isWithin(path: string, folder: string): boolean {
-  return folder === '/' || path === folder || path.startsWith(`${folder}/`)
+export function isWithin(path: string, directory: string): boolean {
+  return directory === '/' || path === directory || path.startsWith(`${directory}/`)
 }
 
 function move(path: string, from: string, to: string): string {

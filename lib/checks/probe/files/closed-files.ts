@@ -49,8 +49,8 @@ export function followLinksOfRoot(
   let real: string = '/'
   let belongsToRoot: boolean = true
   for (let links = 0, name = names.shift(); name !== undefined; name = names.shift()) {
-    const folder: Stats = lstatSync(real)
-    belongsToRoot &&= folder.uid === 0 && (folder.mode & (folder.gid === 0 ? 0o002 : 0o022)) === 0
+    const directory: Stats = lstatSync(real)
+    belongsToRoot &&= directory.uid === 0 && (directory.mode & (directory.gid === 0 ? 0o002 : 0o022)) === 0
     const next: string = join(real, name)
     if (!lstatSync(next).isSymbolicLink()) {
       real = next

@@ -26,7 +26,7 @@ import {
   readVersion,
 } from '../programs/keepalived-version.ts'
 import { explainSystemError } from '../system-error.ts'
-import { type ConfigFileOrigin, listIncludeLocations, usualFolder } from './copied-include.ts'
+import { type ConfigFileOrigin, listIncludeLocations, usualDirectory } from './copied-include.ts'
 import { readFile } from './file.ts'
 import { FileChangeTracker, statOf } from './file-changes.ts'
 import { listParents } from './folder.ts'
@@ -96,7 +96,7 @@ export function readConfigFiles(
   const { outcome, isCurrent } = watchConfigFiles(path, configId, deadline, program.version, owner)
   if (!outcome.ok) return outcome
   const { sources } = outcome.value
-  const isSameForAll = sources.includes.size === 0 || `${sources.main[0]?.folder}/` === usualFolder
+  const isSameForAll = sources.includes.size === 0 || `${sources.main[0]?.folder}/` === usualDirectory
   const files: KnownFiles = { ...outcome.value, read: readConfigOf(outcome.value) }
   kept.set(key, { files, owner: isSameForAll ? undefined : owner, isCurrent })
   return success({ ...files, ...program })
@@ -144,9 +144,9 @@ export function watchConfigFiles(
   }
 }
 
-function search({ budget, searches }: ConfigReadState, folder: string, pattern: string): string[] {
-  const paths = glob(folder, pattern, budget)
-  searches.push(() => glob(folder, pattern, { names: namesLimit }).join('\0') === paths.join('\0'))
+function search({ budget, searches }: ConfigReadState, directory: string, pattern: string): string[] {
+  const paths = glob(directory, pattern, budget)
+  searches.push(() => glob(directory, pattern, { names: namesLimit }).join('\0') === paths.join('\0'))
   return paths
 }
 
@@ -160,7 +160,7 @@ function readAll(
   if (!main.ok) return main
   const includes = new Map<string, readonly SourceFile[]>()
   const sources: Sources = { main: main.value, includes }
-  const folder = main.value[0]?.folder ?? ''
+  const directory = main.value[0]?.folder ?? ''
   // Definitions can form the word too.
   const mayInclude = main.value.some(({ text }) => /include|\$/.test(text))
   for (let round = 0; mayInclude && reading.excess === undefined; round++) {
@@ -172,7 +172,7 @@ function readAll(
       if (reading.excess !== undefined) continue
       includes.set(
         includeKey(request),
-        findIncluded(reading, listIncludeLocations(request, folder, reading.owner)),
+        findIncluded(reading, listIncludeLocations(request, directory, reading.owner)),
       )
     }
   }
@@ -191,10 +191,10 @@ function findIncluded(reading: ConfigReadState, places: readonly IncludeRequest[
 }
 
 function readMain(reading: ConfigReadState, path: string): Outcome<readonly SourceFile[]> {
-  const folder = resolve('.')
+  const directory = resolve('.')
   // An existing file may have pattern characters in its name.
   const about = statOf(resolve(path))
-  const paths = about instanceof Error && reading.root === '' ? search(reading, folder, path) : [path]
+  const paths = about instanceof Error && reading.root === '' ? search(reading, directory, path) : [path]
   if (paths.length === 0) return explain(path, about)
   const files: SourceFile[] = []
   for (const each of paths) {
@@ -249,10 +249,10 @@ function readIncluded(reading: ConfigReadState, { folder, pattern }: IncludeRequ
 function readSource(reading: ConfigReadState, path: string, absolute: string): SourceFile {
   const identity = nameOnHost(attempt(() => reading.root + realPathOf(absolute)) ?? absolute)
   const known = reading.files.get(identity)
-  const folder = attempt(() => realPathOf(dirname(absolute))) ?? dirname(splitRoot(absolute).inner)
-  if (known !== undefined) return { ...known, path, folder }
+  const directory = attempt(() => realPathOf(dirname(absolute))) ?? dirname(splitRoot(absolute).inner)
+  if (known !== undefined) return { ...known, path, folder: directory }
   const about = reading.stamps.stat(absolute)
-  const file = { path, folder, identity, ...readContent(reading, absolute, about) }
+  const file = { path, folder: directory, identity, ...readContent(reading, absolute, about) }
   reading.files.set(identity, file)
   return file
 }
@@ -318,15 +318,15 @@ function explainDenied(given: string): Failure {
   const { root, inner } = splitRoot(path)
   if (root !== '') return explainContainer(root, inner)
   // A user who may not enter a directory cannot see anything in it.
-  const folder = listParents(resolve(path)).find(each => isDenied(statOf(`${each}/.`)))
+  const directory = listParents(resolve(path)).find(each => isDenied(statOf(`${each}/.`)))
   const user = attempt(() => userInfo().username) ?? String(process.geteuid?.() ?? '')
   const grant = grantAccess(user, 'r', path)
   const hint = [
-    folder === undefined
+    directory === undefined
       ? fix('Give this user access', grant)
       : fix(
           'Give this user access to the directory, then to the file',
-          `${grantAccess(user, 'x', folder)}; ${grant}`,
+          `${grantAccess(user, 'x', directory)}; ${grant}`,
         ),
   ]
   const text = `cannot read ${quote(path)} as user ${user}: permission denied`

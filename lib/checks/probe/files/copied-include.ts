@@ -5,7 +5,7 @@ import type { IncludeRequest } from '#parsers/keepalived/sources.ts'
 /** Whose keepalived.conf it is: that of this host, a copy of another host's, or one of the two. `saved` is probably a copy. */
 export type ConfigFileOrigin = 'this host' | 'another host' | 'unknown' | 'saved'
 
-export const usualFolder = '/etc/keepalived/'
+export const usualDirectory = '/etc/keepalived/'
 
 /**
  * Returns the locations in which to search for an include, in order. An absolute path in a copy leads to files of this host,
@@ -14,13 +14,13 @@ export const usualFolder = '/etc/keepalived/'
  */
 export function listIncludeLocations(
   request: IncludeRequest,
-  folder: string,
+  directory: string,
   owner: ConfigFileOrigin,
 ): readonly IncludeRequest[] {
   const { pattern } = request
-  if (owner === 'this host' || !pattern.startsWith(usualFolder) || `${folder}/` === usualFolder)
+  if (owner === 'this host' || !pattern.startsWith(usualDirectory) || `${directory}/` === usualDirectory)
     return [request]
-  const copied = { folder, pattern: pattern.slice(usualFolder.length) }
+  const copied = { folder: directory, pattern: pattern.slice(usualDirectory.length) }
   if (owner === 'saved') return [copied, request]
   return owner === 'another host' ? [copied] : [request, copied]
 }

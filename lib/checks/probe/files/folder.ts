@@ -7,11 +7,11 @@ import { explainSystemError } from '../system-error.ts'
 import { resolveForSyscall } from './process-root.ts'
 
 /** Returns the sorted names in a directory. More than `limit` names are a failure: a directory is read completely or not at all. */
-export function listFolder(path: string, limit: number): Outcome<readonly string[]> {
+export function listDirectory(path: string, limit: number): Outcome<readonly string[]> {
   const names: string[] = []
   try {
-    using folder = opendirSync(resolveForSyscall(path), { bufferSize: 1 })
-    for (let name = readName(folder); name !== undefined; name = readName(folder)) {
+    using directory = opendirSync(resolveForSyscall(path), { bufferSize: 1 })
+    for (let name = readName(directory); name !== undefined; name = readName(directory)) {
       if (names.length === limit)
         return failure(
           'malformed',
@@ -31,10 +31,10 @@ export function listFolder(path: string, limit: number): Outcome<readonly string
  * If the kernel gives no type for a name, as for a process that is ending, Node.js calls lstat().
  * If that fails, it throws and drops the rest of its buffer. So the buffer has only one name.
  */
-function readName(folder: Dir): string | undefined {
+function readName(directory: Dir): string | undefined {
   for (;;) {
     try {
-      return folder.readSync()?.name
+      return directory.readSync()?.name
     } catch (error) {
       const isGone =
         (error as NodeJS.ErrnoException).syscall === 'lstat' && /^(?:ENOENT|ESRCH)$/.test(codeOf(error))

@@ -19,36 +19,36 @@ export interface GlobBudget {
  * The paths are sorted by bytes for each alternative in braces. Relative patterns give relative paths.
  * The search ends when the budget is used up.
  */
-export function glob(folder: string, pattern: string, budget: GlobBudget): string[] {
+export function glob(directory: string, pattern: string, budget: GlobBudget): string[] {
   const patterns = expandBraces(pattern)
   if (patterns === undefined) budget.hasTooManyBraces = true
   return (patterns ?? []).flatMap(each => {
     if (--budget.names <= 0) return []
-    return walk(folder, each, budget)
+    return walk(directory, each, budget)
       .map(path => Buffer.from(path))
       .sort(Buffer.compare)
       .map(String)
   })
 }
 
-function walk(folder: string, pattern: string, budget: GlobBudget): string[] {
+function walk(directory: string, pattern: string, budget: GlobBudget): string[] {
   const names = pattern.split('/')
   let found = ['']
   for (const [at, name] of names.entries()) {
     const last = at === names.length - 1
     found = found
-      .flatMap(before => step(folder, before, name, budget))
+      .flatMap(before => step(directory, before, name, budget))
       .map(each => (last ? each : `${each}/`))
   }
   // A stat() of a file costs as much as several names.
   budget.names -= 4 * found.length
-  return budget.names <= 0 ? [] : found.flatMap(path => mark(folder, path))
+  return budget.names <= 0 ? [] : found.flatMap(path => mark(directory, path))
 }
 
 /** Adds one part to a path. A part without pattern characters is added unchecked: mark() removes missing files. */
-function step(folder: string, before: string, name: string, budget: GlobBudget): string[] {
+function step(directory: string, before: string, name: string, budget: GlobBudget): string[] {
   if (!/[*?[]/.test(name)) return [before + name.replace(/\\(.)/g, '$1')]
-  return listNames(resolveInRoot(folder, before), budget)
+  return listNames(resolveInRoot(directory, before), budget)
     .filter(each => matches(name, each))
     .map(each => before + each)
 }
@@ -57,8 +57,8 @@ function listNames(path: string, budget: GlobBudget): string[] {
   if (budget.names <= 0) return []
   try {
     const names: string[] = []
-    using folder = opendirSync(resolveForSyscall(path), { bufferSize: 1024 })
-    for (let entry = folder.readSync(); entry !== null; entry = folder.readSync()) {
+    using directory = opendirSync(resolveForSyscall(path), { bufferSize: 1024 })
+    for (let entry = directory.readSync(); entry !== null; entry = directory.readSync()) {
       // The order of a directory is random, so a part of it is useless.
       if (--budget.names <= 0) return []
       names.push(entry.name)
@@ -72,15 +72,15 @@ function listNames(path: string, budget: GlobBudget): string[] {
 }
 
 /** Returns the path, with `/` after a directory, or nothing if it does not exist. A dangling link exists. */
-function mark(folder: string, path: string): string[] {
-  const absolute = resolveInRoot(folder, path)
+function mark(directory: string, path: string): string[] {
+  const absolute = resolveInRoot(directory, path)
   try {
     if (path.endsWith('/') && !statSync(resolveForSyscall(absolute)).isDirectory()) return []
     lstatSync(resolveForSyscall(absolute, 'link'))
     const about = statOf(absolute)
     if (about instanceof Error && codeOf(about) !== 'ENOENT') throw about
-    const isFolder = !(about instanceof Error) && about.isDirectory()
-    return [isFolder && !path.endsWith('/') ? `${path}/` : path]
+    const isDirectory = !(about instanceof Error) && about.isDirectory()
+    return [isDirectory && !path.endsWith('/') ? `${path}/` : path]
   } catch (error) {
     // The file may exist in a directory that this user may not enter: reading it will explain the problem.
     const code = codeOf(error)

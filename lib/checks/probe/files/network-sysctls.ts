@@ -19,14 +19,14 @@ const skipped: RegExp =
  */
 export function readNetworkSysctls(links: readonly string[], usesIpv6: boolean): Map<string, string> {
   const values = new Map<string, string>()
-  const readFolder = (path: string, prefix: string): void => {
+  const readDirectory = (path: string, prefix: string): void => {
     const hasLinks: boolean = /\.(?:conf|neigh)$/.test(prefix)
     for (const entry of attempt(() => readdirSync(path, { withFileTypes: true })) ?? []) {
       const name: string = `${prefix}.${entry.name.replaceAll('.', '/')}`
       // The limits of the table of neighbours only exist there.
       const common: string = prefix.endsWith('.neigh') ? 'default' : 'all'
       if (hasLinks ? entry.name !== common && !links.includes(entry.name) : skipped.test(entry.name)) continue
-      if (entry.isDirectory()) readFolder(`${path}/${entry.name}`, name)
+      if (entry.isDirectory()) readDirectory(`${path}/${entry.name}`, name)
       else if (
         usesIpv6 ||
         !prefix.startsWith('net.ipv6') ||
@@ -37,7 +37,7 @@ export function readNetworkSysctls(links: readonly string[], usesIpv6: boolean):
       }
     }
   }
-  readFolder('/proc/sys/net', 'net')
+  readDirectory('/proc/sys/net', 'net')
   values.delete('net.nf_conntrack_max')
   values.delete('net.ipv4.conf.all.forwarding')
   return values

@@ -16,8 +16,8 @@ export function splitRoot(path: string): { readonly root: string; readonly inner
 }
 
 /** Like resolve(), but neither an absolute path nor `..` leaves the root of a process. */
-export function resolveInRoot(folder: string, path: string): string {
-  const { root, inner } = splitRoot(folder)
+export function resolveInRoot(directory: string, path: string): string {
+  const { root, inner } = splitRoot(directory)
   return root + resolve(inner, path)
 }
 

@@ -5,7 +5,7 @@ import { helperWorkerStateDirectory } from '#core/door.ts'
 import { unique } from '#core/lists.ts'
 import { attempt, readSystemFile } from '../attempt.ts'
 import {
-  findCommonFolder,
+  findCommonDirectory,
   findOwnId,
   listStateLocations,
   listStored,
@@ -26,7 +26,7 @@ export function listMonitoringIds(): number[] {
   const ids: number[] = monitoringUsers.map(name =>
     Number(new RegExp(`^${name}:[^:]*:(\\d+):`, 'm').exec(users)?.[1]),
   )
-  return unique([...ids, attempt(() => statSync(findCommonFolder()).uid) ?? 0]).filter(id => id > 0)
+  return unique([...ids, attempt(() => statSync(findCommonDirectory()).uid) ?? 0]).filter(id => id > 0)
 }
 
 /**
@@ -37,7 +37,7 @@ export function listMonitoringIds(): number[] {
 export function findReadingGroup(): number | undefined {
   const users: string = readSystemFile('/etc/passwd') ?? ''
   const [own, ids] = [findOwnId(), listMonitoringIds()]
-  const owner: number | undefined = attempt(() => statSync(findCommonFolder()).uid)
+  const owner: number | undefined = attempt(() => statSync(findCommonDirectory()).uid)
   const id: number | undefined =
     ids.find(each => each === (own || owner)) ?? (own === 0 ? ids.at(-1) : undefined)
   const [, group] = new RegExp(`^[^:\\n]+:[^:\\n]*:${id}:(\\d+):`, 'm').exec(users) ?? []

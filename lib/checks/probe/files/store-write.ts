@@ -24,14 +24,14 @@ import { attempt } from '../attempt.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import { explainSystemError } from '../system-error.ts'
 import {
-  findCommonFolder,
+  findCommonDirectory,
   findFiles,
   findOwnId,
   isValidName,
   listStateLocations,
-  outsideFolder,
+  outsideDirectory,
   type StateLocation,
-  systemFolder,
+  systemDirectory,
   withStateLocation,
 } from './store.ts'
 import { listMonitoringIds } from './store-users.ts'
@@ -52,7 +52,7 @@ interface StateWriteError {
  * The mode of a state directory.
  * It lets a group reach a description that it may read, but only the owner can list the directory.
  */
-const folderMode = 0o711
+const directoryMode = 0o711
 /** Milliseconds after which a temporary file is abandoned: no run writes one for that long. */
 const draftLife = 600_000
 
@@ -64,9 +64,9 @@ export function writeStored(
   places: readonly StateLocation[] = listStateLocations(),
 ): Outcome<string> {
   if (!isValidName(name)) return failure('malformed', `${quote(name)} is not a valid name of a file`)
-  if (findCommonFolder() === '/dev/null')
+  if (findCommonDirectory() === '/dev/null')
     return failure('missing', 'LVS_CHECKS_CACHE disables the state directory')
-  attempt(prepareCommonFolder)
+  attempt(prepareCommonDirectory)
   const refusals: StateWriteError[] = []
   for (const place of places) {
     try {
@@ -90,9 +90,9 @@ export function writeStored(
 }
 
 export function writeOutside(name: string, text: string): Outcome<string> {
-  const path: string = `${outsideFolder}/${name}`
+  const path: string = `${outsideDirectory}/${name}`
   try {
-    replaceFile(outsideFolder, name, text, {})
+    replaceFile(outsideDirectory, name, text, {})
     return success(path)
   } catch (error) {
     return failure('denied', `cannot write to ${explainSystemError(path, error).text}`)
@@ -116,13 +116,13 @@ export function removeStored(name: string, places: readonly StateLocation[]): Fa
  * Creates the common directory. root also creates the directories of the monitoring systems in it, so that nobody else needs
  * the right to write there.
  */
-function prepareCommonFolder(): void {
-  const folder: string = findCommonFolder()
-  if (mkdirSync(folder, { recursive: true, mode: 0o755 }) !== undefined) chmodSync(folder, 0o755)
-  if (folder !== systemFolder || findOwnId() !== 0) return
+function prepareCommonDirectory(): void {
+  const directory: string = findCommonDirectory()
+  if (mkdirSync(directory, { recursive: true, mode: 0o755 }) !== undefined) chmodSync(directory, 0o755)
+  if (directory !== systemDirectory || findOwnId() !== 0) return
   // Version 0.10.0 shared the directory with a group. With the sticky bit, its members cannot remove the files of others.
-  const { mode } = statSync(folder)
-  if ((mode & 0o022) !== 0 && (mode & 0o1000) === 0) chmodSync(folder, (mode & 0o7777) | 0o1000)
+  const { mode } = statSync(directory)
+  if ((mode & 0o022) !== 0 && (mode & 0o1000) === 0) chmodSync(directory, (mode & 0o7777) | 0o1000)
   for (const [place] of listMonitoringIds().map(id => listStateLocations(id)))
     if (place) attempt(() => makeFolder(place))
 }
@@ -140,7 +140,7 @@ function makeFolder({ folder, owner }: StateLocation): void {
   )
   try {
     if (fstatSync(descriptor).uid !== findOwnId()) return
-    if (!folder.startsWith('/var/tmp/lvs-checks-')) fchmodSync(descriptor, folderMode)
+    if (!folder.startsWith('/var/tmp/lvs-checks-')) fchmodSync(descriptor, directoryMode)
     if (owner !== findOwnId()) fchownSync(descriptor, owner, -1)
   } finally {
     closeSync(descriptor)
@@ -148,12 +148,12 @@ function makeFolder({ folder, owner }: StateLocation): void {
 }
 
 function replaceFile(
-  folder: string,
+  directory: string,
   name: string,
   text: string,
   { group, isDurable }: StateWriteOptions,
 ): void {
-  const draft = `${folder}/.draft-${Math.random().toString(36).slice(2)}`
+  const draft = `${directory}/.draft-${Math.random().toString(36).slice(2)}`
   const descriptor: number = openSync(draft, 'wx', 0o600)
   try {
     try {
@@ -163,7 +163,7 @@ function replaceFile(
     } finally {
       closeSync(descriptor)
     }
-    renameSync(draft, `${folder}/${name}`)
+    renameSync(draft, `${directory}/${name}`)
   } catch (error) {
     attempt(() => unlinkSync(draft))
     throw error
@@ -203,11 +203,11 @@ export function restrictLegacyFiles(places: readonly StateLocation[], group: num
 }
 
 /** Removes abandoned temporary files, which a killed run or a power loss leaves behind. */
-function removeDrafts(folder: string): void {
-  for (const name of readdirSync(folder).filter(each => each.startsWith('.draft-')))
+function removeDrafts(directory: string): void {
+  for (const name of readdirSync(directory).filter(each => each.startsWith('.draft-')))
     attempt(() => {
-      if (Math.abs(Date.now() - lstatSync(`${folder}/${name}`).mtimeMs) > draftLife)
-        unlinkSync(`${folder}/${name}`)
+      if (Math.abs(Date.now() - lstatSync(`${directory}/${name}`).mtimeMs) > draftLife)
+        unlinkSync(`${directory}/${name}`)
     })
 }
 
@@ -223,7 +223,7 @@ function explainRefusals(refusals: readonly StateWriteError[]): Failure {
 }
 
 function advise({ place: { folder, owner }, error }: StateWriteError): Hint {
-  const [own, common] = [quoteWord(folder), quoteWord(findCommonFolder())]
+  const [own, common] = [quoteWord(folder), quoteWord(findCommonDirectory())]
   const code: string = codeOf(error)
   if (['ENOSPC', 'EDQUOT', 'EFBIG'].includes(code))
     return [fix('Free some space on this file system', `df -h ${common}; df -i ${common}`)]
@@ -234,7 +234,7 @@ function advise({ place: { folder, owner }, error }: StateWriteError): Hint {
     ]
   if (code === 'ENOTDIR' && process.env.LVS_CHECKS_CACHE) return [fix('Set LVS_CHECKS_CACHE to a directory')]
   const steps: string[] = [
-    ...(existsSync(findCommonFolder()) && !existsSync(`${findCommonFolder()}/.`)
+    ...(existsSync(findCommonDirectory()) && !existsSync(`${findCommonDirectory()}/.`)
       ? [`chmod a+x ${common}`]
       : []),
     ...(code === 'ETAKEN' ? [`rm -rf ${own}`] : []),

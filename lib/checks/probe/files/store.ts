@@ -63,8 +63,8 @@ export interface FoundStateFile {
   readonly about: Stats
 }
 
-export const systemFolder = '/var/cache/lvs-checks'
-export const outsideFolder: string = '/var/tmp'
+export const systemDirectory = '/var/cache/lvs-checks'
+export const outsideDirectory: string = '/var/tmp'
 /** O_PATH, which Node does not name. It opens a directory without the right to list it. */
 const onlyPath = 0o10000000
 
@@ -72,24 +72,24 @@ export function findOwnId(): number {
   return process.getuid?.() ?? 0
 }
 
-export function findCommonFolder(): string {
-  return process.env.LVS_CHECKS_CACHE || systemFolder
+export function findCommonDirectory(): string {
+  return process.env.LVS_CHECKS_CACHE || systemDirectory
 }
 
 /** Returns the state directories of a user, the preferred one first. */
 export function listStateLocations(owner: number = findOwnId()): StateLocation[] {
   const spare: string[] = process.env.LVS_CHECKS_CACHE ? [] : [`/var/tmp/lvs-checks-${owner}`]
-  return [`${findCommonFolder()}/user-${owner}`, ...spare].map(folder => ({ folder, owner }))
+  return [`${findCommonDirectory()}/user-${owner}`, ...spare].map(directory => ({ folder: directory, owner }))
 }
 
 export function findCommonLocation(owner: number): StateLocation {
-  return { folder: findCommonFolder(), owner, isCommon: true }
+  return { folder: findCommonDirectory(), owner, isCommon: true }
 }
 
 /** Returns the directories to which this user writes. For `common`, root uses the common directory, which all users read. */
 export function listOwnLocations(area: StateArea = 'private'): StateLocation[] {
   const owner: number = findOwnId()
-  if (area === 'outside') return [{ folder: outsideFolder, owner, isCommon: true }]
+  if (area === 'outside') return [{ folder: outsideDirectory, owner, isCommon: true }]
   return area === 'common' && owner === 0
     ? [findCommonLocation(0), ...listStateLocations()]
     : listStateLocations()

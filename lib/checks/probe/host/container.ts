@@ -5,7 +5,7 @@ import { defaultConfigs } from '#parsers/host/keepalived-process.ts'
 import { findHostSide, findMount, type Mount, translatePath } from '#parsers/host/mounts.ts'
 import { valueIfOk } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
-import { isSameFile, readMounts, readStartFolder } from './processes.ts'
+import { isSameFile, readMounts, readStartDirectory } from './processes.ts'
 
 type NeededProbes = Pick<Probes, 'readFile' | 'describeFile'>
 
@@ -76,8 +76,8 @@ async function readContainer(
 ): Promise<ContainerMountView> {
   const [own, ofHost] = await Promise.all([readMounts(pid, probes), readMounts('self', probes)])
   if (config !== undefined) {
-    const folder = config.startsWith('/') ? undefined : await readStartFolder(pid, probes)
-    return { inner: resolve(folder ?? '/', config), own, ofHost }
+    const directory = config.startsWith('/') ? undefined : await readStartDirectory(pid, probes)
+    return { inner: resolve(directory ?? '/', config), own, ofHost }
   }
   const [packaged, selfBuilt] = defaultConfigs
   const isThere = async (path: string) =>

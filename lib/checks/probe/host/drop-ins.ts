@@ -15,7 +15,7 @@ export interface SystemdFile {
 }
 
 /** The directories that systemd searches. A file in an earlier one replaces a file with the same name in a later one. */
-const folders: readonly string[] = ['/etc', '/run', '/usr/local/lib', '/usr/lib', '/lib'].map(
+const directories: readonly string[] = ['/etc', '/run', '/usr/local/lib', '/usr/lib', '/lib'].map(
   root => `${root}/systemd`,
 )
 
@@ -28,7 +28,7 @@ export function readSystemdFile(name: string, probes: NeededProbes): Promise<Sys
 }
 
 async function findFile(name: string, probes: NeededProbes): Promise<SystemdFile | undefined> {
-  for (const path of folders.map(folder => `${folder}/${name}`)) {
+  for (const path of directories.map(directory => `${directory}/${name}`)) {
     const text = await readTextFile(path, 65_536, probes)
     if (text.ok || text.kind !== 'missing') return { path, text: valueIfOk(text) }
   }
@@ -41,7 +41,9 @@ export function readDropIns(name: string, probes: NeededProbes): Promise<readonl
 }
 
 async function findDropIns(name: string, probes: NeededProbes): Promise<SystemdFile[]> {
-  const listed = await Promise.all(folders.map(folder => listNames(`${folder}/${name}.d`, 1_000, probes)))
+  const listed = await Promise.all(
+    directories.map(directory => listNames(`${directory}/${name}.d`, 1_000, probes)),
+  )
   const names = unique(listed.flat())
   const dropIns = names.filter(each => each.endsWith('.conf')).toSorted()
   const files = await Promise.all(dropIns.map(each => readSystemdFile(`${name}.d/${each}`, probes)))

@@ -5,7 +5,7 @@ import { orderBy, unique } from '#core/lists.ts'
 import { type IdleUnit, parseIdleUnits, unitProperties } from '#parsers/host/unit-states.ts'
 import type { Probes } from '../probes.ts'
 import { readUptime } from './processes.ts'
-import { unitFolders } from './systemd.ts'
+import { unitDirectories } from './systemd.ts'
 import { listNames, readTextFile } from './text-file.ts'
 import { findLastError, readUnitLog } from './unit-log.ts'
 
@@ -45,7 +45,9 @@ export async function findIdleUnits(
   const inEtc = await listNames('/etc', nameLimit, probes)
   const settingsOf = (unit: string) => nameSettings(unit).filter(each => inEtc.includes(each))
   // systemd forgets a unit that is neither enabled nor running, so the pattern would miss it.
-  const files = (await Promise.all(unitFolders.map(folder => listNames(folder, nameLimit, probes)))).flat()
+  const files = (
+    await Promise.all(unitDirectories.map(directory => listNames(directory, nameLimit, probes)))
+  ).flat()
   const named = unique(files).filter(name => /^\w[\w.-]*\.service$/.test(name) && settingsOf(name).length > 0)
   const argv = [
     'show',

@@ -19,7 +19,7 @@ import type { Probes } from '../probes.ts'
 import { adviseInstall } from './install-command.ts'
 import { runPrivileged } from './privileged.ts'
 import { readOutput } from './program-output.ts'
-import { netFolder, readKernelFileStart } from './sources.ts'
+import { netDirectory, readKernelFileStart } from './sources.ts'
 import { parseTextFile, readTextOrEmpty } from './text-file.ts'
 
 type NeededProbes = Pick<Probes, 'command' | 'findProgram' | 'readFile' | 'thisHost'>
@@ -67,7 +67,7 @@ export async function readProcTable(
   pid: number | undefined,
   probes: Pick<Probes, 'readFile'>,
 ): Promise<ProcTableOutcome> {
-  const net = netFolder(pid)
+  const net = netDirectory(pid)
   const path = `${net}/ip_vs`
   let text = ''
   let before: string | undefined
@@ -87,7 +87,7 @@ export async function readStatistics(
   pid: number | undefined,
   probes: Pick<Probes, 'readFile'>,
 ): Promise<Outcome<IpvsTrafficCounters>> {
-  const path = `${netFolder(pid)}/ip_vs_stats`
+  const path = `${netDirectory(pid)}/ip_vs_stats`
   return parseTextFile(path, 65_536, parseStatistics, probes)
 }
 
@@ -99,7 +99,7 @@ export async function readLiveStatistics(
   pid: number | undefined,
   probes: Pick<Probes, 'readFile'>,
 ): Promise<Outcome<IpvsTrafficCounters>> {
-  const path = `${netFolder(pid)}/ip_vs_stats_percpu`
+  const path = `${netDirectory(pid)}/ip_vs_stats_percpu`
   return parseTextFile(path, 1_000_000, parseProcessorStatistics, probes)
 }
 
@@ -133,7 +133,7 @@ export async function readConnections(
   probes: Pick<Probes, 'readFileStart'>,
   origin?: 'SYNC',
 ): Promise<Outcome<readonly Connection[]>> {
-  const path = `${netFolder(pid)}/ip_vs_conn_sync`
+  const path = `${netDirectory(pid)}/ip_vs_conn_sync`
   const content = await readKernelFileStart(path, sampleSize, formats.connections, probes)
   return content.ok ? success(parseConnections(content.value, origin)) : content
 }

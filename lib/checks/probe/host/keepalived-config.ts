@@ -269,8 +269,8 @@ export function findManager(
   const names = [running?.namespace ?? named.namespace, running?.instance ?? named.instance]
   const instance = names.filter(Boolean).join('_') || undefined
   const config = location.origin === 'request' ? path : undefined
-  const folder = manager?.isContainer && !location.isGone ? findFolder(location) : undefined
-  if (manager !== undefined) return { ...manager, instance, config, folder }
+  const directory = manager?.isContainer && !location.isGone ? findDirectory(location) : undefined
+  if (manager !== undefined) return { ...manager, instance, config, folder: directory }
   if (instance === undefined) return undefined
   if (!isExtra) return { unit: keepalivedUnit, instance }
   const options = Object.entries({ '-f': resolve(path), '-i': configId, '-s': location.namespace })
@@ -281,7 +281,7 @@ export function findManager(
   return { words, instance, config, pid: running?.parent.pid }
 }
 
-function findFolder({ path, source, isInside }: ConfigLocation): string {
+function findDirectory({ path, source, isInside }: ConfigLocation): string {
   return dirname(isInside ? source : resolve(path))
 }
 

@@ -7,7 +7,7 @@ import type { Probes } from '../probes.ts'
 import { type ContainerFile, findContainerFile } from './container.ts'
 import { asContained } from './keepalived-owner.ts'
 import type { Keepalived } from './keepalived-process.ts'
-import { parseStartFolder } from './processes.ts'
+import { parseStartDirectory } from './processes.ts'
 import { readTextFile } from './text-file.ts'
 
 type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
@@ -50,9 +50,9 @@ export async function resolveConfig(
   // describeFile() removes `..` before it follows the link.
   if (here.ok && here.value.direct !== undefined && !config.includes('..')) return success(here.value.direct)
 
-  const folder = parseStartFolder(valueIfOk(environment) ?? '')
-  if (folder !== undefined && (await probes.describeFile(resolve(folder, config))).ok)
-    return success(resolve(folder, config))
+  const directory = parseStartDirectory(valueIfOk(environment) ?? '')
+  if (directory !== undefined && (await probes.describeFile(resolve(directory, config))).ok)
+    return success(resolve(directory, config))
   return failure(
     environment.ok ? 'malformed' : 'denied',
     `keepalived runs with the relative path ${quote(config)}, but its directory is unknown`,

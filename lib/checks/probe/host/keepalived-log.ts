@@ -122,10 +122,10 @@ async function listFiles(
   const files: string[] = []
   if (pod !== undefined) files.push(...(await listPodLogs(pod, id, probes)))
   if (id !== undefined) {
-    const folder = running && (await findEngineFolder(running.parent.pid, id, probes))
+    const directory = running && (await findEngineDirectory(running.parent.pid, id, probes))
     if (engine === 'podman')
-      files.push(`${folder ?? `/var/lib/containers/storage/overlay-containers/${id}/userdata`}/ctr.log`)
-    if (engine === 'docker') files.push(`${folder ?? `/var/lib/docker/containers/${id}`}/${id}-json.log`)
+      files.push(`${directory ?? `/var/lib/containers/storage/overlay-containers/${id}/userdata`}/ctr.log`)
+    if (engine === 'docker') files.push(`${directory ?? `/var/lib/docker/containers/${id}`}/${id}-json.log`)
   }
   if (running?.arguments.logsToConsole !== true || running.root === undefined) return files
   // Without an engine, the output often goes straight to a file.
@@ -138,17 +138,17 @@ async function listFiles(
  * Returns the directory in which the engine keeps the files of a container, including its log.
  * The engine mounts files such as /etc/hosts from there.
  */
-async function findEngineFolder(pid: number, id: string, probes: Probes): Promise<string | undefined> {
+async function findEngineDirectory(pid: number, id: string, probes: Probes): Promise<string | undefined> {
   const [own, ofHost] = await Promise.all([readMounts(pid, probes), readMounts('self', probes)])
   const files = own.filter(({ folder }) => folder.includes(`containers/${id}/`))
   const paths = files.flatMap(({ place }) => translatePath(place, own, ofHost) ?? [])
   return paths
     .map(path => dirname(path))
-    .find(folder => /\/(?:[0-9a-f]{64}|userdata)$/.test(folder) && !folder.startsWith('/run/'))
+    .find(directory => /\/(?:[0-9a-f]{64}|userdata)$/.test(directory) && !directory.startsWith('/run/'))
 }
 
-const podFolder = '/var/log/pods'
-const linkFolder = '/var/log/containers'
+const podDirectory = '/var/log/pods'
+const linkDirectory = '/var/log/containers'
 const nameLimit = 20_000
 
 /**
@@ -156,22 +156,22 @@ const nameLimit = 20_000
  * The name of a link shows which container of the pod it is.
  */
 async function listPodLogs(pod: string, id: string | undefined, probes: Probes): Promise<string[]> {
-  const pods = await probes.listFolder(podFolder, nameLimit)
+  const pods = await probes.listFolder(podDirectory, nameLimit)
   // Reading the directory as a log reports why it is unreadable.
-  if (!pods.ok) return pods.kind === 'denied' ? [podFolder] : []
+  if (!pods.ok) return pods.kind === 'denied' ? [podDirectory] : []
   const name = pods.value.find(each => each.endsWith(`_${pod}`))
   if (name === undefined) return []
-  const link = (await listNames(linkFolder, nameLimit, probes)).find(each => each.endsWith(`-${id}.log`))
-  const containers = await probes.listFolder(`${podFolder}/${name}`, nameLimit)
-  if (!containers.ok) return containers.kind === 'denied' ? [`${podFolder}/${name}`] : []
+  const link = (await listNames(linkDirectory, nameLimit, probes)).find(each => each.endsWith(`-${id}.log`))
+  const containers = await probes.listFolder(`${podDirectory}/${name}`, nameLimit)
+  if (!containers.ok) return containers.kind === 'denied' ? [`${podDirectory}/${name}`] : []
   const linked = containers.value.filter(each => link?.endsWith(`_${each}-${id}.log`))
   const files: string[] = []
   for (const container of linked.length > 0 ? linked : containers.value.slice(0, 10)) {
-    const folder = `${podFolder}/${name}/${container}`
-    const runs = (await listNames(folder, nameLimit, probes))
+    const directory = `${podDirectory}/${name}/${container}`
+    const runs = (await listNames(directory, nameLimit, probes))
       .filter(each => /^\d+\.log$/.test(each))
       .map(each => Number.parseInt(each, 10))
-    files.push(`${folder}/${Math.max(0, ...runs)}.log`)
+    files.push(`${directory}/${Math.max(0, ...runs)}.log`)
   }
   return files
 }

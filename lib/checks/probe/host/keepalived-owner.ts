@@ -8,7 +8,7 @@ import { type Failure, failure } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { type ContainerizedKeepalived, matchContainerFile } from './container.ts'
 import type { KeepalivedNames } from './keepalived-pid-files.ts'
-import { isSameFile, readStartFolder } from './processes.ts'
+import { isSameFile, readStartDirectory } from './processes.ts'
 
 type NeededProbes = Pick<Probes, 'readFile' | 'describeFile'>
 
@@ -73,10 +73,10 @@ async function usesFile(
 ): Promise<boolean> {
   if (config === undefined && defaultConfigs.some(each => each === path)) return true
   const used = config ?? defaultConfigs[0]
-  const folder = used.startsWith('/') ? '' : await readStartFolder(parent.pid, probes)
+  const directory = used.startsWith('/') ? '' : await readStartDirectory(parent.pid, probes)
   return (
     used === path ||
-    (folder !== undefined && (await isSameFile(path, folder ? `${folder}/${used}` : used, probes)))
+    (directory !== undefined && (await isSameFile(path, directory ? `${directory}/${used}` : used, probes)))
   )
 }
 

@@ -17,13 +17,13 @@ export interface KeepalivedNames {
 }
 
 const pidLimit = 64
-const pidFolder = '/run/keepalived'
+const pidDirectory = '/run/keepalived'
 
 /** The usual pid files of the parent process (core/main.c of keepalived). */
 export function listPidFiles({ namespace, instance }: KeepalivedNames): string[] {
   const name = instance === undefined ? 'keepalived.pid' : `keepalived_${instance}.pid`
-  const folder = namespace === undefined ? pidFolder : `${pidFolder}/${namespace}`
-  return [...((namespace ?? instance) === undefined ? ['/run/keepalived.pid'] : []), `${folder}/${name}`]
+  const directory = namespace === undefined ? pidDirectory : `${pidDirectory}/${namespace}`
+  return [...((namespace ?? instance) === undefined ? ['/run/keepalived.pid'] : []), `${directory}/${name}`]
 }
 
 export async function readPid(path: string, probes: Pick<Probes, 'readFile'>): Promise<Outcome<number>> {
@@ -40,7 +40,7 @@ export async function readPid(path: string, probes: Pick<Probes, 'readFile'>): P
  * It then mounts a directory with this name for its pid files.
  */
 export function findEnteredNamespace(mounts: readonly Mount[]): string | undefined {
-  const own = mounts.findLast(({ place }) => place === pidFolder)
+  const own = mounts.findLast(({ place }) => place === pidDirectory)
   return /^(?:\/run)?\/keepalived\/([^/]+)$/.exec(own?.folder ?? '')?.[1]
 }
 
@@ -64,11 +64,11 @@ export async function readPidFileOwners(
   probes: Pick<Probes, 'readFile' | 'listFolder'>,
 ): Promise<ReadonlyMap<number, PidFileOwner>> {
   const beside = from.endsWith('.pid') ? [from.slice(0, from.lastIndexOf('/'))] : []
-  const inNamespace = namespace === undefined ? [] : [`${pidFolder}/${namespace}`]
-  const folders = new Set([
+  const inNamespace = namespace === undefined ? [] : [`${pidDirectory}/${namespace}`]
+  const directories = new Set([
     ...beside,
     ...inNamespace,
-    pidFolder,
+    pidDirectory,
     '/run',
     ...(root === '' ? [] : ['/var/run']),
   ])
@@ -82,14 +82,14 @@ export async function readPidFileOwners(
     const file = files[role]
     if (file !== undefined) await add(file, { role })
   }
-  for (const folder of folders) {
-    for (const role of roleNames) await add(`${folder}/${role}.pid`, { role })
+  for (const directory of directories) {
+    for (const role of roleNames) await add(`${directory}/${role}.pid`, { role })
   }
-  for (const folder of [...folders].filter(each => each.startsWith(pidFolder))) {
-    for (const name of await listNames(root + folder, 1_000, probes)) {
+  for (const directory of [...directories].filter(each => each.startsWith(pidDirectory))) {
+    for (const name of await listNames(root + directory, 1_000, probes)) {
       const [, process, instance] = /^(keepalived|vrrp|checkers|bfd)_([^/]+)\.pid$/.exec(name) ?? []
       const role = roleNames.find(each => each === process)
-      if (instance !== undefined) await add(`${folder}/${name}`, { role, instance })
+      if (instance !== undefined) await add(`${directory}/${name}`, { role, instance })
     }
   }
   return owners

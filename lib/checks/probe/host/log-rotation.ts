@@ -1,5 +1,5 @@
 import { basename, dirname, extname, join, resolve } from 'node:path'
-import { parseOldFolders } from '#parsers/log/logrotate.ts'
+import { parseOldDirectories } from '#parsers/log/logrotate.ts'
 import type { Probes } from '../probes.ts'
 import { listNames, readTextOrEmpty } from './text-file.ts'
 
@@ -22,15 +22,15 @@ const dated = /^[-._]\d[-._:TW\d]{5,30}$/
 const yearFirst = /^.(?:20\d\d\D?[01]\d|1\d{9}$)/
 
 const logrotateFile = '/etc/logrotate.conf'
-const logrotateFolder = '/etc/logrotate.d'
+const logrotateDirectory = '/etc/logrotate.d'
 const maxConfigs = 200
 const configBytes = 65_536
-const maxFolders = 8
+const maxDirectories = 8
 
 /** The older files of a log, the newest one first. The list ends where a number is missing. */
 export async function listRotated(log: string, probes: NeededProbes): Promise<readonly RotatedLogFile[]> {
-  const folders = new Set([dirname(log), ...(await listOldFolders(dirname(log), probes))])
-  const paths = [...folders].slice(0, maxFolders).map(folder => join(folder, basename(log)))
+  const directories = new Set([dirname(log), ...(await listOldDirectories(dirname(log), probes))])
+  const paths = [...directories].slice(0, maxDirectories).map(directory => join(directory, basename(log)))
   const series = (await Promise.all(paths.map(path => listSeries(path, probes)))).flat()
   // After a change of the rotation, the files of the earlier one remain.
   const [newest = []] = series.toSorted(([one], [other]) => (other?.modified ?? 0) - (one?.modified ?? 0))
@@ -38,11 +38,11 @@ export async function listRotated(log: string, probes: NeededProbes): Promise<re
 }
 
 /** Returns the directories to which logrotate may move the files of this directory. */
-async function listOldFolders(folder: string, probes: NeededProbes): Promise<readonly string[]> {
-  const names = await listNames(logrotateFolder, maxConfigs, probes)
-  const paths = [logrotateFile, ...names.map(name => join(logrotateFolder, name))]
+async function listOldDirectories(directory: string, probes: NeededProbes): Promise<readonly string[]> {
+  const names = await listNames(logrotateDirectory, maxConfigs, probes)
+  const paths = [logrotateFile, ...names.map(name => join(logrotateDirectory, name))]
   const files = await Promise.all(paths.map(path => readTextOrEmpty(path, configBytes, probes)))
-  return files.flatMap(parseOldFolders).map(old => resolve(folder, old))
+  return files.flatMap(parseOldDirectories).map(old => resolve(directory, old))
 }
 
 /** Returns the rotated files beside this path, in one list for each kind of rotation. */

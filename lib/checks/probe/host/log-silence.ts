@@ -140,20 +140,20 @@ type DiskProbes = Pick<Probes, 'describeFile' | 'describeSpace' | 'readFile'>
  */
 async function explainDisk({ file }: LogReadResult, probes: DiskProbes): Promise<LoggingFailure | undefined> {
   if (file === undefined) return undefined
-  const folder = dirname(file.path)
-  if (await isReadOnly(folder, probes)) {
+  const directory = dirname(file.path)
+  if (await isReadOnly(directory, probes)) {
     return {
       cause: 'read-only',
-      text: `the file system of ${folder} is read-only, perhaps after a disk error`,
+      text: `the file system of ${directory} is read-only, perhaps after a disk error`,
       hint: [inspect('Find the error', 'dmesg -T'), fix('Then repair the file system, and mount it again')],
     }
   }
-  const [space, about] = await Promise.all([probes.describeSpace(folder), probes.describeFile(file.path)])
+  const [space, about] = await Promise.all([probes.describeSpace(directory), probes.describeFile(file.path)])
   if (!space.ok || !isFullFor(space.value, about.ok && about.value.owner !== 0)) return undefined
   return {
     cause: 'full',
-    text: `the file system of ${folder} is full`,
-    hint: [inspect('Find out what fills it', `df -h ${quoteWord(folder)}; du -xh --threshold=100M /var`)],
+    text: `the file system of ${directory} is full`,
+    hint: [inspect('Find out what fills it', `df -h ${quoteWord(directory)}; du -xh --threshold=100M /var`)],
   }
 }
 
@@ -170,13 +170,13 @@ function isFullFor({ total, free, available }: DiskSpace, isUser: boolean): bool
  * True if the file system of a directory has `ro`, or `emergency_ro` in new kernels, among its own options.
  * The options of the mount do not count: systemd often hides from an agent that it could write (ProtectSystem).
  */
-async function isReadOnly(folder: string, probes: DiskProbes): Promise<boolean> {
+async function isReadOnly(directory: string, probes: DiskProbes): Promise<boolean> {
   const mounts = await readTextOrEmpty('/proc/self/mountinfo', 16 * 1024 * 1024, probes)
 
   const found = mounts.split('\n').flatMap(line => {
     const [place = '', device = ''] = line.split(' - ')
     const point = place.split(' ')[4] ?? ''
-    const isAbove = point === '/' || folder === point || folder.startsWith(`${point}/`)
+    const isAbove = point === '/' || directory === point || directory.startsWith(`${point}/`)
     return point !== '' && isAbove ? [{ point, options: device.split(' ')[2]?.split(',') ?? [] }] : []
   })
   // Of several mounts at one place, the last one counts.

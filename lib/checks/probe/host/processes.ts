@@ -86,12 +86,12 @@ export async function isStartedByRoot(
 }
 
 /** Returns the directory in which a shell has started a process. Only root can read it. */
-export async function readStartFolder(pid: number, probes: NeededProbes): Promise<string | undefined> {
-  return parseStartFolder(await readTextOrEmpty(`/proc/${pid}/environ`, 1_000_000, probes))
+export async function readStartDirectory(pid: number, probes: NeededProbes): Promise<string | undefined> {
+  return parseStartDirectory(await readTextOrEmpty(`/proc/${pid}/environ`, 1_000_000, probes))
 }
 
 /** The variable PWD in the text of /proc/PID/environ. */
-export function parseStartFolder(environment: string): string | undefined {
+export function parseStartDirectory(environment: string): string | undefined {
   const variables = environment.split('\0')
   return variables.find(each => each.startsWith('PWD=/'))?.slice('PWD='.length)
 }

@@ -23,7 +23,7 @@ export async function searchProgram(
   program: string,
   describeFile: DescribeFile,
 ): Promise<{ readonly path: string; readonly found: Outcome<FileFacts> } | undefined> {
-  for (const path of scriptSearchPath.map(folder => `${folder}/${program}`)) {
+  for (const path of scriptSearchPath.map(directory => `${directory}/${program}`)) {
     const found = await describeFile(path)
     if (found.ok || found.kind !== 'missing') return { path, found }
   }

@@ -14,7 +14,7 @@ import type { CommandResult } from '../programs/command.ts'
 import { readOutput } from './program-output.ts'
 
 /** Returns the directory with the network files of a process, or of the check itself. */
-export function netFolder(pid: number | undefined): string {
+export function netDirectory(pid: number | undefined): string {
   return pid === undefined ? '/proc/net' : `/proc/${pid}/net`
 }
 

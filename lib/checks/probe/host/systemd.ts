@@ -103,13 +103,13 @@ export async function findBootStartBlocker(
     : undefined
 }
 
-export const unitFolders: readonly string[] = ['/etc', '/usr/lib', '/lib'].map(
+export const unitDirectories: readonly string[] = ['/etc', '/usr/lib', '/lib'].map(
   root => `${root}/systemd/system`,
 )
 
 /** True if a package or the administrator has installed this unit. */
 export async function hasUnitFile(unit: string, probes: Pick<Probes, 'describeFile'>): Promise<boolean> {
-  const files = unitFolders.map(folder => probes.describeFile(`${folder}/${unit}`))
+  const files = unitDirectories.map(directory => probes.describeFile(`${directory}/${unit}`))
   return (await Promise.all(files)).some(({ ok }) => ok)
 }
 

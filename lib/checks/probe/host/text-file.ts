@@ -34,11 +34,11 @@ export async function readTextOrEmpty(path: string, limit: number, probes: Neede
 
 /** The names in a folder, for callers that treat an unreadable folder like an empty one. */
 export async function listNames(
-  folder: string,
+  directory: string,
   limit: number,
   probes: Pick<Probes, 'listFolder'>,
 ): Promise<readonly string[]> {
-  return valueIfOk(await probes.listFolder(folder, limit)) ?? []
+  return valueIfOk(await probes.listFolder(directory, limit)) ?? []
 }
 
 /** The name of this host. Empty if it is unreadable. */

@@ -32,7 +32,7 @@ export type CommandOutcome =
   | (Failure & { readonly said?: Pick<CommandResult, 'stdout' | 'stderr'>; readonly seconds?: number })
 
 /** The directories that are searched instead of the caller's PATH, which is not trusted. */
-const folders: readonly string[] = [
+const directories: readonly string[] = [
   '/usr/local/sbin',
   '/usr/local/bin',
   '/usr/sbin',
@@ -41,7 +41,7 @@ const folders: readonly string[] = [
   '/bin',
 ]
 
-export const environment = { PATH: folders.join(':'), LC_ALL: 'C', LANG: 'C' } as const
+export const environment = { PATH: directories.join(':'), LC_ALL: 'C', LANG: 'C' } as const
 
 /** Programs that usually finish at once. If one hangs, the check needs time to report what it knows without it. */
 const quick =
@@ -125,7 +125,7 @@ export function findProgram(program: string): string | undefined {
 }
 
 function listCandidates(program: string): string[] {
-  return program.startsWith('/') ? [program] : folders.map(folder => `${folder}/${program}`)
+  return program.startsWith('/') ? [program] : directories.map(directory => `${directory}/${program}`)
 }
 
 function hasAccess(path: string, mode: number): boolean {

@@ -138,8 +138,8 @@ function addAnswers(file: StoredFile<SudoPermissions>, news: SudoPermissions): P
  * Users can see the times of these files, but not their content.
  */
 function fingerprintSudoRules(): string {
-  const folder: string = '/etc/sudoers.d'
-  const included: string[] = (attempt(() => readdirSync(folder)) ?? []).map(name => `${folder}/${name}`)
-  const times = ['/etc/sudoers', folder, ...included].map(path => attempt(() => statSync(path).ctimeMs))
+  const directory: string = '/etc/sudoers.d'
+  const included: string[] = (attempt(() => readdirSync(directory)) ?? []).map(name => `${directory}/${name}`)
+  const times = ['/etc/sudoers', directory, ...included].map(path => attempt(() => statSync(path).ctimeMs))
   return JSON.stringify([Math.floor(Date.now() / storedFiles.sudo.lifetime), process.getgroups?.(), times])
 }

@@ -77,12 +77,12 @@ export async function sumScripts(
 async function listUsed(path: string, text: string, probes: FileProbes): Promise<string[]> {
   const commands: string = text.replace(/^[ \t]*#.*|>[ \t]*[^\s;&|]+/gm, '')
   const words = new Set(commands.match(/[\w.+-]+/g))
-  const folders: string[] = [dirname(path), '/usr/local/sbin', '/usr/local/bin'].filter(
+  const directories: string[] = [dirname(path), '/usr/local/sbin', '/usr/local/bin'].filter(
     each => !ofSystem.test(each),
   )
-  const near = folders.map(async (folder): Promise<string[]> => {
-    const names = await listNames(folder, 10 * maxFiles, probes)
-    return names.filter(name => words.has(name)).map(name => join(folder, name))
+  const near = directories.map(async (directory): Promise<string[]> => {
+    const names = await listNames(directory, 10 * maxFiles, probes)
+    return names.filter(name => words.has(name)).map(name => join(directory, name))
   })
   return [...listPaths(commands), ...(await Promise.all(near)).flat()]
 }

@@ -21,7 +21,7 @@ export interface ServedPort {
 }
 
 /** An installed proxy has a file or a directory with its name in one of these directories. */
-const usualFolders: readonly string[] = ['/etc', '/run', '/var/log', '/usr/local', '/opt']
+const usualDirectories: readonly string[] = ['/etc', '/run', '/var/log', '/usr/local', '/opt']
 const usualName: RegExp = /nginx|openresty|haproxy/
 
 /**
@@ -56,8 +56,8 @@ export async function readServedTraffic(
 
 /** True if a proxy seems to be installed. Listing these directories costs far less than listing all processes. */
 async function mayHaveProxy(probes: Probes): Promise<boolean> {
-  for (const folder of usualFolders) {
-    const names = await probes.listFolder(folder, 10_000)
+  for (const directory of usualDirectories) {
+    const names = await probes.listFolder(directory, 10_000)
     if (names.ok && names.value.some(name => usualName.test(name))) return true
   }
   return false

@@ -9,7 +9,7 @@ import { reportUnknown } from '#core/command.ts'
  * Returns the directories that may contain the manual, one for each way of installing.
  * The nearest one belongs to this version of the program.
  */
-function listManualFolders(program: string): string[] {
+function listManualDirectories(program: string): string[] {
   return [
     // The unpacked archive.
     join(dirname(program), 'docs'),
@@ -38,37 +38,40 @@ const topics: ReadonlyMap<string, string> = new Map([
 ])
 
 /** `lvs-checks docs [PAGE]`: prints a page of the installed manual, or lists the pages. */
-export function showDocs(words: readonly string[], folders = listManualFolders(process.execPath)): Result {
+export function showDocs(
+  words: readonly string[],
+  directories = listManualDirectories(process.execPath),
+): Result {
   const [word, ...rest] = words
   if (rest.length > 0) return reportUnknown('docs accepts one page: lvs-checks docs PAGE')
-  const folder = folders.find(each => existsSync(join(each, 'site.schema.json')))
-  if (folder === undefined)
-    return reportUnknown(`the manual is not installed, expected in ${folders.join(' or ')}`)
-  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  const directory = directories.find(each => existsSync(join(each, 'site.schema.json')))
+  if (directory === undefined)
+    return reportUnknown(`the manual is not installed, expected in ${directories.join(' or ')}`)
+  const files = readdirSync(directory, { recursive: true, encoding: 'utf8' })
     .filter(file => /\.(?:md|json|txt)$/.test(file))
     .sort()
-  if (word === undefined) return { exitCode: 0, stdout: renderList(folder, files) }
+  if (word === undefined) return { exitCode: 0, stdout: renderList(directory, files) }
   if (word === '--help' || word === '-h')
-    return { exitCode: exitCodes.UNKNOWN, stdout: renderList(folder, files) }
+    return { exitCode: exitCodes.UNKNOWN, stdout: renderList(directory, files) }
   // A link in a page works too: `site-file.md#red-hat`.
   const name: string = nameOf(word.replace(/#.*/, '').replace(/^docs\//, ''))
   const [page, title] = (topics.get(name) ?? name).split('#')
   const file = files.find(each => [nameOf(each), shortNameOf(each)].includes(page ?? ''))
   if (file === undefined)
     return reportUnknown(`unknown page ${quote(word)}, list the pages with: lvs-checks docs`)
-  const text: string = readFileSync(join(folder, file), 'utf8')
+  const text: string = readFileSync(join(directory, file), 'utf8')
   const section = text.split(/^(?=## )/m).find(each => each.startsWith(`## ${title}\n`))
   return { exitCode: 0, stdout: section ?? text }
 }
 
-function renderList(folder: string, files: readonly string[]): string {
+function renderList(directory: string, files: readonly string[]): string {
   const pages: string[] = files
     .filter(file => /^(?:reference\/)?[^/]+\.md$/.test(file) && !topics.has(nameOf(file)))
     .map(file => {
-      const [, title] = /^# (.*)/m.exec(readFileSync(join(folder, file), 'utf8')) ?? []
+      const [, title] = /^# (.*)/m.exec(readFileSync(join(directory, file), 'utf8')) ?? []
       return `  ${shortNameOf(file).padEnd(19)}${title}\n`
     })
-  return `The manual is in ${folder}. To print a page: lvs-checks docs PAGE\nBegin with: lvs-checks docs guide\n\n${pages.join('')}`
+  return `The manual is in ${directory}. To print a page: lvs-checks docs PAGE\nBegin with: lvs-checks docs guide\n\n${pages.join('')}`
 }
 
 function shortNameOf(file: string): string {

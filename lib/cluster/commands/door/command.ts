@@ -7,7 +7,7 @@ import { spawn } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import {
-  doorFolder,
+  doorDirectory,
   doorService,
   doorSettings,
   helperWorkerStateDirectory,
@@ -192,8 +192,8 @@ async function waitForAnswer(account: Account, deadline: Deadline): Promise<void
   if (!answer.ok) throw new RangeError(`the privileged helper fails: ${answer.text}${log}`)
 }
 
-function listNames(folder: string): string[] {
-  return existsSync(folder) ? readdirSync(folder) : []
+function listNames(directory: string): string[] {
+  return existsSync(directory) ? readdirSync(directory) : []
 }
 
 async function closeDoor(name: string, changes: Changes): Promise<void> {
@@ -206,11 +206,11 @@ async function closeDoor(name: string, changes: Changes): Promise<void> {
   const others = await Promise.all(
     listNames(doorSettings).map(each => findAccount(each, changes.probes, changes.deadline)),
   )
-  for (const socket of listNames(doorFolder))
+  for (const socket of listNames(doorDirectory))
     if (!others.some(each => each?.uid === Number.parseInt(socket, 10)))
-      changes.remove(`${doorFolder}/${socket}`)
+      changes.remove(`${doorDirectory}/${socket}`)
   if (others.length > 0) return
-  for (const path of [doorSettings, doorFolder, helperWorkerStateDirectory, unitFile]) changes.remove(path)
+  for (const path of [doorSettings, doorDirectory, helperWorkerStateDirectory, unitFile]) changes.remove(path)
   if (hasUnit) await changes.run('systemctl', 'daemon-reload')
   if (await changes.succeeds('id', helperWorkerUser))
     await changes.run('userdel', '--force', helperWorkerUser)

@@ -7,7 +7,7 @@ const number = String.raw`\d[\d.]{0,9}`
 /** Matches an address, a host name or an interface, but nothing that could be taken for an option. */
 const name = String.raw`[\w:][\w.:@%+-]{0,254}`
 /** Matches the directory of a program, because an option may name a program by its path. */
-const folder = '(?:/usr(?:/local)?)?/s?bin/'
+const directory = '(?:/usr(?:/local)?)?/s?bin/'
 const unit = String.raw`[\w*][\w.:@*\\-]{0,254}`
 
 /** The commands that run as root, because only root gets their output. */
@@ -26,9 +26,9 @@ const asRoot: readonly string[] = [
 /** The commands that only get a raw socket instead of root, because they read untrusted packets. */
 const withRawSocket: readonly string[] = [
   `ping(?: -[nr46]| -[Wwcsit] ${number}| -I ${name})*(?: --)? ${name}`,
-  `(?:timeout -s INT ${number} )?(?:${folder})?arping(?: -[b0D]| -c ${number}| -[sIi] ${name})* ${name}`,
-  `(?:${folder})?ndisc6 -m -n -r 1 -w ${number} ${name} ${name}`,
-  String.raw`timeout ${number} ${folder}tcpdump -n -l -e -t -v -i ${name} \(ip proto 112 or ip6 proto 112\)`,
+  `(?:timeout -s INT ${number} )?(?:${directory})?arping(?: -[b0D]| -c ${number}| -[sIi] ${name})* ${name}`,
+  `(?:${directory})?ndisc6 -m -n -r 1 -w ${number} ${name} ${name}`,
+  String.raw`timeout ${number} ${directory}tcpdump -n -l -e -t -v -i ${name} \(ip proto 112 or ip6 proto 112\)`,
 ]
 
 const [needsRoot, needsRawSocket] = [asRoot, withRawSocket].map(each => new RegExp(`^(?:${each.join('|')})$`))

@@ -6,7 +6,13 @@
 import { execFile, spawn, spawnSync } from 'node:child_process'
 import { chownSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs'
 import { createServer, type Socket } from 'node:net'
-import { doorFolder, doorRefusal, helperWorkerStateDirectory, locateDoor, progress } from '@lvs/checks/core'
+import {
+  doorDirectory,
+  doorRefusal,
+  helperWorkerStateDirectory,
+  locateDoor,
+  progress,
+} from '@lvs/checks/core'
 import { environment, listSetprivArguments, serveWorkerRequests } from './orders.ts'
 import { findChangeable } from './ownership.ts'
 
@@ -50,7 +56,7 @@ export function runSupervisor(user: string): void {
   server.maxConnections = 2 * maxWaiting
   if (process.env.NOTIFY_SOCKET !== undefined) feedWatchdog()
   process.umask(0o022)
-  mkdirSync(doorFolder, { recursive: true })
+  mkdirSync(doorDirectory, { recursive: true })
   process.umask(0o077)
   // No caller finds a socket that still belongs to root.
   const draft: string = `${socket}.new`

@@ -36,7 +36,7 @@ const onlyPath: number = 0o10000000
 const threeTimes: string = 'for _ in 1 2 3; do (output=$("$@"); printf "%s\\n\\0" "$output") & done; wait'
 const refused: Answer = { code: 'EPERM' }
 
-const folders: readonly string[] = [
+const directories: readonly string[] = [
   '/usr/local/sbin',
   '/usr/local/bin',
   '/usr/sbin',
@@ -49,7 +49,7 @@ function belongsToRoot(path: string): boolean {
   return existsSync(path) && findChangeable(path) === undefined
 }
 
-export const environment = { PATH: folders.filter(belongsToRoot).join(':'), LC_ALL: 'C' } as const
+export const environment = { PATH: directories.filter(belongsToRoot).join(':'), LC_ALL: 'C' } as const
 
 /**
  * Returns the arguments of setpriv that switch to the user of the worker, with one capability.
@@ -119,7 +119,7 @@ async function runFixed(command: string, signal: AbortSignal, starter: string[] 
   const rights = findRights(command)
   const [name = '', ...argv] = command.split(' ')
   const path: string | undefined = environment.PATH.split(':')
-    .map(folder => (name.startsWith('/') ? name : `${folder}/${name}`))
+    .map(directory => (name.startsWith('/') ? name : `${directory}/${name}`))
     .find(belongsToRoot)
   if (rights === undefined || path === undefined) return refused
   const words: string[] =

@@ -15,9 +15,11 @@ export const pagesAsset: string = 'rule-pages'
 /** Reads the pages from the binary, or from the checkout if the program runs from source. */
 export function readPages(): Pages {
   if (isSea()) return new Map(JSON.parse(gunzipSync(getRawAsset(pagesAsset)).toString()))
-  const folder: string = join(import.meta.dirname, '../../../../docs/rules')
-  const files: string[] = readdirSync(folder).filter(file => file.endsWith('.md'))
-  return new Map(files.sort().map(file => [basename(file, '.md'), readFileSync(join(folder, file), 'utf8')]))
+  const directory: string = join(import.meta.dirname, '../../../../docs/rules')
+  const files: string[] = readdirSync(directory).filter(file => file.endsWith('.md'))
+  return new Map(
+    files.sort().map(file => [basename(file, '.md'), readFileSync(join(directory, file), 'utf8')]),
+  )
 }
 
 /** Returns the content of the asset. */

@@ -29,7 +29,7 @@ import { parseCommand } from '#core/command.ts'
 import { validateClusterName } from '#site/file/read-cluster.ts'
 import { readSite } from '#site/file/read-site.ts'
 import { clusterName, emptySite, type Site } from '#site/file/site.ts'
-import { siteFolder } from '#site/file/site-folder.ts'
+import { siteDirectory } from '#site/file/site-folder.ts'
 import { clusterOptions } from '#site/options/options.ts'
 import { quotePath, refuseAfter, UserError } from '#site/options/refusal.ts'
 import { expandWords } from '#site/options/typed-words.ts'
@@ -166,8 +166,8 @@ function refuseExisting(path: string, replace: boolean): void {
 function writeSite(path: string, text: string, replace: boolean): void {
   const temporary: string = join(dirname(path), `.${basename(path)}.${process.pid}`)
   attempt(path, () => {
-    for (const folder of listParents(resolve(path)))
-      if (mkdirSync(folder, { recursive: true }) !== undefined) chmodSync(folder, 0o755)
+    for (const directory of listParents(resolve(path)))
+      if (mkdirSync(directory, { recursive: true }) !== undefined) chmodSync(directory, 0o755)
     try {
       writeFileSync(temporary, text, { flag: 'wx', flush: true })
       chmodSync(temporary, 0o644)
@@ -181,8 +181,8 @@ function writeSite(path: string, text: string, replace: boolean): void {
 }
 
 /** True if only root may enter the directory. It may contain copies with passwords, so `init` leaves it to the user to open it. */
-function isClosed(folder: string): boolean {
-  const { mode, uid, gid } = statSync(folder)
+function isClosed(directory: string): boolean {
+  const { mode, uid, gid } = statSync(directory)
   return (mode & 0o001) === 0 && uid === 0 && (gid === 0 || (mode & 0o010) === 0)
 }
 
@@ -193,7 +193,7 @@ function attempt<Value>(path: string, work: () => Value): Value {
     const { message, hint } = refuseAfter('write', path, error)
     // With sudo, ssh would lack the keys of this user.
     const first: Hint =
-      codeOf(error) === 'EACCES' && path.startsWith(`${siteFolder}/`)
+      codeOf(error) === 'EACCES' && path.startsWith(`${siteDirectory}/`)
         ? [fix('Use lvs-checks setup, which combines your own ssh with sudo')]
         : (hint ?? []).slice(0, 1)
     throw new UserError(message, [...first, orElse(fix('Name another file with -o'))])

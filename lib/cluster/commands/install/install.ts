@@ -27,7 +27,7 @@ export function installLinks(
   if (basename(target) === 'node') {
     return reportUnknown('this is not the built binary: run npm run build, then dist/lvs-checks install DIR')
   }
-  if (!isFolder(folder))
+  if (!isDirectory(folder))
     return reportUnknown(
       `${quote(folder)} is not a directory, create it first: mkdir -p ${quoteWord(folder)}`,
     )
@@ -56,7 +56,7 @@ function describeBarrier(target: string): string {
   return `Nagios and NRPE may be unable to run them: the program is in ${quote(barrier.path)}, which is closed to other users.\n`
 }
 
-function isFolder(path: string): boolean {
+function isDirectory(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isDirectory() === true
 }
 

@@ -51,8 +51,8 @@ export async function publishFiles(
   })
 }
 
-function describeCurrent(unchanged: readonly string[], folder: string): string {
-  return `${count(unchanged.length, 'file')} in ${folder} ${plural(unchanged.length, 'is', 'are')} up to date`
+function describeCurrent(unchanged: readonly string[], directory: string): string {
+  return `${count(unchanged.length, 'file')} in ${directory} ${plural(unchanged.length, 'is', 'are')} up to date`
 }
 
 /** Formats the counts that are not zero, such as `, 1 removed, 3 unchanged`. */

@@ -9,7 +9,7 @@ export const formats = {
 } as const
 
 /** Debian's node_exporter reads this folder by default. */
-export const usualTextfileFolder = '/var/lib/prometheus/node-exporter'
+export const usualTextfileDirectory = '/var/lib/prometheus/node-exporter'
 
 export type Format = keyof typeof formats
 

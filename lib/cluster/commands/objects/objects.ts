@@ -28,7 +28,7 @@ import type { ConfigCopy, DirectorSource } from '#site/file/directors.ts'
 import { readCluster, readSiteFile } from '#site/file/read-cluster.ts'
 import { refuseSkipped } from '#site/file/read-site.ts'
 import type { Site } from '#site/file/site.ts'
-import { siteFolder } from '#site/file/site-folder.ts'
+import { siteDirectory } from '#site/file/site-folder.ts'
 import { type Call, writeOption } from '#site/options/call.ts'
 import { monitoringSystems } from '#site/options/monitored.ts'
 import { refuseAfter, refuseWithoutDirector, UserError } from '#site/options/refusal.ts'
@@ -104,9 +104,9 @@ function validateOptions(format: Format, options: ObjectsOptions): void {
   if (options.check && options.remove) throw new UserError('--check and --remove exclude each other')
   if (options['textfile-folder'] !== undefined && format !== 'prometheus')
     throw new UserError('--textfile-folder requires the format prometheus')
-  if (format === 'prometheus' && options.out !== undefined && resolve(options.out) === siteFolder)
-    throw new UserError(`lvs-checks status would read the rules in ${siteFolder} as a site file`, [
-      fix(`Use -o ${siteFolder}/prometheus`),
+  if (format === 'prometheus' && options.out !== undefined && resolve(options.out) === siteDirectory)
+    throw new UserError(`lvs-checks status would read the rules in ${siteDirectory} as a site file`, [
+      fix(`Use -o ${siteDirectory}/prometheus`),
     ])
   if (options.verify && format === 'grafana')
     throw new UserError('Grafana cannot verify a file: remove --verify')
@@ -339,14 +339,14 @@ export function objectsHelp(family: DistributionFamily | undefined): string {
  */
 export async function removeFiles(
   format: Format,
-  { out: folder, main, site, cluster: named, verify }: ObjectsOptions,
+  { out: directory, main, site, cluster: named, verify }: ObjectsOptions,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Finding> {
   const cluster = named ?? (site === undefined ? undefined : (await readSiteFile(site, probes)).cluster)
-  if (folder === undefined || cluster === undefined)
+  if (directory === undefined || cluster === undefined)
     throw new UserError('--remove requires -o DIR, and --site FILE or --cluster NAME')
-  const publication: Publication = { folder, cluster, format, files: [], main }
+  const publication: Publication = { folder: directory, cluster, format, files: [], main }
   const [changedByHand] = previewPublication(publication).remarks
   if (changedByHand !== undefined) throw new UserError(changedByHand)
   const own = await publish(publication, deadline, { verify })
@@ -358,7 +358,7 @@ export async function removeFiles(
     `kept: lvs-commands${formats[format].extension}. Remove this file when these errors allow it:`,
     ...details,
   ])
-  return state('OK', `${count(removed.length, 'file')} of ${cluster} removed from ${folder}`, {
+  return state('OK', `${count(removed.length, 'file')} of ${cluster} removed from ${directory}`, {
     details: [...removed.map(path => `removed: ${path}`), ...kept],
   })
 }

@@ -2,13 +2,13 @@ import { families, parseAddress } from '@lvs/checks/core'
 import { choice, file, flag, many, type OptionValueType, single, type Values } from '@lvs/plugin'
 import { doubtText, name as hostName, network } from '#site/file/site-values.ts'
 import { commandTimeout, directorsOptions, helpOption } from '#site/options/directors-options.ts'
-import { type Format, usualTextfileFolder } from './files.ts'
+import { type Format, usualTextfileDirectory } from './files.ts'
 
 /**
  * A directory path without special characters.
  * A systemd unit contains it in several places, each with its own rules for quotes.
  */
-const plainFolder: OptionValueType<string> = {
+const plainDirectory: OptionValueType<string> = {
   placeholder: 'DIR',
   expected: 'a full path of letters, digits and _ . + -',
   example: '/var/lib/node_exporter/textfile_collector',
@@ -90,8 +90,8 @@ export const objectsOptions = {
   }),
   verify: flag({ help: 'Write nothing if the new files cannot be verified.', section: 'Output' }),
   replace: flag({ help: 'Replace generated files that were changed by hand.', section: 'Output' }),
-  'textfile-folder': single(plainFolder, {
-    help: `For prometheus: the directory that the textfile collector of node_exporter reads. Default: ${usualTextfileFolder}.`,
+  'textfile-folder': single(plainDirectory, {
+    help: `For prometheus: the directory that the textfile collector of node_exporter reads. Default: ${usualTextfileDirectory}.`,
     section: 'Output',
     since: '0.10.0',
   }),

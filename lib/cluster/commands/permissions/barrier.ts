@@ -35,8 +35,8 @@ export function listBarriers(path: string, use: AccessKind): readonly AccessBarr
   const real = findRealPath(path)
   const permission = requiredPermission[use]
   const own = permission === '' ? [] : [describeBarrier(real, permission)]
-  const folders = new Set([...listParents(path), ...listParents(real)])
-  return [...[...folders].map(folder => describeBarrier(folder, 'x')), ...own].filter(
+  const directories = new Set([...listParents(path), ...listParents(real)])
+  return [...[...directories].map(directory => describeBarrier(directory, 'x')), ...own].filter(
     each => each !== undefined,
   )
 }

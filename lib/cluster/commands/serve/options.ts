@@ -3,12 +3,12 @@ import { file, flag, integer, port, single, type Values, withDefault } from '@lv
 import { renderSections } from '@lvs/plugin/runner'
 
 /** The CheckCommands for Icinga 2 rely on these four constants. */
-export const runFolder = '/run/lvs-checks'
-export const offerFolder = 'icinga'
+export const runDirectory = '/run/lvs-checks'
+export const offerDirectory = 'icinga'
 export const certificateName = 'lvs-checks'
 export const icingaUser = 'icinga'
 
-const folder = { ...file, placeholder: 'DIR' }
+const directory = { ...file, placeholder: 'DIR' }
 
 export const serveOptions = {
   status: flag({ help: 'Show what the running process does. The output is that of a check.' }),
@@ -18,7 +18,7 @@ export const serveOptions = {
   'max-threads': withDefault(integer(1, 256), '8', {
     help: 'Checks that read keepalived.conf or examine this host at once, each in a thread of about 40 MB. The others wait.',
   }),
-  folder: withDefault(folder, runFolder, { help: 'Directory for the files of the running process.' }),
+  folder: withDefault(directory, runDirectory, { help: 'Directory for the files of the running process.' }),
   help: flag({ short: 'h', help: 'Print this help.' }),
   nagios: single(
     { ...file, placeholder: 'SOCKET' },
@@ -27,7 +27,7 @@ export const serveOptions = {
       section: 'Nagios and Naemon',
     },
   ),
-  icinga: withDefault(folder, '/var/lib/icinga2', {
+  icinga: withDefault(directory, '/var/lib/icinga2', {
     help: 'DataDir of Icinga. The CA in it signs a new key at each start.',
     section: 'Icinga 2',
   }),

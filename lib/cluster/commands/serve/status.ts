@@ -13,7 +13,7 @@ import type { Finding } from '#rules/findings.ts'
 import type { CheckReceiver } from './receiver.ts'
 import type { Runner } from './runner/runner.ts'
 
-const socketIn = (folder: string) => join(folder, 'status')
+const socketIn = (directory: string) => join(directory, 'status')
 
 /** Describes what this process does. The result contains no command lines, so every user may see it. */
 export function describeWork(
@@ -62,18 +62,18 @@ export function describeWork(
 const readLog = [inspect('Read the log', "journalctl -u 'lvs-checks@*'")]
 
 /** Serves the status on a Unix socket in the directory. Throws EADDRINUSE if another process uses this directory. */
-export async function listenForStatus(folder: string, describe: () => Finding): Promise<Server> {
-  if ((await queryServeStatus(folder)).state === 'CRITICAL') rmSync(socketIn(folder), { force: true })
+export async function listenForStatus(directory: string, describe: () => Finding): Promise<Server> {
+  if ((await queryServeStatus(directory)).state === 'CRITICAL') rmSync(socketIn(directory), { force: true })
   const server = createServer(socket => {
     socket.on('error', () => undefined).end(JSON.stringify(describe()), () => socket.destroy())
   })
-  await once(server.listen({ path: socketIn(folder), writableAll: true }), 'listening')
+  await once(server.listen({ path: socketIn(directory), writableAll: true }), 'listening')
   return server
 }
 
-export async function queryServeStatus(folder: string): Promise<Finding> {
+export async function queryServeStatus(directory: string): Promise<Finding> {
   try {
-    return JSON.parse(await text(connect({ path: socketIn(folder), signal: AbortSignal.timeout(5_000) })))
+    return JSON.parse(await text(connect({ path: socketIn(directory), signal: AbortSignal.timeout(5_000) })))
   } catch (error) {
     const code: string = codeOf(error)
     if (code !== 'ENOENT' && code !== 'ECONNREFUSED') {

@@ -42,7 +42,7 @@ export const icingaListener: string = `${dirname(usualIcingaMain)}/features-enab
  */
 export async function findMonitoring(
   format: string | undefined,
-  folder: string | undefined,
+  directory: string | undefined,
 ): Promise<MonitoringInstallation> {
   const found = (await Promise.all([findNagios(), findIcinga()])).flatMap(each =>
     each !== undefined && each.format === (format ?? each.format) ? each : [],
@@ -53,7 +53,7 @@ export async function findMonitoring(
     throw new UserError('this host has both Nagios and Icinga 2', [
       fix('Use --monitoring nagios or --monitoring icinga2'),
     ])
-  if (chosen !== undefined) return { ...chosen, folder: resolve(folder ?? chosen.folder) }
+  if (chosen !== undefined) return { ...chosen, folder: resolve(directory ?? chosen.folder) }
   const { installer, nagios } = systems[findFamily() ?? 'debian']
   throw new UserError(
     `this host has ${format === undefined ? 'neither Nagios nor Icinga 2' : `no ${format}`}`,
@@ -71,7 +71,7 @@ export async function findMonitoring(
  * Throws `Refusal` if nagios.cfg does not include the directory of the objects.
  * The nagios.cfg of Red Hat includes no directory.
  */
-export function refuseUnreadFolder({ format, main, folder }: MonitoringInstallation): void {
+export function refuseUnreadDirectory({ format, main, folder }: MonitoringInstallation): void {
   const text: string = format === 'nagios' ? readText(main) : ''
   if (text === '') return
   const included = [...text.matchAll(/^\s*cfg_dir\s*=(.*)$/gm)].map(([, path = '']) =>

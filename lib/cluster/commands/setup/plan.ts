@@ -6,7 +6,7 @@ import { fix, systems } from '@lvs/checks/core'
 import { findProgram } from '@lvs/checks/probe'
 import { joinWords, quoteWord, withVerb } from '@lvs/plugin/text'
 import { readSite } from '#site/file/read-site.ts'
-import { siteFolder } from '#site/file/site-folder.ts'
+import { siteDirectory } from '#site/file/site-folder.ts'
 import { locateHostKeys } from '#site/file/ssh-login.ts'
 import { UserError } from '#site/options/refusal.ts'
 import type { SiteDraft } from '../init/draft.ts'
@@ -17,7 +17,7 @@ import { type AgentSettings, type AgentTarget, findAgentTargets, prepareKey, set
 import { findDirector, type NamedDirector } from './directors.ts'
 import { SshKeyInstaller } from './keys.ts'
 import type { Login } from './machines.ts'
-import { findMonitoring, type MonitoringInstallation, refuseUnreadFolder } from './monitoring.ts'
+import { findMonitoring, type MonitoringInstallation, refuseUnreadDirectory } from './monitoring.ts'
 import { findExistingHosts, hasObjects, planObjects } from './objects.ts'
 import type { SetupOptions } from './options.ts'
 import {
@@ -31,7 +31,7 @@ import {
 import type { AgentToVerify } from './proof/prove.ts'
 import { planVerification } from './proof/step.ts'
 import { type ListedServer, listServers, queryRealServerAddresses, readAddresses } from './real-servers.ts'
-import { locateRecords, readSetupRecord, recordFolder, type SetupRecord, sharedRecords } from './record.ts'
+import { locateRecords, readSetupRecord, recordDirectory, type SetupRecord, sharedRecords } from './record.ts'
 import type { Machine } from './root-shell.ts'
 import { planServe } from './serve.ts'
 import type { SetupSession, Step } from './session.ts'
@@ -109,7 +109,7 @@ export async function planSetup(
       const { format, folder } = monitoring
       const start: SetupRecord = { hadObjects, hadAgents, ...earlier, format, folder, opensDoor }
       const isSettled: boolean = options['no-serve'] || (serve.length === 0 && monitoring.canUseServe)
-      await session.runHere(`mkdir -p ${recordFolder}; rm -f ${locateRecords(site.cluster).undone}
+      await session.runHere(`mkdir -p ${recordDirectory}; rm -f ${locateRecords(site.cluster).undone}
 write ${locateRecords(site.cluster).start} ${quoteWord(JSON.stringify(start, Object.keys(start).sort()))} 2>/dev/null
 ${isSettled ? `: >>${sharedRecords.serveSettled}` : ''}`)
     },
@@ -132,16 +132,16 @@ async function chooseMonitoring(
   earlier: SetupRecord | undefined,
 ): Promise<MonitoringInstallation> {
   const isLoaded: boolean = existsSync(locateRecords(cluster).reload)
-  const keepsFolder: boolean = (monitoring ?? earlier?.format) === earlier?.format
+  const keepsDirectory: boolean = (monitoring ?? earlier?.format) === earlier?.format
   const found = await findMonitoring(
     monitoring ?? earlier?.format,
-    out ?? (keepsFolder ? earlier?.folder : undefined),
+    out ?? (keepsDirectory ? earlier?.folder : undefined),
   )
   if (isLoaded && earlier !== undefined && earlier.folder !== found.folder)
     throw new UserError(`the objects of ${cluster} are in ${earlier.folder}`, [
       fix('To move them, use --undo first'),
     ])
-  refuseUnreadFolder(found)
+  refuseUnreadDirectory(found)
   return found
 }
 
@@ -180,7 +180,7 @@ class AgentPlanner {
       'Each host with an agent gets:',
       ...listHostChanges(this.#settings.opensDoor),
       ownChanges,
-      `It keeps a record for the undo in ${recordFolder}, and the history in /var/cache/lvs-checks.`,
+      `It keeps a record for the undo in ${recordDirectory}, and the history in /var/cache/lvs-checks.`,
     ]
     return {
       title: `Set up the agent on ${machine.name}`,
@@ -319,7 +319,7 @@ async function planSite(
         settings: Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined)),
       })
       readSite(text, path)
-      await session.runHere(`mkdir -p ${siteFolder}
+      await session.runHere(`mkdir -p ${siteDirectory}
 write ${locateRecords(cluster).site} ${quoteWord(text.trimEnd())} 2>/dev/null
 step=${quoteWord(`make sure that ${path} is new`)}; [ ! -e ${quoteWord(path)} ]
 write ${quoteWord(path)} ${quoteWord(text.trimEnd())}`)

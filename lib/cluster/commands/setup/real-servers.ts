@@ -122,13 +122,13 @@ export function listServers(
 
 /** Returns the Host names in ~/.ssh/config, each with the host that it stands for. */
 function readAliases({ probes, deadline }: Context): Promise<{ alias: string; target: string }[]> {
-  const folder = `${homedir()}/.ssh`
-  const main: string = readText(`${folder}/config`)
+  const directory = `${homedir()}/.ssh`
+  const main: string = readText(`${directory}/config`)
   const patterns: string[] = [...main.matchAll(/^[ \t]*Include[ \t=]+(.*)$/gim)].flatMap(([, list = '']) =>
     list.trim().split(/\s+/),
   )
   const included: string[] = globSync(
-    patterns.map(each => resolvePath(folder, each.replace(/^~/, homedir()))),
+    patterns.map(each => resolvePath(directory, each.replace(/^~/, homedir()))),
   )
   const lines = [main, ...included.map(path => readText(path))]
     .join('\n')

@@ -6,18 +6,18 @@
 import * as z from 'zod'
 import { monitoringSystems } from '#site/options/monitored.ts'
 import { quotePath, UserError } from '#site/options/refusal.ts'
-import { listFolder, readText } from '../objects/publish/survey.ts'
+import { listDirectory, readText } from '../objects/publish/survey.ts'
 
-export const recordFolder: string = '/var/lib/lvs-checks-monitoring'
+export const recordDirectory: string = '/var/lib/lvs-checks-monitoring'
 
 /** The record files that all clusters share. */
 export const sharedRecords = {
   /** Names the systemd unit that the setup has enabled. */
-  serve: `${recordFolder}/serve`,
+  serve: `${recordDirectory}/serve`,
   /** If this file exists, only the user enables `lvs-checks serve`, not a later setup. */
-  serveSettled: `${recordFolder}/serve-settled`,
+  serveSettled: `${recordDirectory}/serve-settled`,
   /** Exists if the setup has created the CA of Icinga 2. */
-  authority: `${recordFolder}/authority`,
+  authority: `${recordDirectory}/authority`,
 } as const
 
 const startEnding: string = '.json'
@@ -35,7 +35,7 @@ export interface SetupRecordPaths {
 }
 
 export function locateRecords(cluster: string): SetupRecordPaths {
-  const path = `${recordFolder}/${cluster}`
+  const path = `${recordDirectory}/${cluster}`
   return {
     start: `${path}${startEnding}`,
     reload: `${path}.reload`,
@@ -45,7 +45,7 @@ export function locateRecords(cluster: string): SetupRecordPaths {
 }
 
 export function hasOtherCluster(cluster: string): boolean {
-  return listFolder(recordFolder).some(
+  return listDirectory(recordDirectory).some(
     ({ name }) => name.endsWith(startEnding) && name !== `${cluster}${startEnding}`,
   )
 }

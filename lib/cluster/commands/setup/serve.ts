@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs'
 import { defaultsOf } from '@lvs/plugin/runner'
 import { quoteWord } from '@lvs/plugin/text'
-import { runFolder, serveOptions } from '../serve/options.ts'
+import { runDirectory, serveOptions } from '../serve/options.ts'
 import { runAsAdmin, thisMachine } from './machines.ts'
 import { adviseLog, icingaData, type MonitoringInstallation, renderCallAs } from './monitoring.ts'
 import { hasOtherCluster, sharedRecords } from './record.ts'
@@ -60,7 +60,7 @@ ${renderServeWait(user)}`
     {
       title: 'Enable the service lvs-checks serve, which runs all checks in one process',
       details: [
-        `Its unit is lvs-checks@${user}.service, and its directory is ${runFolder}.`,
+        `Its unit is lvs-checks@${user}.service, and its directory is ${runDirectory}.`,
         ...(format === 'icinga2' ? aboutIcinga : []),
       ],
       mayFail: true,

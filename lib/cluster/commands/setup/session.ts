@@ -3,7 +3,7 @@ import { type CommandResult, failure, type Probes, success } from '@lvs/checks/p
 import { startDeadline } from '@lvs/plugin/runner'
 import { quoteWord, quoteWords } from '@lvs/plugin/text'
 import type { CheckLoaders, Context } from '#agent/run-check.ts'
-import { siteFolder } from '#site/file/site-folder.ts'
+import { siteDirectory } from '#site/file/site-folder.ts'
 import { UserError } from '#site/options/refusal.ts'
 import { readSshConfig } from '../init/ssh-config.ts'
 import { selfCommand } from '../serve/self.ts'
@@ -71,7 +71,7 @@ export class SetupSession implements Disposable {
   #addSudo(probes: Probes): Probes {
     const readFile: Probes['readFile'] = async (path, ...limits) => {
       const own = await probes.readFile(path, ...limits)
-      if (own.ok || own.kind !== 'denied' || !path.startsWith(`${siteFolder}/`)) return own
+      if (own.ok || own.kind !== 'denied' || !path.startsWith(`${siteDirectory}/`)) return own
       const { exitCode, stdout } = await this.runAsRoot(thisMachine, { line: `cat ${quoteWord(path)}` })
       return exitCode === 0 ? success(Buffer.from(stdout)) : own
     }

@@ -7,7 +7,7 @@ import { quoteWord } from '@lvs/plugin/text'
 import { readSiteFile } from '#site/file/read-cluster.ts'
 import { refuseSkipped } from '#site/file/read-site.ts'
 import { emptySite, type Site, type SiteDirector } from '#site/file/site.ts'
-import { siteFolder } from '#site/file/site-folder.ts'
+import { siteDirectory } from '#site/file/site-folder.ts'
 import { clusterOptions } from '#site/options/options.ts'
 import { UserError } from '#site/options/refusal.ts'
 import { siteEnding } from '#site/options/typed-words.ts'
@@ -39,15 +39,15 @@ export async function findSiteFile(
   probes: Probes,
 ): Promise<SiteFile> {
   const name: string = cluster ?? emptySite.cluster
-  const usual: string = join(siteFolder, `${name}.yaml`)
+  const usual: string = join(siteDirectory, `${name}.yaml`)
   const found: SiteFile[] = []
-  const names = await probes.listFolder(siteFolder, maxFiles)
+  const names = await probes.listFolder(siteDirectory, maxFiles)
   if (!names.ok && names.kind !== 'missing')
     throw new UserError(names.text, [
-      fix('Let your user read this directory', `sudo setfacl -m u:$USER:rx ${siteFolder}`),
+      fix('Let your user read this directory', `sudo setfacl -m u:$USER:rx ${siteDirectory}`),
     ])
   for (const each of (names.ok ? names.value : []).filter(file => siteEnding.test(file))) {
-    const path: string = join(siteFolder, each)
+    const path: string = join(siteDirectory, each)
     const site: Site | undefined = await readSiteFile(path, probes).catch(error => {
       // A broken file may be that of this cluster.
       if (cluster === undefined || path === usual) throw error
@@ -149,7 +149,7 @@ export async function planSiteUndo(
   if (written === '' || !existsSync(path)) return undefined
   const file: string = quoteWord(path)
   if (removeAgentMarks(written) === removeAgentMarks(await session.readText(path)))
-    return { title: `Remove ${path}.`, script: `run rm ${file}; rmdir ${siteFolder} 2>/dev/null || true` }
+    return { title: `Remove ${path}.`, script: `run rm ${file}; rmdir ${siteDirectory} 2>/dev/null || true` }
   return {
     title: `Rename ${path} to ${path}.undone, because you have changed it.`,
     script: `run mv --backup=numbered ${file} ${file}.undone`,

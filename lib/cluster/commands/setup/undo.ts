@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { fix } from '@lvs/checks/core'
 import { joinWords, quoteWord, withVerb } from '@lvs/plugin/text'
-import { locateHostKeys, setupFolder } from '#site/file/ssh-login.ts'
+import { locateHostKeys, setupDirectory } from '#site/file/ssh-login.ts'
 import { UserError } from '#site/options/refusal.ts'
 import { readText } from '../objects/publish/survey.ts'
 import { ownKeyFunctions, renderKeyRemoval } from '../ssh/own-keys.ts'
@@ -19,7 +19,7 @@ import {
   hasOtherCluster,
   locateRecords,
   readSetupRecord,
-  recordFolder,
+  recordDirectory,
   type SetupRecord,
   sharedRecords,
 } from './record.ts'
@@ -133,7 +133,7 @@ async function planAgentsUndo(
   const removeKey: Step = {
     title: 'Remove the key from this host, unless another cluster needs it',
     needs: steps,
-    left: `the key in ${setupFolder}`,
+    left: `the key in ${setupDirectory}`,
     run: async () =>
       session.report(...(await runWithKeys(renderKeyRemoval(locateHostList(path)))).split('\n')),
   }
@@ -144,13 +144,13 @@ async function planOwnFiles(session: SetupSession, file: SiteFile, keepsSite: bo
   const site = keepsSite ? undefined : await planSiteUndo(session, file)
   const shared: string[] = hasOtherCluster(file.cluster) ? [] : Object.values(sharedRecords)
   const script = `${site?.script ?? ''}
-step=${quoteWord(`remove the records in ${recordFolder}`)}; echo "+ $step" >&2
+step=${quoteWord(`remove the records in ${recordDirectory}`)}; echo "+ $step" >&2
 rm -f ${[...shared, ...Object.values(locateRecords(file.cluster))].join(' ')}
-rmdir ${recordFolder} 2>/dev/null || true`
+rmdir ${recordDirectory} 2>/dev/null || true`
   return {
     title: 'Remove the records of the setup',
     details: [...(site === undefined ? [] : [site.title]), 'The history in /var/cache/lvs-checks stays.'],
-    left: `${file.path} and the records in ${recordFolder}, which the next run needs`,
+    left: `${file.path} and the records in ${recordDirectory}, which the next run needs`,
     run: async () => void (await session.runHere(script)),
   }
 }

@@ -1,23 +1,23 @@
 /** Texts that list each change of the setup, for its plan and for the header of the script. */
 
 import {
-  doorFolder,
+  doorDirectory,
   doorSettings,
   helperWorkerStateDirectory,
   helperWorkerUser,
   missingProgramsFile,
 } from '@lvs/checks/core'
-import { setupFolder, setupUser } from '#site/file/ssh-login.ts'
+import { setupDirectory, setupUser } from '#site/file/ssh-login.ts'
 import { unitFile } from '../door/unit.ts'
 import { hostRecord } from './host-start.ts'
 import { packages } from './host-steps.ts'
 
 /** What the setup changes on the monitoring host. */
-export const ownChanges: string = `This host keeps the keys, the host keys and a list of the hosts in ${setupFolder}.`
+export const ownChanges: string = `This host keeps the keys, the host keys and a list of the hosts in ${setupDirectory}.`
 
 const doorChanges: readonly string[] = [
   `- The privileged helper, through which this user sees what root sees, but can change nothing: lvs-checks-door@${setupUser}.service,`,
-  `  ${unitFile}, ${doorSettings} and ${doorFolder}.`,
+  `  ${unitFile}, ${doorSettings} and ${doorDirectory}.`,
   `- The user and group ${helperWorkerUser}, which runs the checks in the privileged helper, with ${helperWorkerStateDirectory}.`,
   '- If /proc has hidepid: the group procview for the privileged helper, gid=procview in /etc/fstab, and a remount of /proc.',
 ]
@@ -37,8 +37,8 @@ export function listHostChanges(opensDoor: boolean): string[] {
 
 export function describeNewKey(hasBegun: boolean): string {
   return hasBegun
-    ? `Continue with the new key in ${setupFolder}, which an earlier run has made`
-    : `Make a new key in ${setupFolder}`
+    ? `Continue with the new key in ${setupDirectory}, which an earlier run has made`
+    : `Make a new key in ${setupDirectory}`
 }
 
 export const keyChanges: readonly string[] = [

@@ -3,13 +3,13 @@
 import { quoteWord, quoteWords } from '@lvs/plugin/text'
 import { secondKey, secondKeyMark } from '#site/file/setup-keys.ts'
 import type { Site } from '#site/file/site.ts'
-import { narrowToHost, setupFolder, setupKey, setupUser } from '#site/file/ssh-login.ts'
+import { narrowToHost, setupDirectory, setupKey, setupUser } from '#site/file/ssh-login.ts'
 import { selfCommand } from '../serve/self.ts'
 
 /** The file with all public keys that this host has had. Only they show which line on another host is ours. */
-const knownKeys: string = `${setupFolder}/public-keys`
+const knownKeys: string = `${setupDirectory}/public-keys`
 /** The file that lists the hosts that still have the old key. It exists from the start of a key replacement to its end. */
-export const pendingHosts: string = `${setupFolder}/hosts-with-old-key`
+export const pendingHosts: string = `${setupDirectory}/hosts-with-old-key`
 
 /** The time that a running check may need from the choice of its keys to its login. */
 const loginSeconds: number = 5
@@ -18,7 +18,7 @@ const loginSeconds: number = 5
 export const ownKeyFunctions: string = `key_files='${setupKey} ${secondKey}' pending=${pendingHosts}
 list_public_keys() { cat ${setupKey}.pub ${secondKey}.pub "$@" 2>/dev/null | cut -d ' ' -f 1,2 | grep -E '^[a-z0-9-]+ AAAA[A-Za-z0-9+/=]{40,}$' || true; }
 list_our_keys() { list_public_keys ${knownKeys} | LC_ALL=C sort -u; }
-list_set_up_hosts() { ls ${setupFolder} 2>/dev/null | sed -n 's/+${setupUser}$//p'; }
+list_set_up_hosts() { ls ${setupDirectory} 2>/dev/null | sed -n 's/+${setupUser}$//p'; }
 
 # settle_host HOST: this host has no old key.
 settle_host() { [ ! -e $pending ] || write $pending "$(grep -vxF -e "$1" $pending)" 2>/dev/null; }
@@ -27,7 +27,7 @@ end_replacement() {
   if grep -qs . $pending; then
     echo "These hosts may still accept an old key: $(xargs <$pending). Use --replace-key. If a host is gone, remove it from $pending."
   elif [ -e $pending ]; then
-    step='remove the old key from ${setupFolder}'; echo "+ $step" >&2
+    step='remove the old key from ${setupDirectory}'; echo "+ $step" >&2
     rm -f ${setupKey}.old ${secondKey}.old $pending
   fi
 }`
@@ -44,15 +44,15 @@ make_key() {
   ssh-keygen -q -t $2 -N '' -C '' -f $1.new 2>/dev/null || ssh-keygen -q -t ecdsa -N '' -C '' -f $1.new
   ssh-keygen -y -f $1.new >$1.new.pub
   chown "$owner" $1.new
-  if [ $1 = ${setupKey} ] || grep -qsxF '${secondKeyMark}' ${setupFolder}/*+${setupUser}; then
-    hosts=$({ list_set_up_hosts; cat ${setupFolder}/hosts-of-* 2>/dev/null; } | sed '/^$/d' | sort -u)
+  if [ $1 = ${setupKey} ] || grep -qsxF '${secondKeyMark}' ${setupDirectory}/*+${setupUser}; then
+    hosts=$({ list_set_up_hosts; cat ${setupDirectory}/hosts-of-* 2>/dev/null; } | sed '/^$/d' | sort -u)
     [ -z "$hosts" ] || write $pending "$hosts"
   fi
   rm -f $1.pub; mv $1.new $1; mv $1.new.pub $1.pub
 }
 make_keys() {
-  step='create ${setupFolder}'
-  install -d -m 755 ${setupFolder}
+  step='create ${setupDirectory}'
+  install -d -m 755 ${setupDirectory}
   [ -z "$(list_our_keys)" ] || write ${knownKeys} "$(list_our_keys)"
   make_key ${setupKey} ed25519
   make_key ${secondKey} ecdsa
@@ -76,8 +76,8 @@ print_keys() {
 }
 # print_shared LIST: prints the variable with the host keys of the clusters that have another list.
 print_shared() {
-  codes=$(find ${setupFolder} -name 'hosts-of-*' ! -samefile "$1" -exec cat {} + | while read -r host; do
-    grep -soE 'AAAA[A-Za-z0-9+/]{40,}' "${setupFolder}/$host+${setupUser}" | cut -c -100
+  codes=$(find ${setupDirectory} -name 'hosts-of-*' ! -samefile "$1" -exec cat {} + | while read -r host; do
+    grep -soE 'AAAA[A-Za-z0-9+/]{40,}' "${setupDirectory}/$host+${setupUser}" | cut -c -100
   done)
   echo "shared='$codes'"
 }
@@ -115,12 +115,12 @@ write "$list" "$({ [ ! -e "$list" ] || cat "$list"; printf '%s\n' ${quoteWords(a
 
 /** Returns a script that removes the keys from this host, unless another host still has one. */
 export function renderKeyRemoval(hostList: string): string {
-  return `step='remove ${setupFolder}'
+  return `step='remove ${setupDirectory}'
 left=$(list_set_up_hosts)
-if [ -z "$left" ]; then rm -rf ${setupFolder}; else
+if [ -z "$left" ]; then rm -rf ${setupDirectory}; else
   # An empty list shows that this cluster needs no host.
   write ${quoteWord(hostList)} ''
-  echo "${setupFolder} stays, because these hosts still have its key:" $left
+  echo "${setupDirectory} stays, because these hosts still have its key:" $left
   end_replacement
 fi`
 }

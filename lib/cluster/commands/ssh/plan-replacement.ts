@@ -6,10 +6,10 @@ import { type Director, nameDirectors, undescribed } from '#site/file/directors.
 import { addTransport, readSiteFile } from '#site/file/read-cluster.ts'
 import type { Site } from '#site/file/site.ts'
 import { addSiteOptions } from '#site/file/site-options.ts'
-import { findOwnPort, locateHostKeys, setupFolder, setupUser } from '#site/file/ssh-login.ts'
+import { findOwnPort, locateHostKeys, setupDirectory, setupUser } from '#site/file/ssh-login.ts'
 import { directorsOptions } from '#site/options/directors-options.ts'
 import { UserError } from '#site/options/refusal.ts'
-import { listFolder, readText } from '../objects/publish/survey.ts'
+import { listDirectory, readText } from '../objects/publish/survey.ts'
 import { pendingHosts, writeTrialSite } from './own-keys.ts'
 import { listOtherSites, readHostList } from './plan-undo.ts'
 import type { KeyHolder, KeyReplacement } from './script.ts'
@@ -27,7 +27,7 @@ export async function planReplacement(path: string, probes: Probes): Promise<Key
     for (const address of (await readHostList(each, probes)) ?? []) sites.getOrInsert(address, site)
   }
   const ending = `+${setupUser}`
-  for (const { name } of listFolder(setupFolder))
+  for (const { name } of listDirectory(setupDirectory))
     if (name.endsWith(ending)) sites.getOrInsert(name.slice(0, -ending.length), own)
   if (sites.size === 0)
     throw new UserError('no host has a key of this monitoring host', [

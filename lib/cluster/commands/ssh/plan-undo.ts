@@ -4,8 +4,8 @@ import { dirname, join, resolve } from 'node:path'
 import { fix } from '@lvs/checks/core'
 import { listParents, type Probes, readTextFile } from '@lvs/checks/probe'
 import { readSiteFile } from '#site/file/read-cluster.ts'
-import { siteFolder } from '#site/file/site-folder.ts'
-import { acceptsSetup, locateHostKeys, setupFolder } from '#site/file/ssh-login.ts'
+import { siteDirectory } from '#site/file/site-folder.ts'
+import { acceptsSetup, locateHostKeys, setupDirectory } from '#site/file/ssh-login.ts'
 import { UserError } from '#site/options/refusal.ts'
 import { findRealPath } from '../real-path.ts'
 import type { SshSetupTarget, UndoneHost, UndoScriptInput } from './script.ts'
@@ -31,7 +31,7 @@ const nameLimit = 100_000
  * The setup keeps one for each, because a host may leave its cluster or belong to a second one.
  */
 export function locateHostList(site: string): string {
-  return `${setupFolder}/${listPrefix}${encodeURIComponent(findRealPath(resolve(site)))}`
+  return `${setupDirectory}/${listPrefix}${encodeURIComponent(findRealPath(resolve(site)))}`
 }
 
 /** Returns the hosts that have the key for this site file, and the other clusters that still need some of them. */
@@ -69,15 +69,17 @@ export async function planUndo(
  * Before version 0.11.0, the setup wrote no host lists, so this also searches the usual directories.
  */
 export async function listOtherSites(site: string, probes: Probes): Promise<string[]> {
-  const list = async (folder: string): Promise<readonly string[]> => {
-    const names = await probes.listFolder(folder, nameLimit)
+  const list = async (directory: string): Promise<readonly string[]> => {
+    const names = await probes.listFolder(directory, nameLimit)
     return names.ok ? names.value : []
   }
-  const paths: string[] = (await list(setupFolder))
+  const paths: string[] = (await list(setupDirectory))
     .filter(name => name.startsWith(listPrefix) && !name.endsWith('.new'))
     .map(name => decodeURIComponent(name.slice(listPrefix.length)))
-  for (const folder of [siteFolder, dirname(site)])
-    paths.push(...(await list(folder)).filter(name => /\.ya?ml$/.test(name)).map(name => join(folder, name)))
+  for (const directory of [siteDirectory, dirname(site)])
+    paths.push(
+      ...(await list(directory)).filter(name => /\.ya?ml$/.test(name)).map(name => join(directory, name)),
+    )
   return [...new Set(paths.map(path => findRealPath(resolve(path))))].filter(
     path => path !== findRealPath(resolve(site)),
   )

@@ -3,7 +3,7 @@
 import { quoteWord, quoteWords } from '@lvs/plugin/text'
 import { listJumps } from '#collect/jump-host.ts'
 import type { Site } from '#site/file/site.ts'
-import { locateHostKeys, setupFolder, setupUser } from '#site/file/ssh-login.ts'
+import { locateHostKeys, setupDirectory, setupUser } from '#site/file/ssh-login.ts'
 import { newKeySteps, oldKeySteps } from './authorized-keys.ts'
 import { describeNewKey, jumpAdvice, keyChanges, listHostChanges, ownChanges } from './changes.ts'
 import { setupSteps } from './host-steps.ts'
@@ -139,7 +139,7 @@ export function renderUndo({
   return `# Run this script as root on the monitoring host, or use --run. It undoes lvs-checks ssh-setup, and prints each change.
 # It logs in to each host at its end with your own ssh, and removes the key of this host there.
 # If no other key remains, it also removes the permissions, the user ${setupUser}, and the packages that the setup has installed.
-# On this host, it removes the host keys. If no other host has the key, it removes ${setupFolder}.
+# On this host, it removes the host keys. If no other host has the key, it removes ${setupDirectory}.
 ${renderStart(login, listOwnLogins(login, targets), undoSteps)}
 # undo HOST FILE: also removes the file with its host keys.
 undo() {

@@ -10,7 +10,7 @@ import { parseCommand } from '#core/command.ts'
 import type { DirectorSource } from '#site/file/directors.ts'
 import { readCluster, readSiteFile } from '#site/file/read-cluster.ts'
 import type { Site } from '#site/file/site.ts'
-import { acceptsSetup, findOwnPort, findSshUser, setupFolder, setupKey } from '#site/file/ssh-login.ts'
+import { acceptsSetup, findOwnPort, findSshUser, setupDirectory, setupKey } from '#site/file/ssh-login.ts'
 import { type Checks, checkOf, wordsOf } from '#site/options/call.ts'
 import { directorsOptions } from '#site/options/directors-options.ts'
 import { UserError } from '#site/options/refusal.ts'
@@ -165,7 +165,7 @@ function withoutRestrictedKey(probes: Probes): Probes {
   return {
     ...probes,
     describeFile: async path =>
-      path.startsWith(`${setupFolder}/`) ? failure('missing', 'it is hidden') : probes.describeFile(path),
+      path.startsWith(`${setupDirectory}/`) ? failure('missing', 'it is hidden') : probes.describeFile(path),
   }
 }
 

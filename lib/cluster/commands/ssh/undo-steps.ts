@@ -1,5 +1,5 @@
 import {
-  doorFolder,
+  doorDirectory,
   doorSettings,
   helperWorkerStateDirectory,
   helperWorkerUser,
@@ -58,10 +58,10 @@ const leftovers: string = `  close_door() {
     if command -v lvs-checks >/dev/null && run lvs-checks door --close --user "$user"; then return; fi
     # The package is gone, or it has version 0.12.0 and the user is gone.
     [ ! -e ${unitFile} ] || run systemctl disable --now "lvs-checks-door@$user.service"
-    [ -z "$uid" ] || rm -f "${doorFolder}/$uid"
+    [ -z "$uid" ] || rm -f "${doorDirectory}/$uid"
     run rm -f "${doorSettings}/$user"
     [ -z "$(ls ${doorSettings})" ] || return 0
-    run rm -rf ${doorSettings} ${doorFolder} ${helperWorkerStateDirectory} ${unitFile}
+    run rm -rf ${doorSettings} ${doorDirectory} ${helperWorkerStateDirectory} ${unitFile}
     [ ! -d /run/systemd/system ] || run systemctl daemon-reload
     ! id ${helperWorkerUser} >/dev/null 2>&1 || run userdel --force ${helperWorkerUser}
   }

@@ -7,11 +7,11 @@ import { siteEnding } from '#site/options/typed-words.ts'
 const nameLimit: number = 10_000
 
 /** Returns the paths of the site files in a directory. It skips hidden files, in which editors keep their locks. */
-export async function listSiteFiles(folder: string, probes: Probes): Promise<Outcome<readonly string[]>> {
-  const names = await probes.listFolder(folder, nameLimit)
+export async function listSiteFiles(directory: string, probes: Probes): Promise<Outcome<readonly string[]>> {
+  const names = await probes.listFolder(directory, nameLimit)
   if (!names.ok) return names.kind === 'missing' ? success([]) : names
   const own = names.value.filter(name => siteEnding.test(name) && !name.startsWith('.'))
-  return success(own.map(name => join(folder, name)))
+  return success(own.map(name => join(directory, name)))
 }
 
 /** Returns the name of a site file without its ending: `shop` for /etc/lvs-checks/shop.yaml. */

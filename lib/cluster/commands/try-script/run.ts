@@ -107,15 +107,15 @@ async function openPipe(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<readonly [number, number]>> {
-  const folder: string = mkdtempSync('/run/lvs-checks-script-')
-  const path = `${folder}/output`
+  const directory: string = mkdtempSync('/run/lvs-checks-script-')
+  const path = `${directory}/output`
   try {
     const made = await probes.command('mkfifo', ['-m', '600', path], deadline)
     if (!made.ok) return made
     chownSync(path, uid, gid)
     return success([openSync(path, constants.O_RDONLY | constants.O_NONBLOCK), openSync(path, 'w')])
   } finally {
-    rmSync(folder, { recursive: true })
+    rmSync(directory, { recursive: true })
   }
 }
 

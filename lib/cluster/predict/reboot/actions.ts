@@ -8,7 +8,7 @@ import {
   fix,
   inspect,
   type NonEmpty,
-  networkFolders,
+  networkDirectories,
   orElse,
   runCommand,
 } from '@lvs/checks/core'
@@ -47,7 +47,9 @@ function removeObstacle(obstacle: Obstacle, facts: NonEmpty<BootFact>, hasSystem
       if (detail === 'nmcli')
         return [runCommand(`nmcli connection modify ${word} connection.autoconnect yes`)]
       if (detail === 'ifupdown')
-        return [runCommand(`sed -i ${quoteWord(`$a auto ${name}`)} ${networkFolders.ifupdown}/interfaces`)]
+        return [
+          runCommand(`sed -i ${quoteWord(`$a auto ${name}`)} ${networkDirectories.ifupdown}/interfaces`),
+        ]
       return [
         fix(
           `Remove the line with ${detail === 'ifcfg' ? 'ONBOOT=no or ONPARENT=no' : 'autoconnect=false'} from ${name}`,

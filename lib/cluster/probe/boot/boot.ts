@@ -3,7 +3,7 @@
  * The prediction of a reboot uses the result.
  */
 
-import { networkFolders } from '@lvs/checks/core'
+import { networkDirectories } from '@lvs/checks/core'
 import type { Interface } from '@lvs/checks/parsers'
 import type { Probes } from '@lvs/checks/probe'
 import type { Deadline } from '@lvs/plugin'
@@ -42,7 +42,7 @@ export const ofKeepalived = 'scripts of keepalived'
 
 /** Files whose effect was never tested with a real boot. They may restore what they mention. */
 const otherFiles: readonly string[] = [
-  `${networkFolders.netplan}/*.yaml`,
+  `${networkDirectories.netplan}/*.yaml`,
   ...['network-scripts/ifcfg-*', 'network-scripts/route*', 'modules/*.modules'].map(
     each => `/etc/sysconfig/${each}`,
   ),

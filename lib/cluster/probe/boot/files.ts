@@ -101,11 +101,11 @@ export class BootFiles {
     this.unread.set(items, { topic, problem })
   }
 
-  async list(folder: string, topic?: Topic): Promise<readonly string[]> {
-    const known = this.#folders.get(folder)
-    const names = known ?? (await this.limitedProbes.listFolder(folder, max.names))
-    this.#folders.set(folder, names)
-    if (!names.ok) this.#note(folder, topic, names)
+  async list(directory: string, topic?: Topic): Promise<readonly string[]> {
+    const known = this.#folders.get(directory)
+    const names = known ?? (await this.limitedProbes.listFolder(directory, max.names))
+    this.#folders.set(directory, names)
+    if (!names.ok) this.#note(directory, topic, names)
     return valueIfOk(names) ?? []
   }
 
@@ -122,10 +122,10 @@ export class BootFiles {
    * Lists the files `*.conf` of directories such as sysctl.d, sorted by name.
    * A file hides those with its name in later directories.
    */
-  async listMerged(folders: readonly string[], topic: Topic, end = 'conf'): Promise<string[]> {
+  async listMerged(directories: readonly string[], topic: Topic, end = 'conf'): Promise<string[]> {
     const paths = new Map<string, string>()
-    for (const folder of folders)
-      for (const path of await this.expand(`${folder}/*.${end}`, topic))
+    for (const directory of directories)
+      for (const path of await this.expand(`${directory}/*.${end}`, topic))
         paths.getOrInsert(posix.basename(path), path)
     return [...paths.keys()].toSorted().flatMap(name => paths.get(name) ?? [])
   }

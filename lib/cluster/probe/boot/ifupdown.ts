@@ -1,7 +1,7 @@
 /** Follows what ifupdown does at boot: the stanzas of /etc/network/interfaces and their scripts. */
 
 import { posix } from 'node:path'
-import { networkFolders } from '@lvs/checks/core'
+import { networkDirectories } from '@lvs/checks/core'
 import {
   addAddress,
   addGateway,
@@ -16,7 +16,7 @@ import type { BootOrigin, Obstacle } from './effect.ts'
 import type { BootFiles } from './files.ts'
 import { usualPath } from './start-unit.ts'
 
-const folder: string = networkFolders.ifupdown
+const directory: string = networkDirectories.ifupdown
 /** Matches the file names that run-parts, `source-directory` and the cron of Debian accept. They skip all others. */
 export const plainName = /\/[\w-]+$/
 
@@ -26,7 +26,7 @@ export async function startIfupdown(
   hardware: readonly string[],
   programs: Programs,
 ): Promise<void> {
-  const lines: Line[] = await readLines(`${folder}/interfaces`, programs.files, new Set())
+  const lines: Line[] = await readLines(`${directory}/interfaces`, programs.files, new Set())
   const defaults: string = (await programs.files.read('/etc/default/networking')) ?? ''
   const skipsSome: boolean = /^(?:CONFIGURE_INTERFACES="?no|EXCLUDE_INTERFACES="?\w)/m.test(defaults)
   const stanzas = skipsSome ? undefined : listStanzas(lines)
@@ -94,7 +94,7 @@ async function raise(
     for (const { text, place } of select(keyword))
       isSure = (await programs.runLine(text, { ...call, place, isSure })) === true && isSure
 
-    for (const path of await programs.files.expand(`${folder}/${hooks}/*`, 'scripts')) {
+    for (const path of await programs.files.expand(`${directory}/${hooks}/*`, 'scripts')) {
       const dotted: Obstacle | undefined = plainName.test(path)
         ? undefined
         : { reason: 'dotted name', name: path }
@@ -106,7 +106,7 @@ async function raise(
     }
   }
   await runAll(/^pre-up$/, 'if-pre-up.d')
-  const helpers = await programs.files.list(`${folder}/if-pre-up.d`)
+  const helpers = await programs.files.list(`${directory}/if-pre-up.d`)
   const isMade: boolean =
     /^[^:]+\.\d+$/.test(name) ||
     Object.entries(helperOptions).some(

@@ -1,7 +1,7 @@
 /** Follows what systemd-networkd, netplan and NetworkManager set up at boot. */
 
 import { posix } from 'node:path'
-import { networkFolders } from '@lvs/checks/core'
+import { networkDirectories } from '@lvs/checks/core'
 import type { Interface } from '@lvs/checks/parsers'
 import { matches } from '@lvs/checks/probe'
 import {
@@ -88,7 +88,7 @@ export async function startNetworkd(
       ? await files.ask('networkctl', '--json=short', 'list')
       : ''
   for (const each of parseNetworkd(shown ?? '') ?? [])
-    programs.apply([each], { ...service, place: networkFolders.netplan })
+    programs.apply([each], { ...service, place: networkDirectories.netplan })
   if (isGenerated && shown !== undefined) for (const path of closed) files.unread.delete(path)
 }
 
@@ -103,8 +103,8 @@ export async function isNetplanApplied(files: BootFiles): Promise<boolean> {
     )
   const generated = await listTimes(...(await files.expand('/run/systemd/network/*-netplan-*')))
   const written = await listTimes(
-    networkFolders.netplan,
-    ...(await files.expand(`${networkFolders.netplan}/*.yaml`)),
+    networkDirectories.netplan,
+    ...(await files.expand(`${networkDirectories.netplan}/*.yaml`)),
   )
   return generated.length > 0 && Math.max(...written) <= Math.min(...generated)
 }

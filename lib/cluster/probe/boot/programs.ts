@@ -15,7 +15,7 @@ import type { Services } from './units.ts'
 
 /** The directories that a reboot empties. */
 const lostPlace = /^\/(?:proc|sys|dev|run|var\/run|var\/lock|tmp)\//
-const systemFolder = /^(?:\/usr)?\/s?bin$/
+const systemDirectory = /^(?:\/usr)?\/s?bin$/
 const shells = /^(?:ba|da)?sh$/
 const harmless = /^(?::|true|echo|printf|logger|touch|mkdir|cd|umask|log_\w+_msg)$/
 const maxSteps = 50_000
@@ -68,7 +68,7 @@ export class KnownPrograms implements Programs {
     if (name === 'false' || harmless.test(name)) return name !== 'false'
     if (/^(?:test|\[)$/.test(name)) return this.#test(name === '[' ? words.slice(0, -1) : words)
     const path = await this.#find(program, call)
-    const isOfSystem: boolean = typeof path === 'string' && systemFolder.test(posix.dirname(path))
+    const isOfSystem: boolean = typeof path === 'string' && systemDirectory.test(posix.dirname(path))
     const known = path && (await this.#runKnown(isOfSystem ? name : path, words, call))
     if (known) return known.status
     const script = path && (await this.#runScript(path, words, call, runner))
@@ -126,8 +126,8 @@ export class KnownPrograms implements Programs {
 
   /** Finds the path of a program. Returns false if it does not exist. */
   async #find(program: string, { environment }: BootCall): Promise<string | false | undefined> {
-    const folders: string[] = (environment.get('PATH') ?? '').split(':').slice(0, 20)
-    for (const path of program.includes('/') ? [program] : folders.map(each => `${each}/${program}`)) {
+    const directories: string[] = (environment.get('PATH') ?? '').split(':').slice(0, 20)
+    for (const path of program.includes('/') ? [program] : directories.map(each => `${each}/${program}`)) {
       const exists: BootCommandStatus = await this.testFile('-f', path)
       if (exists !== false) return exists && path
     }

@@ -130,8 +130,8 @@ async function checkConditions(unit: Unit, programs: Programs): Promise<BootComm
       results.push(programs.services.hasMetConditions(unit.name) || undefined)
     else results.push(typeof holds === 'boolean' ? holds !== value.startsWith('!') : undefined)
   }
-  const folder = findValue(unit.entries, 'Service.WorkingDirectory')
-  if (folder?.startsWith('/') && (await programs.testFile('-d', folder)) === false) return false
+  const directory = findValue(unit.entries, 'Service.WorkingDirectory')
+  if (directory?.startsWith('/') && (await programs.testFile('-d', directory)) === false) return false
   for (const name of unit.requires) {
     if (name.endsWith('.device')) results.push(undefined)
     else if (name.endsWith('.service')) {

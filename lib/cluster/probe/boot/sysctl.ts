@@ -7,8 +7,8 @@ import type { BootFiles } from './files.ts'
 export const sysctlConf = '/etc/sysctl.conf'
 
 /** Returns the directories with this name, by precedence. Those in /run are left out, because a reboot empties them. */
-const inAll = (folder: string): string[] =>
-  ['/etc', '/usr/local/lib', '/usr/lib', '/lib'].map(root => `${root}/${folder}`)
+const inAll = (directory: string): string[] =>
+  ['/etc', '/usr/local/lib', '/usr/lib', '/lib'].map(root => `${root}/${directory}`)
 
 export interface KernelFiles {
   /** The settings, in the order in which the boot applies them. */

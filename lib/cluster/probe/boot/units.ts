@@ -12,7 +12,7 @@ export interface Unit extends UnitFile {
 }
 
 /** The directories of units, by precedence. A reboot empties /run/systemd/system, but the generators write their files again. */
-const folders: readonly string[] = [
+const directories: readonly string[] = [
   '/etc/systemd/system',
   '/run/systemd/generator',
   ...['/usr/local/lib', '/usr/lib', '/lib'].map(root => `${root}/systemd/system`),
@@ -92,9 +92,9 @@ export class Services {
   }
 
   /** Returns the names of all services that have a file. */
-  async listNames(inFolders: readonly string[] = folders): Promise<string[]> {
+  async listNames(inDirectories: readonly string[] = directories): Promise<string[]> {
     const names = this.hasSystemd
-      ? await Promise.all(inFolders.map(each => this.#files.list(each, 'units')))
+      ? await Promise.all(inDirectories.map(each => this.#files.list(each, 'units')))
       : []
     return unique(names.flat()).filter(name => /[^@]\.service$/.test(name))
   }
@@ -117,7 +117,7 @@ export class Services {
     const linking = await this.#locate(
       names.flatMap(each => [`${each}.wants`, `${each}.requires`, `${each}.upholds`]),
     )
-    const linked = await Promise.all(linking.map(folder => files.list(folder, 'units')))
+    const linked = await Promise.all(linking.map(directory => files.list(directory, 'units')))
     const identity: string = name.includes('@') ? name : `${inode} ${size}`
     return { name, path, identity, isMasked: false, ...rest, starts: [...starts, ...linked.flat()] }
   }
@@ -125,8 +125,8 @@ export class Services {
   async #locate(names: readonly string[]): Promise<string[]> {
     const paths: string[] = []
     for (const name of names)
-      for (const folder of folders)
-        if ((await this.#files.list(folder, 'units')).includes(name)) paths.push(`${folder}/${name}`)
+      for (const directory of directories)
+        if ((await this.#files.list(directory, 'units')).includes(name)) paths.push(`${directory}/${name}`)
     return paths
   }
 
@@ -141,13 +141,13 @@ export class Services {
       for (const each of unit.starts) queue.add(each)
       if (unit.triggers !== undefined) this.possible.add(unit.triggers)
     }
-    for (const folder of await this.#files.expand('/etc/systemd/system/*.*.*s', 'units'))
-      for (const name of await this.#files.list(folder)) this.possible.add(name)
+    for (const directory of await this.#files.expand('/etc/systemd/system/*.*.*s', 'units'))
+      for (const name of await this.#files.list(directory)) this.possible.add(name)
     if (queue.size > maxUnits) this.#files.noteExcess('units', maxUnits, 'enabled units')
   }
 
   async #readInitScripts(): Promise<void> {
-    const links = (await Promise.all(runlevels.map(folder => this.#files.list(folder, 'units')))).flat()
+    const links = (await Promise.all(runlevels.map(directory => this.#files.list(directory, 'units')))).flat()
     const enabled = new Set(links.map(name => name.replace(/^S\d\d/, '')))
     for (const name of await this.#files.list('/etc/init.d', 'units')) {
       if (this.hasSystemd && (await this.#locate([nameUnitOf(name)])).length > 0) continue

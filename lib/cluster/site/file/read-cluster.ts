@@ -13,7 +13,7 @@ import { type DirectorSource, objectName, undescribed } from './directors.ts'
 import { readCopy } from './read-copy.ts'
 import { readSiteForChecks } from './read-site.ts'
 import { clusterName, emptySite, type Site, type SiteDirector } from './site.ts'
-import { siteFolder } from './site-folder.ts'
+import { siteDirectory } from './site-folder.ts'
 import { addSiteOptions } from './site-options.ts'
 
 const siteLimit = 4_000_000
@@ -43,11 +43,11 @@ export async function readCluster<Options extends DirectorsOptions>(
   const options = addSiteOptions(given, written)
   const words: readonly TypedDirector[] = await listDirectors(written, options, probes)
   const site = addLogins(addTransport({ ...written, cluster: cluster ?? written.cluster }, options), words)
-  const folder = written.directors === undefined || path === undefined ? undefined : dirname(path)
+  const directory = written.directors === undefined || path === undefined ? undefined : dirname(path)
   const named: DirectorSource[] = []
   const declared = options['no-keepalived'] && { keepalived: false }
   for (const { director } of words)
-    named.push(await addCopy({ ...director, ...declared }, folder, probes, deadline))
+    named.push(await addCopy({ ...director, ...declared }, directory, probes, deadline))
   return { site, options, named }
 }
 
@@ -81,7 +81,7 @@ export async function readSiteFile(path: string, probes: Probes): Promise<Site> 
 
 /** Returns a hint that names the site file with this name (`shop` or `shop.yaml`) in the usual directory, if it exists. */
 export async function suggestSiteFile(name: string, probes: Probes): Promise<Hint | undefined> {
-  const path: string = join(siteFolder, siteEnding.test(name) ? basename(name) : `${basename(name)}.yaml`)
+  const path: string = join(siteDirectory, siteEnding.test(name) ? basename(name) : `${basename(name)}.yaml`)
   return (await isFile(path, probes)) ? [fix(`For this cluster, use --site ${quoteWord(path)}`)] : undefined
 }
 
@@ -108,13 +108,13 @@ async function listDirectors(
  */
 async function addCopy(
   given: SiteDirector,
-  folder: string | undefined,
+  directory: string | undefined,
   probes: Probes,
   deadline: Deadline,
 ): Promise<DirectorSource> {
   const { config } = given
   if (config === undefined) return undescribed(given)
-  const path: string = isAbsolute(config) ? config : join(folder ?? '', config)
+  const path: string = isAbsolute(config) ? config : join(directory ?? '', config)
   const copy = await readCopy(path, given, probes, deadline)
   if (copy.ok) return { given, copy: copy.value, model: copy.value.model }
   const hint = [
@@ -123,7 +123,7 @@ async function addCopy(
   ]
   throw new UserError(
     copy.text,
-    copy.kind !== 'missing' ? copy.hint : folder === undefined ? undefined : hint,
+    copy.kind !== 'missing' ? copy.hint : directory === undefined ? undefined : hint,
   )
 }
 

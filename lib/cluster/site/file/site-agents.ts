@@ -3,7 +3,7 @@
 import * as z from 'zod'
 import { userName } from '#core/typed-host.ts'
 import { sshOption } from '../options/directors-options.ts'
-import { localPath, port, remoteFolder, text, timeout } from './site-values.ts'
+import { localPath, port, remoteDirectory, text, timeout } from './site-values.ts'
 
 /** A path that is passed to ssh. ssh expands % and ${…} in a path, and has no way to quote a quotation mark in all versions. */
 const path = localPath.regex(/^[^"%$\\]+$/, 'expected a path without " % $ and \\')
@@ -62,7 +62,7 @@ export const nrpe = z
       .regex(/^[a-z_][a-z0-9_-]{0,31}$/, 'expected the name of a user')
       .optional()
       .describe('User of all NRPE agents, for the sudoers file. Default: that of their system.'),
-    plugins: remoteFolder
+    plugins: remoteDirectory
       .optional()
       .describe('Directory of the checks on all directors and real servers. Default: that of their system.'),
   })

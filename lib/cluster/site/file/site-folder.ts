@@ -1,2 +1,2 @@
 /** `lvs-checks init` writes site files to this directory, and `lvs-checks status` finds them there. */
-export const siteFolder: string = '/etc/lvs-checks'
+export const siteDirectory: string = '/etc/lvs-checks'

@@ -53,7 +53,7 @@ function isNetwork(each: string): boolean {
 }
 
 export const link = text.meta({ format: 'link' })
-export const remoteFolder = text.meta({ format: 'folder' })
+export const remoteDirectory = text.meta({ format: 'folder' })
 
 /** Returns a note if a text is doubtful for its format. The text is used anyway: it may work, and a release has accepted it. */
 export function doubtText(format: string | undefined, each: string): string | undefined {

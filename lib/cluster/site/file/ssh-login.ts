@@ -3,8 +3,8 @@
 import type { Site } from './site.ts'
 
 /** `lvs-checks ssh-setup` keeps its files here. In /etc/lvs-checks, a chmod -R would make ssh refuse the key. */
-export const setupFolder = '/var/lib/lvs-checks-ssh'
-export const setupKey = `${setupFolder}/key`
+export const setupDirectory = '/var/lib/lvs-checks-ssh'
+export const setupKey = `${setupDirectory}/key`
 /**
  * The account that the restricted key opens.
  * The key belongs to the monitoring system, so it never opens the account of root or of a person.
@@ -50,5 +50,5 @@ export function acceptsSetup(site: Site): boolean {
 
 /** Returns the path of the file with the host keys of one host. This file exists if the host has the restricted key. */
 export function locateHostKeys(address: string): string {
-  return `${setupFolder}/${address.replace(/[^\w.:-]/g, '_')}+${setupUser}`
+  return `${setupDirectory}/${address.replace(/[^\w.:-]/g, '_')}+${setupUser}`
 }

@@ -71,10 +71,12 @@ export async function readSection(
 async function findFile(files: IniFiles): Promise<IniResult<string>> {
   const named = files.readVariable('MP_CONFIG_FILE')
   if (named !== '') return success(named)
-  const folders = files.readVariable('NAGIOS_CONFIG_PATH').split(':', 100)
-  const inFolders = folders.flatMap(folder => (folder ? usualNames.map(name => `${folder}/${name}`) : []))
+  const directories = files.readVariable('NAGIOS_CONFIG_PATH').split(':', 100)
+  const inDirectories = directories.flatMap(directory =>
+    directory ? usualNames.map(name => `${directory}/${name}`) : [],
+  )
   let denied: IniFailure | undefined
-  for (const path of [...inFolders, ...usualPaths]) {
+  for (const path of [...inDirectories, ...usualPaths]) {
     const about = await files.find(path)
     if (about.ok) return success(path)
     if (about.kind === 'denied') denied ??= about

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { closeSync, Dir, lstatSync, openSync } from 'node:fs'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { readFile } from '../../../../lib/checks/probe/files/file.ts'
-import { listFolder } from '../../../../lib/checks/probe/files/folder.ts'
+import { listDirectory } from '../../../../lib/checks/probe/files/folder.ts'
 import { makeFolder } from '../../../support/temporary.ts'
 
 test('a file of a process that has ended after the open() is missing', async () => {
@@ -25,5 +25,5 @@ test('a name that vanishes before Node.js has found its type is skipped', () => 
   const read = vi.spyOn(Dir.prototype, 'readSync')
   onTestFinished(() => read.mockRestore())
   read.mockImplementationOnce(() => lstatSync(`${folder.path}/3`) as never)
-  expect(listFolder(folder.path, 10)).toEqual({ ok: true, value: ['1', '2'] })
+  expect(listDirectory(folder.path, 10)).toEqual({ ok: true, value: ['1', '2'] })
 })

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
-import { listFolder } from '../../../../lib/checks/probe/files/folder.ts'
+import { listDirectory } from '../../../../lib/checks/probe/files/folder.ts'
 import { makeFolder } from '../../../support/temporary.ts'
 
 test('the names are sorted', () => {
   using folder = makeFolder()
   for (const name of ['b', 'a', '.hidden']) folder.write(name, '')
-  expect(listFolder(folder.path, 3)).toEqual({ ok: true, value: ['.hidden', 'a', 'b'] })
+  expect(listDirectory(folder.path, 3)).toEqual({ ok: true, value: ['.hidden', 'a', 'b'] })
 })
 
 test('more names than the limit are a failure, not a shorter list', () => {
   using folder = makeFolder()
   for (const name of ['b', 'a', 'c']) folder.write(name, '')
-  expect(listFolder(folder.path, 2)).toEqual({
+  expect(listDirectory(folder.path, 2)).toEqual({
     ok: false,
     kind: 'malformed',
     text: expect.stringContaining(`'${folder.path}'`),
@@ -23,5 +23,5 @@ test.each([
   ['a file', '/etc/hosts'],
 ])('%s is missing', (_, path) => {
   const text = expect.stringContaining(`'${path}'`)
-  expect(listFolder(path, 10)).toMatchObject({ ok: false, kind: 'missing', text })
+  expect(listDirectory(path, 10)).toMatchObject({ ok: false, kind: 'missing', text })
 })

@@ -108,9 +108,9 @@ async function selectLive(
   probes: Probes,
   { start, now }: Span,
 ): Promise<UsableLog[]> {
-  const folders = new Map<string, Promise<boolean>>()
-  const isFull = async (folder: string): Promise<boolean> => {
-    const space = await probes.describeSpace(folder)
+  const directories = new Map<string, Promise<boolean>>()
+  const isFull = async (directory: string): Promise<boolean> => {
+    const space = await probes.describeSpace(directory)
     return space.ok && space.value.total > 0 && space.value.available < leastSpace
   }
   const isClosed = prepareOpenFiles(worker, probes)
@@ -125,7 +125,7 @@ async function selectLive(
     // nginx writes to the previous file until it is told to open the new one.
     const file = current.value.offset === 0 ? await readPrevious(log.path, 0, probes, now) : current.value
     const age: number = (now - (file?.modified ?? 0)) / 1000
-    if (age > reach.least && (await folders.getOrInsertComputed(posix.dirname(log.path), isFull))) {
+    if (age > reach.least && (await directories.getOrInsertComputed(posix.dirname(log.path), isFull))) {
       noteSource(reportLog(log, 'disk full'))
       continue
     }
@@ -142,7 +142,7 @@ async function selectLive(
  * Only that distinguishes a stopped log from an idle one.
  */
 function prepareOpenFiles(worker: number, probes: Probes): (path: string) => Promise<boolean> {
-  const folder: string = `/proc/${worker}/fd`
+  const directory: string = `/proc/${worker}/fd`
   const open = new Set<number>()
   let unread: number[] | undefined
   const findInode = async (path: string): Promise<number[]> => {
@@ -151,13 +151,13 @@ function prepareOpenFiles(worker: number, probes: Probes): (path: string) => Pro
   }
   return async path => {
     if (unread === undefined) {
-      const names = await probes.listFolder(folder, maxDescriptors)
+      const names = await probes.listFolder(directory, maxDescriptors)
       // The logs usually come before the connections.
       unread = names.ok ? names.value.map(Number).sort((one, other) => one - other) : []
     }
     const own = new Set([...(await findInode(path)), ...(await findInode(`${path}.1`))])
     while (unread.length > 0 && open.isDisjointFrom(own))
-      for (const inode of await findInode(`${folder}/${unread.shift()}`)) open.add(inode)
+      for (const inode of await findInode(`${directory}/${unread.shift()}`)) open.add(inode)
     return open.size > 0 && own.size > 0 && open.isDisjointFrom(own)
   }
 }

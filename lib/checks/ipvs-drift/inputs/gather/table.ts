@@ -17,7 +17,7 @@ import { notFound } from '#probe/host/keepalived.ts'
 import { type ConfigLocation, findKeepalivedOf } from '#probe/host/keepalived-config.ts'
 import { processOf } from '#probe/host/keepalived-process.ts'
 import { compareNetworkNamespace, isInNamespace } from '#probe/host/processes.ts'
-import { netFolder } from '#probe/host/sources.ts'
+import { netDirectory } from '#probe/host/sources.ts'
 import { type Failure, failure, type Outcome, success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { nameOf } from '../../compare/compare.ts'
@@ -51,7 +51,7 @@ export async function readLiveTable(
   if (!seen.ok) return seen
   const { found, pid } = seen.value
   if (found === 'no-module') {
-    const from = `${netFolder(pid)}/ip_vs`
+    const from = `${netDirectory(pid)}/ip_vs`
     return success({ from, source: 'proc', services: [], noModule: true, pid })
   }
   const isPersistent = expected.virtualServers.some(({ persistence }) => persistence !== undefined)

@@ -4,7 +4,7 @@ import { keepNetwork, setSysctls } from '#advice/lasting.ts'
 import { type Action, disruptiveStep, elsewhere, fix, inspect, runCommand } from '#core/action.ts'
 import { groupAlike } from '#core/group-alike.ts'
 import { thisHost } from '#core/phrase.ts'
-import { networkFolders } from '#core/systems.ts'
+import { networkDirectories } from '#core/systems.ts'
 import type { Finding } from '#findings.ts'
 import { effectiveSetting } from '#parsers/host/arp-settings.ts'
 import { isPermanent, isUnanswered } from '#parsers/host/neighbour.ts'
@@ -24,7 +24,7 @@ interface ClientLoss {
 /** The hint for a missing default route. Without that route, the kernel does not know the gateway. */
 export const findGateway: Action = inspect(
   'Find the gateway in the network settings, then add the default route again',
-  `grep -rsiw -e gateway -e via ${Object.values(networkFolders).join(' ')} /etc/systemd/network /etc/NetworkManager /etc/sysconfig`,
+  `grep -rsiw -e gateway -e via ${Object.values(networkDirectories).join(' ')} /etc/systemd/network /etc/NetworkManager /etc/sysconfig`,
 )
 
 /** Reports where packets of clients stop on this host, with DR and TUN. */

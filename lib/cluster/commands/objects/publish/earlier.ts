@@ -28,19 +28,19 @@ type OutputPlace = Pick<Publication, 'cluster' | 'format' | 'main'> & { readonly
 /** Reads the files of an earlier run, and the configuration around them. It skips files that this user cannot read. */
 export function readEarlierOutput(target: OutputPlace): EarlierOutput {
   const { folder, cluster, format } = target
-  const inFolder = readAll(folder === undefined ? [] : listFiles(folder), format)
-  const hosts = [...inFolder].flatMap(([path, text]) => {
+  const inDirectory = readAll(folder === undefined ? [] : listFiles(folder), format)
+  const hosts = [...inDirectory].flatMap(([path, text]) => {
     const header = readHeader(text)
     if (header?.cluster !== cluster || header.format !== format) return []
     return format === 'nrpe' ? basename(path, formats.nrpe.extension) : listHosts(text, format)
   })
   if (format === 'sudoers') {
-    const own = [...inFolder.values()].find(text => readHeader(text)?.cluster === cluster)
+    const own = [...inDirectory.values()].find(text => readHeader(text)?.cluster === cluster)
     const sudoUsers = /^([^#\n]+?) ALL ?=/m.exec(own ?? '')?.[1]?.split(/, ?/)
     return { hosts: new Set(hosts), sudoUsers, needsCommand: () => false }
   }
   if (format !== 'nagios' && format !== 'icinga2') return { hosts: new Set(hosts), needsCommand: () => false }
-  const texts = [...inFolder.values(), ...readAll(listMonitoringConfigFiles(target), format).values()]
+  const texts = [...inDirectory.values(), ...readAll(listMonitoringConfigFiles(target), format).values()]
   const transport = findTransport(texts, cluster, format)
   return { hosts: new Set(hosts), transport, needsCommand: findNeededCommands(texts, format) }
 }

@@ -10,14 +10,14 @@ import { quotePath, refuseAfter, UserError } from '#site/options/refusal.ts'
  * @param path absolute, and without symbolic links in its directories
  * @param step `place` is the file in the opened directory, `folder` the descriptor of that directory
  */
-export function inFolderOf<T>(path: string, step: (place: string, folder: number) => T): T {
-  const folder = dirname(path)
-  const descriptor = open(folder)
+export function inDirectoryOf<T>(path: string, step: (place: string, directory: number) => T): T {
+  const directory = dirname(path)
+  const descriptor = open(directory)
   try {
     const opened = `/proc/self/fd/${descriptor}`
     const real = readlinkSync(opened)
-    if (real !== folder)
-      throw new UserError(`${quotePath(folder)} leads to ${quotePath(real)}`, [
+    if (real !== directory)
+      throw new UserError(`${quotePath(directory)} leads to ${quotePath(real)}`, [
         fix('Replace the symbolic link by a directory'),
       ])
     return step(`${opened}/${basename(path)}`, descriptor)
@@ -26,12 +26,12 @@ export function inFolderOf<T>(path: string, step: (place: string, folder: number
   }
 }
 
-function open(folder: string): number {
+function open(directory: string): number {
   try {
-    return openSync(folder, constants.O_RDONLY | constants.O_DIRECTORY)
+    return openSync(directory, constants.O_RDONLY | constants.O_DIRECTORY)
   } catch (error) {
     if (codeOf(error) === 'ENOTDIR')
-      throw new UserError(`${quotePath(folder)} is not a directory`, [fix('Use another one')])
-    throw refuseAfter('open', folder, error)
+      throw new UserError(`${quotePath(directory)} is not a directory`, [fix('Use another one')])
+    throw refuseAfter('open', directory, error)
   }
 }

@@ -7,8 +7,8 @@ import { codeOf } from '@lvs/plugin/text'
 import { quotePath, UserError } from '#site/options/refusal.ts'
 
 /** Returns a name that no other directory of this machine has. */
-export function keyOf(folder: string): string {
-  const { dev, ino } = statSync(folder)
+export function keyOf(directory: string): string {
+  const { dev, ino } = statSync(directory)
   return `lvs-checks-${dev}-${ino}`
 }
 
@@ -17,12 +17,12 @@ export function keyOf(folder: string): string {
  * The lock is an abstract socket, which the kernel removes with the process, even after SIGKILL.
  * Runs in other network namespaces do not see it: then commit() still refuses to replace a file that has changed.
  */
-export async function lockFolder(folder: string, deadline: Deadline): Promise<() => void> {
+export async function lockDirectory(directory: string, deadline: Deadline): Promise<() => void> {
   for (;;) {
-    const server = await listen(`\0${keyOf(folder)}`)
+    const server = await listen(`\0${keyOf(directory)}`)
     if (server !== undefined) return () => server.close()
     if (deadline.signal.aborted)
-      throw new UserError(`another run writes to ${quotePath(folder)}`, [
+      throw new UserError(`another run writes to ${quotePath(directory)}`, [
         fix('Wait until it has finished, then run this again'),
       ])
     await pause(50, deadline)

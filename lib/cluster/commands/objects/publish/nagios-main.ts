@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { findRealPath } from '../../real-path.ts'
-import { listFolder } from './survey.ts'
+import { listDirectory } from './survey.ts'
 import type { FileSwap } from './verification.ts'
 
 /**
@@ -53,19 +53,19 @@ function filesAfter(name: string, path: string, { replaced, removed }: FileSwap)
  */
 function listConfig(top: string): { readonly files: string[]; readonly folders: Set<string> } {
   const files: string[] = []
-  const folders = new Set<string>()
-  const visit = (folder: string) => {
-    const real = findRealPath(folder)
+  const directories = new Set<string>()
+  const visit = (directory: string) => {
+    const real = findRealPath(directory)
     // A link may lead back to a directory above it.
-    if (folders.has(real)) return
-    folders.add(real)
-    for (const { name } of listFolder(folder).filter(each => !each.name.startsWith('.'))) {
-      const path = join(folder, name)
+    if (directories.has(real)) return
+    directories.add(real)
+    for (const { name } of listDirectory(directory).filter(each => !each.name.startsWith('.'))) {
+      const path = join(directory, name)
       const stats = existsSync(path) ? statSync(path) : undefined
       if (stats?.isDirectory()) visit(path)
       else if (stats === undefined || name.endsWith('.cfg')) files.push(path)
     }
   }
   visit(top)
-  return { files, folders }
+  return { files, folders: directories }
 }

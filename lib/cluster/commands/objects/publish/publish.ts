@@ -20,8 +20,8 @@ import { fix } from '@lvs/checks/core'
 import type { Deadline } from '@lvs/plugin'
 import { codeOf, quoteWord, quoteWords } from '@lvs/plugin/text'
 import { quotePath, refuseAfter, UserError } from '#site/options/refusal.ts'
-import { inFolderOf } from './in-folder.ts'
-import { lockFolder } from './lock.ts'
+import { inDirectoryOf } from './in-folder.ts'
+import { lockDirectory } from './lock.ts'
 import type { Publication, PublishReport, PublishSettings, Verification } from './publication.ts'
 import {
   type Change,
@@ -37,8 +37,8 @@ import type { StagedPublication } from './verification.ts'
 /** What publish() would do, without the verification. Nothing is written. */
 export function previewPublication(publication: Publication, settings: PublishSettings = {}): PublishReport {
   try {
-    const folder = findFolder(publication.folder)
-    return reportOf(compareOutputDirectory(publication, settings, folder), folder)
+    const directory = findDirectory(publication.folder)
+    return reportOf(compareOutputDirectory(publication, settings, directory), directory)
   } catch (error) {
     return refuse(error, publication)
   }
@@ -55,16 +55,16 @@ export async function publish(
   settings: PublishSettings = {},
 ): Promise<PublishReport> {
   try {
-    const folder = findFolder(publication.folder)
-    const unlock = await lockFolder(folder, deadline)
+    const directory = findDirectory(publication.folder)
+    const unlock = await lockDirectory(directory, deadline)
     try {
-      const found = compareOutputDirectory(publication, settings, folder)
+      const found = compareOutputDirectory(publication, settings, directory)
       for (const path of found.leftovers) remove(path)
       if (found.refused.length > 0 || found.changes.length + found.removals.length === 0)
-        return reportOf(found, folder)
-      return await replace({ publication, settings, survey: found, folder, deadline })
+        return reportOf(found, directory)
+      return await replace({ publication, settings, survey: found, folder: directory, deadline })
     } finally {
-      removeScratch(folder)
+      removeScratch(directory)
       unlock()
     }
   } catch (error) {
@@ -128,24 +128,24 @@ async function verify(candidate: StagedPublication): Promise<Verification> {
 }
 
 /** Returns the real path of a directory. Throws a Refusal if it is missing or not a directory. */
-function findFolder(folder: string): string {
-  const stats = statSync(folder, { throwIfNoEntry: false })
+function findDirectory(directory: string): string {
+  const stats = statSync(directory, { throwIfNoEntry: false })
   if (stats === undefined)
-    throw new UserError(`${quotePath(folder)} does not exist`, [
-      fix('Create it', `mkdir -p ${quoteWord(folder)}`),
+    throw new UserError(`${quotePath(directory)} does not exist`, [
+      fix('Create it', `mkdir -p ${quoteWord(directory)}`),
     ])
-  if (!stats.isDirectory()) throw new UserError(`${quotePath(folder)} is not a directory`)
-  return realpathSync(folder)
+  if (!stats.isDirectory()) throw new UserError(`${quotePath(directory)} is not a directory`)
+  return realpathSync(directory)
 }
 
 function reportOf(
   { changes, unchanged, removals, refused, remarks }: DirectoryComparison,
-  folder: string,
+  directory: string,
   verification: Verification = { kind: 'unasked' },
 ): PublishReport {
   if (refused.length > 0) return refusedReport(refused, remarks)
   const namesOf = (places: DirectoryComparison['removals']) =>
-    places.map(({ path }) => relative(folder, path))
+    places.map(({ path }) => relative(directory, path))
   return { written: namesOf(changes), unchanged, removed: namesOf(removals), refused, remarks, verification }
 }
 
@@ -167,14 +167,15 @@ const isRoot = process.getuid?.() === 0
  * @returns a function that removes them again, unless commit() has put them in their places
  */
 export function stage(changes: readonly Change[]): () => void {
-  const folders: string[] = []
+  const directories: string[] = []
   const discard = () => {
     for (const { path } of changes) remove(besideOf(path, 'new'))
-    for (const folder of folders.toReversed()) attempt(() => inFolderOf(folder, place => rmdirSync(place)))
+    for (const directory of directories.toReversed())
+      attempt(() => inDirectoryOf(directory, place => rmdirSync(place)))
   }
   for (const change of changes) {
     try {
-      makeFolderOf(change.path, folders)
+      makeDirectoryOf(change.path, directories)
       write(change)
     } catch (error) {
       discard()
@@ -185,23 +186,23 @@ export function stage(changes: readonly Change[]): () => void {
 }
 
 /** Creates the directory of a file, with the owner and mode of its parent. */
-function makeFolderOf(path: string, made: string[]): void {
-  const folder = dirname(path)
-  if (existsSync(folder)) return
-  makeFolderOf(folder, made)
-  inFolderOf(folder, (place, above) => {
+function makeDirectoryOf(path: string, made: string[]): void {
+  const directory = dirname(path)
+  if (existsSync(directory)) return
+  makeDirectoryOf(directory, made)
+  inDirectoryOf(directory, (place, above) => {
     mkdirSync(place, 0o700)
-    made.push(folder)
-    inFolderOf(path, (_, descriptor) => give(descriptor, fstatSync(above), fstatSync(above).mode & 0o777))
+    made.push(directory)
+    inDirectoryOf(path, (_, descriptor) => give(descriptor, fstatSync(above), fstatSync(above).mode & 0o777))
   })
 }
 
 function write({ path, text, mode, owner }: Change): void {
-  inFolderOf(path, (place, folder) => {
+  inDirectoryOf(path, (place, directory) => {
     const descriptor = openSync(besideOf(place, 'new'), 'wx', 0o600)
     try {
       writeFileSync(descriptor, text)
-      give(descriptor, owner ?? fstatSync(folder), mode)
+      give(descriptor, owner ?? fstatSync(directory), mode)
       fsyncSync(descriptor)
     } finally {
       closeSync(descriptor)
@@ -225,14 +226,14 @@ export function commit(changes: readonly Change[], removals: readonly Destinatio
   try {
     for (const { path } of all) keepOld(path)
     for (const { path } of changes) {
-      inFolderOf(path, place => renameSync(besideOf(place, 'new'), place))
+      inDirectoryOf(path, place => renameSync(besideOf(place, 'new'), place))
       done.push(path)
     }
     for (const { path } of removals) {
-      inFolderOf(path, place => unlinkSync(place))
+      inDirectoryOf(path, place => unlinkSync(place))
       done.push(path)
     }
-    for (const { path } of all) inFolderOf(path, (_, folder) => fsyncSync(folder))
+    for (const { path } of all) inDirectoryOf(path, (_, directory) => fsyncSync(directory))
   } catch (error) {
     for (const path of done.toReversed()) attempt(() => bringBack(path))
     throw refuseAfter('replace', (all[done.length] ?? all.at(-1))?.path ?? '', error)
@@ -243,7 +244,7 @@ export function commit(changes: readonly Change[], removals: readonly Destinatio
 
 /** Gives the old file a second name, by which bringBack() finds it. */
 function keepOld(path: string): void {
-  inFolderOf(path, place => {
+  inDirectoryOf(path, place => {
     try {
       linkSync(place, besideOf(place, 'old'))
     } catch (error) {
@@ -253,7 +254,7 @@ function keepOld(path: string): void {
 }
 
 function bringBack(path: string): void {
-  inFolderOf(path, place => {
+  inDirectoryOf(path, place => {
     const old = besideOf(place, 'old')
     if (existsSync(old)) renameSync(old, place)
     else unlinkSync(place)
@@ -262,7 +263,7 @@ function bringBack(path: string): void {
 
 /** Removes a temporary file, if it is there. */
 function remove(path: string): void {
-  attempt(() => inFolderOf(path, place => unlinkSync(place)))
+  attempt(() => inDirectoryOf(path, place => unlinkSync(place)))
 }
 
 function attempt(step: () => void): void {

@@ -7,7 +7,7 @@ import { readFile } from '@lvs/checks/probe'
 import { quotePath, UserError } from '#site/options/refusal.ts'
 import { type Format, formats, type GeneratedFile } from '../files.ts'
 import { ownerOf, readHeader, withHeader } from './header.ts'
-import { inFolderOf } from './in-folder.ts'
+import { inDirectoryOf } from './in-folder.ts'
 import type { Publication, PublishSettings } from './publication.ts'
 import { isTemporary } from './temporary-files.ts'
 
@@ -50,14 +50,14 @@ export interface DirectoryComparison {
 export function compareOutputDirectory(
   publication: Publication,
   settings: PublishSettings,
-  folder: string,
+  directory: string,
 ): DirectoryComparison {
   const changes: Change[] = []
   const unchanged: string[] = []
   const refused: UserError[] = []
   for (const file of publication.files) {
     try {
-      const change = compare(file, publication, settings, join(folder, file.path))
+      const change = compare(file, publication, settings, join(directory, file.path))
       if (change === undefined) unchanged.push(file.path)
       else changes.push(change)
     } catch (error) {
@@ -65,7 +65,7 @@ export function compareOutputDirectory(
       refused.push(error)
     }
   }
-  const { renamed, ...others } = findObsolete(publication, folder)
+  const { renamed, ...others } = findObsolete(publication, directory)
   return { changes, unchanged, refused: [...refused, ...renamed], ...others }
 }
 
@@ -144,7 +144,7 @@ function refuseRenamed(name: string, old: string, cluster: string): UserError {
  */
 function findObsolete(
   { files, cluster, format, removesShared }: Publication,
-  folder: string,
+  directory: string,
 ): Pick<DirectoryComparison, 'removals' | 'copies' | 'leftovers' | 'remarks'> & {
   readonly renamed: UserError[]
 } {
@@ -155,8 +155,8 @@ function findObsolete(
   const copies: string[] = []
   const shared: Destination[] = []
   let hasOtherCluster: boolean = false
-  const made = new Set(files.map(({ path }) => join(folder, path)))
-  const found = listFiles(folder)
+  const made = new Set(files.map(({ path }) => join(directory, path)))
+  const found = listFiles(directory)
   const ownFormats: Format[] = unique([format, ...files.flatMap(each => each.format ?? [])])
   for (const path of found) {
     const fitting: string[] = ownFormats.filter(each => formats[each].extension === extname(path))
@@ -171,7 +171,7 @@ function findObsolete(
         renamed.push(refuseRenamed(quotePath(path), header.cluster, cluster))
       continue
     }
-    if (header.path !== relative(folder, path)) copies.push(path)
+    if (header.path !== relative(directory, path)) copies.push(path)
     else if (header.isIntact) (header.cluster === undefined ? shared : removals).push({ path, stamp })
     else if (header.cluster !== undefined)
       remarks.push(`${quotePath(path)} is obsolete, but was changed by hand: remove it yourself`)
@@ -190,18 +190,18 @@ export function listHosts(text: string, format: Format): string[] {
 }
 
 /** Lists the files in a directory. By default it goes two levels deep, as generated files do: `zones.d/ZONE/FILE`. */
-export function listFiles(folder: string, depth = 2): string[] {
-  return listFolder(folder).flatMap(entry => {
-    const path = join(folder, entry.name)
+export function listFiles(directory: string, depth = 2): string[] {
+  return listDirectory(directory).flatMap(entry => {
+    const path = join(directory, entry.name)
     if (entry.isFile()) return [path]
     return entry.isDirectory() && depth > 0 && !entry.name.startsWith('.') ? listFiles(path, depth - 1) : []
   })
 }
 
 /** Lists a directory, or nothing if this user cannot read it. Then this user has written no files there either. */
-export function listFolder(folder: string): Dirent[] {
+export function listDirectory(directory: string): Dirent[] {
   try {
-    return readdirSync(folder, { withFileTypes: true })
+    return readdirSync(directory, { withFileTypes: true })
   } catch {
     return []
   }
@@ -215,7 +215,7 @@ export function readText(path: string, limit = sizeLimit): string {
 
 export function statFile(path: string): BigIntStats | undefined {
   if (!existsSync(dirname(path))) return undefined
-  return inFolderOf(path, place => lstatSync(place, { bigint: true, throwIfNoEntry: false }))
+  return inDirectoryOf(path, place => lstatSync(place, { bigint: true, throwIfNoEntry: false }))
 }
 
 /** A text that differs as soon as somebody changes, replaces or removes the file. */

@@ -30,8 +30,8 @@ export function nameFinalPaths(text: string): string {
  * Creates a temporary directory for the verification of new files.
  * @param group may enter it: a monitoring system that root starts verifies as its own user
  */
-export function makeScratch(folder: string, group?: number): string {
-  const path = mkdtempSync(join(tmpdir(), `${keyOf(folder)}-`))
+export function makeScratch(directory: string, group?: number): string {
+  const path = mkdtempSync(join(tmpdir(), `${keyOf(directory)}-`))
   if (group !== undefined && process.getuid?.() === 0) {
     chownSync(path, 0, group)
     chmodSync(path, 0o710)
@@ -40,10 +40,11 @@ export function makeScratch(folder: string, group?: number): string {
 }
 
 /** Removes what makeScratch() has made for an output directory, in this run and in those that were killed. */
-export function removeScratch(folder: string): void {
+export function removeScratch(directory: string): void {
   try {
     for (const name of readdirSync(tmpdir()))
-      if (name.startsWith(`${keyOf(folder)}-`)) rmSync(join(tmpdir(), name), { recursive: true, force: true })
+      if (name.startsWith(`${keyOf(directory)}-`))
+        rmSync(join(tmpdir(), name), { recursive: true, force: true })
   } catch {
     // It belongs to another user, or the monitoring system still writes there.
   }

@@ -16,7 +16,7 @@ import type { Deadline } from '@lvs/plugin'
 import { clean, quoteWord, shorten } from '@lvs/plugin/text'
 import { refuseAfter, UserError } from '#site/options/refusal.ts'
 import type { Verification } from './publication.ts'
-import { listFolder } from './survey.ts'
+import { listDirectory } from './survey.ts'
 import { isTemporary, makeScratch } from './temporary-files.ts'
 import {
   commandLine,
@@ -140,13 +140,13 @@ async function ownAccount(deadline: Deadline): Promise<string[]> {
  */
 function linkConfig(from: string, to: string, { replaced, removed }: FileSwap): void {
   const placeOf = (path: string) => join(to, relative(from, path))
-  const visit = (folder: string) => {
-    mkdirSync(placeOf(folder))
+  const visit = (directory: string) => {
+    mkdirSync(placeOf(directory))
     // Icinga's own user enters it, whatever the umask of this process is.
-    chmodSync(placeOf(folder), 0o755)
+    chmodSync(placeOf(directory), 0o755)
     // Icinga reports what it cannot read. It does not read /etc/icinga2/pki.
-    for (const entry of listFolder(folder)) {
-      const path = join(folder, entry.name)
+    for (const entry of listDirectory(directory)) {
+      const path = join(directory, entry.name)
       if (entry.isDirectory()) visit(path)
       else if (entry.isSymbolicLink()) symlinkSync(targetOf(path, from, placeOf), placeOf(path))
       else if (!replaced.has(path) && !removed.has(path) && !isTemporary(path))
@@ -168,6 +168,6 @@ function targetOf(link: string, from: string, placeOf: (path: string) => string)
 }
 
 /** True for a path in the directory, and for the directory itself. */
-function isBelow(path: string, folder: string): boolean {
-  return path === folder || path.startsWith(`${folder}/`)
+function isBelow(path: string, directory: string): boolean {
+  return path === directory || path.startsWith(`${directory}/`)
 }

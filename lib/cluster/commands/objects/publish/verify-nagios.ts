@@ -161,10 +161,10 @@ function adviseLongMails(text: string, main: string, { files }: Publication): st
  * Advises a cfg_dir line, because Red Hat's nagios.cfg includes no directory.
  * It gives no advice for a directory elsewhere, which is probably not meant for this Nagios.
  */
-function adviseInclude(main: string, folder: string): Hint | undefined {
-  if (!folder.startsWith(`${realpathSync(dirname(main))}/`)) return undefined
+function adviseInclude(main: string, directory: string): Hint | undefined {
+  if (!directory.startsWith(`${realpathSync(dirname(main))}/`)) return undefined
   // The output cannot contain the character for a redirection.
-  return [fix('Let Nagios read this directory', commandLine('sed', '-i', `$a cfg_dir=${folder}`, main))]
+  return [fix('Let Nagios read this directory', commandLine('sed', '-i', `$a cfg_dir=${directory}`, main))]
 }
 
 /** True if this user cannot read or write what Nagios needs, and nothing else is wrong. */

@@ -5,8 +5,8 @@ import { modeWordsOf } from '#site/options/call.ts'
 import {
   certificateName,
   icingaUser,
-  offerFolder,
-  runFolder,
+  offerDirectory,
+  runDirectory,
   unreachableOutput,
 } from '../../serve/options.ts'
 import { describeCommand } from './command-comment.ts'
@@ -168,7 +168,7 @@ template CheckCommand ${icingaString(name)} {
     var checkCommand = this
 
     // The name of this file is the password, and begins with the port.
-    var offers = (globals.LvsServeFolder || ${icingaString(runFolder)}) + ${icingaString(`/${offerFolder}`)}
+    var offers = (globals.LvsServeFolder || ${icingaString(runDirectory)}) + ${icingaString(`/${offerDirectory}`)}
     var latest = { offer = "" }
     var findOffer = function() use(offers, latest) {
       // Icinga 2.14 crashes if glob fails, even inside try. The dot only exists if Icinga may enter the directory.

@@ -7,13 +7,13 @@ import { macroFree, nrpeLine } from './escape.ts'
  * @param words the name of the check and its options
  * @param folder the plugin directory of the host, if it is known
  */
-export function nrpeCall([check = '', ...options]: readonly string[], folder?: string): string {
-  if (folder !== undefined) return nrpeLine([`${folder}/${check}`, ...options])
+export function nrpeCall([check = '', ...options]: readonly string[], directory?: string): string {
+  if (directory !== undefined) return nrpeLine([`${directory}/${check}`, ...options])
   const [debian, redhat] = [systems.debian.plugins, systems.redhat.plugins]
   const chosen: string = `"$(test -e ${debian}/${check} && echo ${debian} || echo ${redhat})"`
   return `${macroFree(chosen)}/${nrpeLine([check, ...options])}`
 }
 
 /** The comment that explains the commands without a fixed directory. */
-export const aboutPluginFolder =
+export const aboutPluginDirectory =
   '# Each command finds the plugin directory of its host, on Debian and on Red Hat.\n'

@@ -1,7 +1,7 @@
 import type { Check } from '@lvs/checks/runtime'
 import { type Call, wordsOf } from '#site/options/call.ts'
 import { loadLimit } from './command-comment.ts'
-import { aboutPluginFolder, nrpeCall } from './nrpe-call.ts'
+import { aboutPluginDirectory, nrpeCall } from './nrpe-call.ts'
 
 const config = '/etc/keepalived/keepalived.conf'
 
@@ -46,5 +46,5 @@ export function renderNrpeCommands(checks: readonly Check[]): string {
   const single = Object.entries(agents).map(
     ([title, calls]) => `# ${title}\n\n${calls.flatMap(renderCall).join('')}`,
   )
-  return [aboutPluginFolder, ...single, allChecks].join('\n')
+  return [aboutPluginDirectory, ...single, allChecks].join('\n')
 }

@@ -13,7 +13,7 @@ import { systemOf } from '#site/plan/agent-system.ts'
 import { withoutFirewall } from '#site/plan/firewall.ts'
 import type { Plan, PlanHost, PlanService } from '#site/plan/plan.ts'
 import { nrpeLineBytes } from './escape.ts'
-import { aboutPluginFolder, nrpeCall } from './nrpe-call.ts'
+import { aboutPluginDirectory, nrpeCall } from './nrpe-call.ts'
 
 /**
  * The file of each host's agent, by host. Debian's NRPE takes no arguments, so each call is a command of its own. A line
@@ -41,16 +41,16 @@ export function renderNrpe(
   return new Map(
     [...byHost].map(([name, own]) => {
       const { description, local } = hostsByName.get(name) ?? {}
-      const folder = findPlugins(name, site)
+      const directory = findPlugins(name, site)
       const lines = [
         head,
-        folder === undefined ? aboutPluginFolder : '',
-        ...own.map(service => renderCommand(service, folder, checks)),
+        directory === undefined ? aboutPluginDirectory : '',
+        ...own.map(service => renderCommand(service, directory, checks)),
       ]
       if (!isClassic)
         lines.push(
-          ...renderClusterCommands(own, description, folder, site, checks),
-          renderLocal(local, folder, site, checks),
+          ...renderClusterCommands(own, description, directory, site, checks),
+          renderLocal(local, directory, site, checks),
         )
       return [name, lines.join('')]
     }),
@@ -69,7 +69,7 @@ const week = 7 * 86_400
 function renderClusterCommands(
   services: readonly PlanService[],
   description: PlanHost['description'],
-  folder: string | undefined,
+  directory: string | undefined,
   site: Site,
   checks: Checks,
 ): string[] {
@@ -77,13 +77,14 @@ function renderClusterCommands(
   const seconds = secondsOf(site)
   // If the calls do not fit into a line, the agent finds them in the other commands.
   const render = (command: string, toWords: (named: typeof calls) => string[]): string =>
-    omitIfTooLong(renderLine(command, toWords(calls), folder)) || renderLine(command, toWords([]), folder)
+    omitIfTooLong(renderLine(command, toWords(calls), directory)) ||
+    renderLine(command, toWords([]), directory)
   const status = render(agentCommands.status, named => agentWords(named, seconds))
   const boot = render(agentCommands.boot, named => bootWords(named, seconds))
-  const readiness = renderLine(agentCommands.readiness, readinessWords(seconds), folder)
+  const readiness = renderLine(agentCommands.readiness, readinessWords(seconds), directory)
   if (description === undefined) return [status, boot, readiness]
   const history = render(agentCommands.history, named => agentWords(named, seconds, week))
-  const describe = renderLine(agentCommands.describe, describeWords(description, seconds), folder)
+  const describe = renderLine(agentCommands.describe, describeWords(description, seconds), directory)
   return [status, history, omitIfTooLong(describe), boot, readiness]
 }
 
@@ -102,22 +103,22 @@ function omitIfTooLong(line: string): string {
 
 function renderLocal(
   local: PlanHost['local'],
-  folder: string | undefined,
+  directory: string | undefined,
   site: Site,
   checks: Checks,
 ): string {
   if (local === undefined) return ''
   const render = (command: string, calls: readonly Call[]): string => {
     const words = calls.map(call => writeCall(call, checks))
-    const line = renderLine(command, agentWords(words, secondsOf(site)), folder)
+    const line = renderLine(command, agentWords(words, secondsOf(site)), directory)
     return calls.length === 0 ? '' : omitIfTooLong(line)
   }
   const requests = local.requests.flatMap(({ agentCall }) => agentCall ?? [])
   return render(agentCommands.services, [local.call]) + render(agentCommands.requests, requests)
 }
 
-function renderLine(command: string, words: readonly string[], folder: string | undefined): string {
-  return `command[${command}]=${nrpeCall(['check_lvs_cluster', ...words], folder)}\n`
+function renderLine(command: string, words: readonly string[], directory: string | undefined): string {
+  return `command[${command}]=${nrpeCall(['check_lvs_cluster', ...words], directory)}\n`
 }
 
 /** Returns the timeout of the agent, which must respond before check_nrpe gives up. */
@@ -132,7 +133,7 @@ export function allowedHosts({ monitoring, icinga2 }: Site): string[] {
 
 function renderCommand(
   { host, name, command, call }: PlanService,
-  folder: string | undefined,
+  directory: string | undefined,
   checks: Checks,
 ): string {
   if (call === undefined) return ''
@@ -142,9 +143,9 @@ function renderCommand(
   // A command that only fits without them stays as in earlier releases.
   const line =
     [call, withoutFirewall(call)]
-      .map(each => render(each, folder))
+      .map(each => render(each, directory))
       .find(each => Buffer.byteLength(each) <= nrpeLineBytes) ??
-    render(withoutFirewall(call), folder ?? systems.debian.plugins)
+    render(withoutFirewall(call), directory ?? systems.debian.plugins)
   const bytes = Buffer.byteLength(line)
   if (bytes > nrpeLineBytes)
     throw new UserError(

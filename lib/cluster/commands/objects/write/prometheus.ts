@@ -3,10 +3,10 @@ import { quote, quoteWord, quoteWords } from '@lvs/plugin/text'
 import { stringify } from 'yaml'
 import { rememberedDays } from '#model/certificates.ts'
 import type { Site } from '#site/file/site.ts'
-import { siteFolder } from '#site/file/site-folder.ts'
+import { siteDirectory } from '#site/file/site-folder.ts'
 import { type Call, writeOption } from '#site/options/call.ts'
 import { type StatusOptions, statusOptions } from '#site/options/options.ts'
-import { type GeneratedFile, usualTextfileFolder } from '../files.ts'
+import { type GeneratedFile, usualTextfileDirectory } from '../files.ts'
 import { findMetricsTiming, type MetricsTiming, type Question } from './prometheus-pace.ts'
 
 const nameRules = (cluster: string): string => `lvs-${cluster}.rules.yml`
@@ -18,7 +18,7 @@ const nameRules = (cluster: string): string => `lvs-${cluster}.rules.yml`
 export function renderPrometheusFiles(
   site: Site,
   options: Call['options'],
-  folder = usualTextfileFolder,
+  directory = usualTextfileDirectory,
 ): GeneratedFile[] {
   const { cluster } = site
   const [pace, unit] = [findMetricsTiming(site), nameUnit(cluster)]
@@ -27,7 +27,7 @@ export function renderPrometheusFiles(
   const words = writeWords({ ...options, cluster, certificates: 'ignore' })
   return [
     { path: nameRules(cluster), text: renderRules(cluster, status, unit, pace) },
-    { path: `${unit}.service`, text: renderService(cluster, words, folder, pace) },
+    { path: `${unit}.service`, text: renderService(cluster, words, directory, pace) },
     { path: `${unit}.timer`, text: renderTimer(cluster, pace) },
   ]
 }
@@ -80,7 +80,7 @@ const script = [
 function renderService(
   cluster: string,
   words: readonly string[],
-  folder: string,
+  directory: string,
   pace: MetricsTiming,
 ): string {
   const unit = nameUnit(cluster)
@@ -94,10 +94,10 @@ StartLimitIntervalSec=0
 [Service]
 Type=oneshot
 # For planned work, write OPTIONS="--planned HOST" to this file.
-EnvironmentFile=-${siteFolder}/${cluster}.env
+EnvironmentFile=-${siteDirectory}/${cluster}.env
 # node_exporter ignores the new file until it has its final name.
 ExecStart=/bin/sh -c ${quoteForUnit(script)} \\
-  ${[join(folder, `lvs-${cluster}.prom`), ...command].map(quoteForUnit).join(' ')} $OPTIONS
+  ${[join(directory, `lvs-${cluster}.prom`), ...command].map(quoteForUnit).join(' ')} $OPTIONS
 TimeoutStartSec=${Math.ceil(pace.timeout) + 30}
 UMask=0022
 # The journal only gets the runs that have failed.
@@ -107,7 +107,7 @@ LogLevelMax=notice
 # It keeps the last description of each director there.
 CacheDirectory=${unit}
 Environment=LVS_CHECKS_CACHE=/var/cache/${unit}
-ReadWritePaths=${folder}
+ReadWritePaths=${directory}
 ProtectSystem=strict
 ProtectHome=read-only
 ProtectControlGroups=yes

@@ -56,8 +56,8 @@ export function renderFiles(
     }
     case 'icinga2': {
       const { icinga2 } = site
-      const folderOf = (zone: string | undefined) => (zone === undefined ? '' : `zones.d/${zone}/`)
-      const commands = `${folderOf(icinga2?.['commands-zone'])}lvs-commands.conf`
+      const directoryOf = (zone: string | undefined) => (zone === undefined ? '' : `zones.d/${zone}/`)
+      const commands = `${directoryOf(icinga2?.['commands-zone'])}lvs-commands.conf`
       const text = [
         renderIcingaCommands(remote, ownCommandName),
         ...renderSomeIcingaCommands(all, needsCommand),
@@ -71,13 +71,18 @@ export function renderFiles(
       return [
         { path: commands, text, isShared: true },
         {
-          path: `${folderOf(icinga2?.zone)}lvs-${cluster}.conf`,
+          path: `${directoryOf(icinga2?.zone)}lvs-${cluster}.conf`,
           text: renderIcinga2(shareSnapshot(plan, site), site, checks),
         },
         ...(zone === undefined ? [] : [{ path: `conf.d/lvs-${cluster}-zone.conf`, text: zone }]),
         ...(notifications === ''
           ? []
-          : [{ path: `${folderOf(icinga2?.parent)}lvs-${cluster}-notifications.conf`, text: notifications }]),
+          : [
+              {
+                path: `${directoryOf(icinga2?.parent)}lvs-${cluster}-notifications.conf`,
+                text: notifications,
+              },
+            ]),
       ]
     }
     case 'nrpe':

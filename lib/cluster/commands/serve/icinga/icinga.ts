@@ -35,7 +35,7 @@ import { codeOf, count, quote } from '@lvs/plugin/text'
 import { reportUnknown } from '#core/command.ts'
 import { formatIcingaAnswer, parseIcingaArguments } from '#parsers/monitoring/icinga-request.ts'
 import type { Log } from '../log.ts'
-import { certificateName, icingaUser, offerFolder, type ServeOptions } from '../options.ts'
+import { certificateName, icingaUser, offerDirectory, type ServeOptions } from '../options.ts'
 import { type CheckReceiver, shutdownGraceMs } from '../receiver.ts'
 import type { Runner } from '../runner/runner.ts'
 import { runAfterDeath } from '../self.ts'
@@ -51,7 +51,7 @@ export function serveIcinga(options: ServeOptions, runner: Runner, log: Log): Ch
   const stopping = new AbortController()
   const { signal } = stopping
   const address = `127.0.0.1:${options.port}`
-  const offers = join(options.folder, offerFolder)
+  const offers = join(options.folder, offerDirectory)
   let problem: Failure | undefined = failure('missing', 'the server is starting')
   withdrawOffer(offers)
 
@@ -125,12 +125,12 @@ export function serveIcinga(options: ServeOptions, runner: Runner, log: Log): Ch
  * So this directory is never missing, and it is only private while it contains an offer.
  * The offer gets a new directory, because any user could have opened the public one, and could still list it.
  */
-function makeOffer(folder: string, password: string): void {
-  replaceFolder(folder, fresh => writeFileSync(join(fresh, password), ''))
+function makeOffer(directory: string, password: string): void {
+  replaceDirectory(directory, fresh => writeFileSync(join(fresh, password), ''))
 }
 
-function withdrawOffer(folder: string): void {
-  replaceFolder(folder, fresh => chmodSync(fresh, 0o755))
+function withdrawOffer(directory: string): void {
+  replaceDirectory(directory, fresh => chmodSync(fresh, 0o755))
 }
 
 /**
@@ -146,13 +146,13 @@ function refuseOtherUser(dataDir: string): Failure | undefined {
 }
 
 /** Replaces a directory with a new one that `prepare` fills. The kernel replaces an empty directory atomically. */
-function replaceFolder(folder: string, prepare: (fresh: string) => void): void {
-  const fresh: string = mkdtempSync(`${folder}-`)
+function replaceDirectory(directory: string, prepare: (fresh: string) => void): void {
+  const fresh: string = mkdtempSync(`${directory}-`)
   try {
     prepare(fresh)
-    for (const name of existsSync(folder) ? readdirSync(folder) : [])
-      rmSync(join(folder, name), { recursive: true, force: true })
-    renameSync(fresh, folder)
+    for (const name of existsSync(directory) ? readdirSync(directory) : [])
+      rmSync(join(directory, name), { recursive: true, force: true })
+    renameSync(fresh, directory)
   } finally {
     rmSync(fresh, { recursive: true, force: true })
   }
@@ -222,8 +222,8 @@ async function getIdentity(options: ServeOptions): Promise<Outcome<TlsIdentity>>
         : [fix('Run lvs-checks serve as the user of Icinga')]
     return { ...authority, hint }
   }
-  const folder = mkdtempSync(join(options.folder, 'key-'))
-  const [key = '', request = '', cert = ''] = ['key', 'csr', 'crt'].map(name => join(folder, name))
+  const directory = mkdtempSync(join(options.folder, 'key-'))
+  const [key = '', request = '', cert = ''] = ['key', 'csr', 'crt'].map(name => join(directory, name))
   using deadline = startDeadline(30, new AbortController().signal)
   const settings = { DataDir: options.icinga, RunAsUser: await askId('-un'), RunAsGroup: await askId('-gn') }
   async function askId(option: string) {
@@ -249,7 +249,7 @@ async function getIdentity(options: ServeOptions): Promise<Outcome<TlsIdentity>>
     }
     return readIdentity(key, cert)
   } finally {
-    rmSync(folder, { recursive: true, force: true })
+    rmSync(directory, { recursive: true, force: true })
   }
 }
 

@@ -49,7 +49,7 @@ const reasons: Readonly<Record<string, string>> = {
  */
 export function serveNagios(
   given: string | undefined,
-  folder: string,
+  directory: string,
   runner: Runner,
   log: Log,
 ): CheckReceiver {
@@ -71,7 +71,11 @@ export function serveNagios(
     const connections: NewConnection[] = []
     for (const plugin of runner.names) {
       const socket = cleanUp.adopt(await connectToNagios(querySocket, signal), each => each.destroy())
-      connections.push({ plugin, socket, journal: cleanUp.use(Journal.create(join(folder, randomUUID()))) })
+      connections.push({
+        plugin,
+        socket,
+        journal: cleanUp.use(Journal.create(join(directory, randomUUID()))),
+      })
     }
     const inherited = connections.flatMap(({ socket, journal }) => [socket, journal.descriptor])
     cleanUp.defer(

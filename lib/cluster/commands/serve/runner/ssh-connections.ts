@@ -70,10 +70,10 @@ export class SshConnections {
    * Starts to keep connections; until then, each call logs in. The given directory is for the control sockets.
    * It may contain those of a `serve` that was killed.
    */
-  async open(folder: string): Promise<void> {
-    this.#folder = folder
-    mkdirSync(folder, { recursive: true, mode: 0o700 })
-    await Promise.all(readdirSync(folder).map(name => this.#end(name)))
+  async open(directory: string): Promise<void> {
+    this.#folder = directory
+    mkdirSync(directory, { recursive: true, mode: 0o700 })
+    await Promise.all(readdirSync(directory).map(name => this.#end(name)))
     this.#isOpen = true
   }
 

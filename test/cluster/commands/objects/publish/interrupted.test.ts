@@ -1,7 +1,7 @@
 import { readdirSync, unlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { lockFolder } from '../../../../../lib/cluster/commands/objects/publish/lock.ts'
+import { lockDirectory } from '../../../../../lib/cluster/commands/objects/publish/lock.ts'
 import { commit, publish, stage } from '../../../../../lib/cluster/commands/objects/publish/publish.ts'
 import { compareOutputDirectory } from '../../../../../lib/cluster/commands/objects/publish/survey.ts'
 import { besideOf } from '../../../../../lib/cluster/commands/objects/publish/temporary-files.ts'
@@ -37,7 +37,7 @@ describe('two runs at once', () => {
 
 test('a run waits for another one until its deadline', async () => {
   using folder = makeFolder()
-  const unlock = await within(10, deadline => lockFolder(folder.path, deadline))
+  const unlock = await within(10, deadline => lockDirectory(folder.path, deadline))
   const report = await within(0.3, deadline => publish(publicationOf(folder.path, { 'a.cfg': '' }), deadline))
   unlock()
   expect(report.refused[0]?.message).toContain(folder.path)

@@ -9,7 +9,7 @@ import {
 } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { inFolderOf } from '../../../../../lib/cluster/commands/objects/publish/in-folder.ts'
+import { inDirectoryOf } from '../../../../../lib/cluster/commands/objects/publish/in-folder.ts'
 import { formatHint } from '../../../../../lib/plugin/result/action.ts'
 import { runProgram } from '../../../../support/binary.ts'
 import { need } from '../../../../support/need.ts'
@@ -125,12 +125,12 @@ need('root')('root, in a directory of another user', () => {
     using folder = makeFolder()
     const [ours, moved, elsewhere] = ['ours', 'moved', 'elsewhere'].map(name => join(folder.path, name))
     for (const path of [ours, elsewhere]) mkdirSync(path ?? '')
-    inFolderOf(`${ours}/a.cfg`, place => {
+    inDirectoryOf(`${ours}/a.cfg`, place => {
       renameSync(ours ?? '', moved ?? '')
       symlinkSync(elsewhere ?? '', ours ?? '')
       writeFileSync(place, '')
     })
-    expect(() => inFolderOf(`${ours}/b.cfg`, place => writeFileSync(place, ''))).toThrow(`'${ours}'`)
+    expect(() => inDirectoryOf(`${ours}/b.cfg`, place => writeFileSync(place, ''))).toThrow(`'${ours}'`)
     expect(Object.keys(contentOf(folder.path))).toEqual(['elsewhere', 'moved', 'moved/a.cfg', 'ours'])
   })
 })
