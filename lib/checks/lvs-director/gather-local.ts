@@ -20,7 +20,7 @@ import { readSettled } from '#probe/read-settled.ts'
 import { findLosses } from '#shared/kernel/losses.ts'
 import { lacksKeepalived } from '#shared/other-servers/find.ts'
 import type { FirewallFacts } from '#shared/packet-filter/facts.ts'
-import { mayReadPacketFilter, readPacketFilter } from '#shared/packet-filter/gather.ts'
+import { mayReadFirewall, readFirewallState } from '#shared/packet-filter/gather.ts'
 import { findStartTime } from './daemon/config-loaded.ts'
 import {
   findOriginal,
@@ -36,7 +36,7 @@ import type { LogFacts } from './log/facts.ts'
 import { describeLastRun, gatherLog, listSelfAddressed } from './log/gather.ts'
 import { addTrackedFiles } from './log/tracked-files.ts'
 import { type DirectorOptions, directorDefaults } from './options.ts'
-import { selectPacketFilter, usesIpv6 } from './packet-filter/gather/packet-filter.ts'
+import { selectFirewall, usesIpv6 } from './packet-filter/gather/packet-filter.ts'
 import type { MtuRejections } from './path/facts.ts'
 import { gatherPath } from './path/gather/path.ts'
 import { watchRejections } from './path/gather/rejections.ts'
@@ -83,7 +83,7 @@ async function readLocal(
   const given = { config: options.config, configId: options['config-id'], pidFile }
   const located = await locateConfig(given, probes)
   const config = located.ok ? located.value.path : directorDefaults.config
-  const isPrivileged: boolean = await mayReadPacketFilter(options.firewall, probes)
+  const isPrivileged: boolean = await mayReadFirewall(options.firewall, probes)
   const needsNoKeepalived: boolean = await lacksKeepalived(options['no-keepalived'], probes)
   const {
     expected: written,
@@ -96,7 +96,7 @@ async function readLocal(
   const expected = await renameVmacs(written, probes, deadline)
   const known = valueIfOk(expected)
   const firewall: FirewallFacts = isPrivileged
-    ? await readPacketFilter(options.firewall, known === undefined || usesIpv6(known), probes, deadline)
+    ? await readFirewallState(options.firewall, known === undefined || usesIpv6(known), probes, deadline)
     : 'not asked'
   const keepalived = located.ok
     ? await findKeepalivedOf(located.value, pidFile, read?.model.global, probes)
@@ -212,9 +212,7 @@ async function readLocal(
       canAsk && instances.some(({ usesVmac }) => usesVmac) ? await readVmacs(instances, probes) : undefined,
     syncDaemons,
     settings,
-    packetFilter: isFiltered
-      ? await selectPacketFilter(firewall, known, network, probes, deadline)
-      : undefined,
+    packetFilter: isFiltered ? await selectFirewall(firewall, known, network, probes, deadline) : undefined,
     log,
     elsewhere,
     senders,

@@ -21,7 +21,7 @@ import { judgeSyncDaemon } from './ipvs/judge/sync-daemon.ts'
 import { judgeTable, trafficMetrics } from './ipvs/judge/table.ts'
 import { errorsMetric, judgeLog } from './log/judge/log.ts'
 import { type DirectorOptions, directorDefaults } from './options.ts'
-import { judgePacketFilter } from './packet-filter/judge/packet-filter.ts'
+import { judgeFirewall } from './packet-filter/judge/packet-filter.ts'
 import { judgePath } from './path/judge/path.ts'
 import { judgeInstances, summarizeRoles, vipMetrics } from './roles/judge/instances.ts'
 import { judgeOtherMasters } from './roles/judge/other-masters.ts'
@@ -47,7 +47,7 @@ function judgeLocal(facts: LocalFacts, options: DirectorOptions): Finding {
   const ipvs = [
     ...judgeTable(view),
     ...judgeSyncDaemon(view),
-    ...judgePacketFilter(view),
+    ...judgeFirewall(view),
     ...judgeKernelSettings(view),
     ...judgePath(view),
   ]

@@ -9,7 +9,7 @@ import type { Probes } from '#probe/probes.ts'
 import { forFirstReading, shareCommands } from '#probe/share.ts'
 import { readConntrack } from '#shared/kernel/gather.ts'
 import { findLosses } from '#shared/kernel/losses.ts'
-import { gatherPacketFilter } from '#shared/packet-filter/gather.ts'
+import { gatherFirewall } from '#shared/packet-filter/gather.ts'
 import { gatherOwnTable } from './also-director/gather/gather.ts'
 import { isArpQuiet } from './arp/exposure.ts'
 import { gatherArpFilter, readArpSettings } from './arp/gather.ts'
@@ -20,7 +20,7 @@ import { findDirectorFacingLinks } from './interfaces/director-links.ts'
 import { trimInterfaces } from './interfaces/gather.ts'
 import { readLoad } from './load/gather.ts'
 import type { RealServerOptions } from './options.ts'
-import { selectPacketFilter } from './packet-filter/gather/gather.ts'
+import { selectFirewall } from './packet-filter/gather/gather.ts'
 import { gatherPath } from './path/gather/gather.ts'
 import { gatherRedirects } from './redirect/gather/gather.ts'
 import { addConnected } from './running/gather.ts'
@@ -68,7 +68,7 @@ async function gatherLocal(
   const [interfaces, load, firewall] = await Promise.all([
     readInterfaces(probes, deadline),
     readLoad(probes),
-    gatherPacketFilter(options.firewall, probes, deadline),
+    gatherFirewall(options.firewall, probes, deadline),
   ])
   const expected = await listExpected(options, interfaces, probes, deadline)
   const from = options.config ?? 'the options'
@@ -105,7 +105,7 @@ async function gatherLocal(
     gatherTunnels(targets, all, probes, deadline),
     gatherGateways(expected.value, all, probes, deadline),
     gatherOwnTable({ vips, ofDirector, interfaces: all, mayBeUnlisted }, probes, deadline),
-    selectPacketFilter(firewall, targets, { facing, interfaces, directors }, probes, deadline),
+    selectFirewall(firewall, targets, { facing, interfaces, directors }, probes, deadline),
   ])
   const arpFilter = await gatherArpFilter(listVips(targets, host), { ...host, director }, probes, deadline)
   return {

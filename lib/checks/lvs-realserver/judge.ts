@@ -14,7 +14,7 @@ import type { Finding } from '#findings.ts'
 import { valueIfOk } from '#probe/outcome.ts'
 import { judgeLosses } from '#shared/kernel/judge.ts'
 import { isFullyRead } from '#shared/packet-filter/facts.ts'
-import { describePacketFilter } from '#shared/packet-filter/words.ts'
+import { describeFirewall } from '#shared/packet-filter/words.ts'
 import {
   clearImpactOnStandby,
   isBalancedHere,
@@ -31,7 +31,7 @@ import { isLoopbackDown, judgeInterfaces, judgeUnreadableAddresses } from './int
 import { judgeLoad, loadMetrics } from './load/judge.ts'
 import { judgeOnDirector } from './on-director/judge.ts'
 import type { RealServerOptions } from './options.ts'
-import { judgePacketFilter } from './packet-filter/judge.ts'
+import { judgeFirewall } from './packet-filter/judge.ts'
 import { judgeHalfOpen } from './path/judge/client-paths.ts'
 import { judgePath } from './path/judge/judge.ts'
 import {
@@ -108,7 +108,7 @@ function judgeLocal(facts: LocalFacts, options: RealServerOptions): Finding {
     ...judgeNetmasks(vips, path?.ways),
     ...gateway.findings,
     ...judgeDirectorLoop(vips, facts),
-    ...judgePacketFilter(targets, facts, options),
+    ...judgeFirewall(targets, facts, options),
     ...judgeLoad(facts, load),
   ]
   if (problems.length === 0 && isFullyRead(facts.firewall)) problems.push(...judgeHalfOpen(path?.ways))
@@ -174,7 +174,7 @@ function summarize(judged: SummaryInput): Finding {
     ...(sockets === undefined ? [] : [`open ports according to ${sockets.from}`]),
     ...notes.details,
     ...passed.map(({ text }) => formatPhrase(text)),
-    describePacketFilter(facts.firewall),
+    describeFirewall(facts.firewall),
   ]
   const average = load[0]?.value
   const shownLoad = average === undefined ? [] : [`load ${Math.round(average * 100) / 100} per core`]

@@ -3,7 +3,7 @@ import { viewDirector } from '../../../lib/checks/lvs-director/director-view.ts'
 import type { LocalFacts } from '../../../lib/checks/lvs-director/facts.ts'
 import type { DirectorOptions } from '../../../lib/checks/lvs-director/options.ts'
 import type { BalancedService } from '../../../lib/checks/lvs-director/packet-filter/facts.ts'
-import { judgePacketFilter } from '../../../lib/checks/lvs-director/packet-filter/judge/packet-filter.ts'
+import { judgeFirewall } from '../../../lib/checks/lvs-director/packet-filter/judge/packet-filter.ts'
 import { formatHint } from '../../../lib/plugin/result/action.ts'
 import { vip, vip6 } from './edits.ts'
 import { filtered } from './filters.ts'
@@ -33,7 +33,7 @@ const firewalld = ['INPUT', 'FORWARD'].flatMap(chain => [
 
 /** The hint of each problem, by its rule. */
 function judge(...setting: Parameters<typeof filtered>): Record<string, string | undefined> {
-  const findings = judgePacketFilter(
+  const findings = judgeFirewall(
     viewDirector(filtered(...setting).local as LocalFacts, {} as DirectorOptions),
   )
   return Object.fromEntries(

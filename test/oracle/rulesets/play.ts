@@ -6,13 +6,13 @@ import { once } from 'node:events'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
 import type { ForwardedService } from '../../../lib/checks/lvs-realserver/facts.ts'
-import { selectPacketFilter } from '../../../lib/checks/lvs-realserver/packet-filter/gather/gather.ts'
-import { judgePacketFilter } from '../../../lib/checks/lvs-realserver/packet-filter/judge.ts'
+import { selectFirewall } from '../../../lib/checks/lvs-realserver/packet-filter/gather/gather.ts'
+import { judgeFirewall } from '../../../lib/checks/lvs-realserver/packet-filter/judge.ts'
 import { success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import type { FirewallFacts } from '../../../lib/checks/shared/packet-filter/facts.ts'
-import { readPacketFilter } from '../../../lib/checks/shared/packet-filter/gather.ts'
+import { readFirewallState } from '../../../lib/checks/shared/packet-filter/gather.ts'
 import { formatPhrase } from '../../../lib/plugin/result/phrase.ts'
 import { readOptions } from '../../../scripts/options.ts'
 import { within } from '../../support/deadline.ts'
@@ -110,8 +110,8 @@ async function judge(
   const gaps: string[] = []
   const noting: Probes = { ...probes, noteGap: ({ reason }) => void gaps.push(reason) }
   const about = { facing: { [target.vip ?? '']: ['eth0'] }, interfaces: success([]), directors: [] }
-  const selected = await within(60, deadline => selectPacketFilter(read, [target], about, noting, deadline))
-  const [found] = judgePacketFilter(
+  const selected = await within(60, deadline => selectFirewall(read, [target], about, noting, deadline))
+  const [found] = judgeFirewall(
     [target],
     { ...about, ...selected },
     {
@@ -137,7 +137,7 @@ const score = {
 
 async function play(sample: Sample): Promise<void> {
   const { vip, friend, stranger } = addresses[sample.family]
-  const read = await within(60, deadline => readPacketFilter(true, true, probes, deadline))
+  const read = await within(60, deadline => readFirewallState(true, true, probes, deadline))
   const results = await Promise.all(
     services.map(service => judge(read, { method: 'DR', vip, rip: undefined, service })),
   )

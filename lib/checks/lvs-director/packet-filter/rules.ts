@@ -1,6 +1,6 @@
 import { makeReporter } from '#core/finding.ts'
 import type { Rules } from '#core/rule.ts'
-import { packetFilterRules } from '#shared/packet-filter/rules.ts'
+import { firewallRules } from '#shared/packet-filter/rules.ts'
 
 const blocking = {
   cases: {
@@ -21,10 +21,10 @@ const reads = ['firewall', 'keepalived.conf'] as const
 
 /** The rules for what the firewall of a director does to clients, health checks and adverts. */
 export const filterRules = {
-  ...packetFilterRules,
-  'firewall-refuses': { ...packetFilterRules['firewall-refuses'], ...blocking },
-  firewall: { ...packetFilterRules.firewall, ...blocking },
-  'firewall-limit': { ...packetFilterRules['firewall-limit'], breaks: ['arrival'] },
+  ...firewallRules,
+  'firewall-refuses': { ...firewallRules['firewall-refuses'], ...blocking },
+  firewall: { ...firewallRules.firewall, ...blocking },
+  'firewall-limit': { ...firewallRules['firewall-limit'], breaks: ['arrival'] },
   'firewall-drops-fin': {
     state: 'WARNING',
     basis: 'risk',

@@ -13,13 +13,13 @@ import { locateConfig } from '#probe/host/keepalived-config.ts'
 import { type Outcome, success, valueIfOk } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import { forFirstReading } from '#probe/share.ts'
-import { gatherPacketFilter } from '#shared/packet-filter/gather.ts'
+import { gatherFirewall } from '#shared/packet-filter/gather.ts'
 import type { ForwardedService, LocalFacts, OwnVip, SocketFacts } from '../facts.ts'
 import { findDirectorFacingLinks } from '../interfaces/director-links.ts'
 import { trimInterfaces } from '../interfaces/gather.ts'
 import { readLoad } from '../load/gather.ts'
 import type { RealServerOptions } from '../options.ts'
-import { selectPacketFilter } from '../packet-filter/gather/gather.ts'
+import { selectFirewall } from '../packet-filter/gather/gather.ts'
 import { gatherPath } from '../path/gather/gather.ts'
 import { gatherSockets } from '../service/gather.ts'
 import { findListening } from '../service/listening.ts'
@@ -37,7 +37,7 @@ export async function gatherOnDirector(
   const [interfaces, load, firewall, { model, isElsewhere, ...own }] = await Promise.all([
     readInterfaces(forFirstReading(probes), deadline),
     readLoad(probes),
-    gatherPacketFilter(options.firewall, probes, deadline, usesIpv6),
+    gatherFirewall(options.firewall, probes, deadline, usesIpv6),
     readOwnConfig(options, probes, deadline),
   ])
   const targets = options['local-service'].map(
@@ -67,7 +67,7 @@ export async function gatherOnDirector(
   const [sockets, path, filter, programs] = await Promise.all([
     asked.then(found => addAbsentVips(found, targets, findRole, probes)),
     gatherPath({ ...request, suspects }, probes, deadline),
-    selectPacketFilter(firewall, targets, { facing, interfaces, directors: [] }, probes, deadline),
+    selectFirewall(firewall, targets, { facing, interfaces, directors: [] }, probes, deadline),
     proxies.then(found => gatherPrograms(ports, found, probes, deadline)),
   ])
   return {

@@ -10,12 +10,12 @@ import { shortenKey } from '#core/service.ts'
 import type { Finding } from '#findings.ts'
 import { isWildcard } from '#parsers/host/socket.ts'
 import { firewallIfRead } from '#shared/packet-filter/facts.ts'
-import { describePacketFilter } from '#shared/packet-filter/words.ts'
+import { describeFirewall } from '#shared/packet-filter/words.ts'
 import { report as reportConfig } from '../expected/rules.ts'
 import type { LocalFacts } from '../facts.ts'
 import { judgeUnreadableAddresses } from '../interfaces/judge.ts'
 import type { RealServerOptions } from '../options.ts'
-import { judgePacketFilter } from '../packet-filter/judge.ts'
+import { judgeFirewall } from '../packet-filter/judge.ts'
 import type { PathFacts } from '../path/facts.ts'
 import { judgePath } from '../path/judge/judge.ts'
 import { judgeProgram } from '../proxy/judge/program.ts'
@@ -43,7 +43,7 @@ export function judgeOnDirector(facts: LocalFacts, options: RealServerOptions): 
   const unknown = [
     ...judgeUnreadableAddresses(facts),
     ...judgeUnreadableSockets(facts),
-    ...(firewall !== 'not asked' && !firewall.ok ? judgePacketFilter([], facts, options) : []),
+    ...(firewall !== 'not asked' && !firewall.ok ? judgeFirewall([], facts, options) : []),
   ]
   // A connection to a VIP that is not here would reach the other director.
   const asStandby: LocalFacts = {
@@ -64,7 +64,7 @@ export function judgeOnDirector(facts: LocalFacts, options: RealServerOptions): 
     ...unknown.map(each => ({ ...each, values: { role: 'unknown' as const } })),
     ...judgeUntestedServices(services, facts),
   ]
-  const extras = { details: [describePacketFilter(firewall), ...describeSkipped(facts.programs ?? [])] }
+  const extras = { details: [describeFirewall(firewall), ...describeSkipped(facts.programs ?? [])] }
   const text = describeServices(services) || 'the services of this director'
   const pools = facts.programs?.flatMap(({ pools }) => pools.map(({ name }) => name))
   const unmatched = options['unused-pool'].filter(name => !pools?.includes(name))
@@ -132,7 +132,7 @@ function judgeServices(
           addLoggedError(each, facts),
         )),
     ...way.leaving,
-    ...(firewallIfRead(firewall) ? judgePacketFilter(targets, facts, options) : []),
+    ...(firewallIfRead(firewall) ? judgeFirewall(targets, facts, options) : []),
   ]
   return joinServices(
     found.map(each => ({

@@ -24,7 +24,7 @@ type FilterFacts = Pick<
  * Reports firewall rules that stop or limit packets of the service.
  * A firewall that cannot be read is reported only with --firewall.
  */
-export function judgePacketFilter(
+export function judgeFirewall(
   targets: readonly ForwardedService[],
   facts: FilterFacts,
   options: Pick<RealServerOptions, 'firewall' | 'state'>,

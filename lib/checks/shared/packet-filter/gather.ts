@@ -18,7 +18,7 @@ export const fewClients = 10
  * True if the check should try to read the firewall; otherwise it records a gap.
  * Without the permission, sudo would log a complaint at every run.
  */
-export async function mayReadPacketFilter(isWanted: boolean, probes: Probes): Promise<boolean> {
+export async function mayReadFirewall(isWanted: boolean, probes: Probes): Promise<boolean> {
   if (isWanted || (await hasNetAdmin(probes))) return true
   // If the privileged helper has failed, the right advice is to repair it.
   const isLost: boolean = probes.whyNoDoor !== undefined && probes.whyNoDoor.kind !== 'denied'
@@ -27,7 +27,7 @@ export async function mayReadPacketFilter(isWanted: boolean, probes: Probes): Pr
 }
 
 /** Reads the firewall, and records what could not be read. `usesIpv6` says whether the check may trace an IPv6 packet. */
-export async function readPacketFilter(
+export async function readFirewallState(
   isWanted: boolean,
   usesIpv6: boolean,
   probes: Probes,
@@ -43,19 +43,19 @@ export async function readPacketFilter(
   return firewall
 }
 
-export async function gatherPacketFilter(
+export async function gatherFirewall(
   isWanted: boolean,
   probes: Probes,
   deadline: Deadline,
   usesIpv6 = true,
 ): Promise<FirewallFacts> {
-  return (await mayReadPacketFilter(isWanted, probes))
-    ? readPacketFilter(isWanted, usesIpv6, probes, deadline)
+  return (await mayReadFirewall(isWanted, probes))
+    ? readFirewallState(isWanted, usesIpv6, probes, deadline)
     : 'not asked'
 }
 
 /** Keeps only the rules that may matter for these packets, because a firewall may have thousands. */
-export async function trimPacketFilter(
+export async function trimFirewall(
   reading: FirewallSnapshot,
   journeys: readonly PacketToTrace[],
   probes: GapRecorder,

@@ -8,10 +8,10 @@ import type { Packet } from '#parsers/firewall/packet.ts'
 import type { Condition, Ruleset } from '#parsers/firewall/ruleset.ts'
 import type { Failure } from '#probe/outcome.ts'
 import { findBlockedPackets, type PacketToTrace } from './packet-to-follow.ts'
-import { packetFilterRules } from './rules.ts'
+import { firewallRules } from './rules.ts'
 import { hintToPass, hintToRaise, nameChain, nameRule } from './words.ts'
 
-const report = makeReporter(packetFilterRules)
+const report = makeReporter(firewallRules)
 
 /** A behaviour of ordinary clients that a firewall limit may block. */
 interface ClientBehaviour {

@@ -24,7 +24,7 @@ const blocking = {
 } as const
 
 /** What check_lvs_director and check_lvs_realserver report about the firewall. Their rule tables add the links to other rules. */
-export const packetFilterRules = {
+export const firewallRules = {
   'firewall-refuses': {
     ...blocking,
     when: 'a rule of the firewall drops packets of the service or VRRP adverts, or sends them elsewhere',

@@ -154,7 +154,7 @@ function describeForIptables(packet: Packet, ports: readonly number[], sources: 
 }
 
 /** Describes for -v whether and how the firewall was read. */
-export function describePacketFilter(firewall: FirewallFacts): string {
+export function describeFirewall(firewall: FirewallFacts): string {
   if (firewall === 'not asked') return 'the firewall was not checked: use --firewall to read it with sudo'
   if (!firewall.ok) return `the firewall was not checked: ${firewall.text}`
   const { asked, ruleset, gap, doubt = gap?.text } = firewall.value

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { failure, success } from '../../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../../lib/checks/probe/probes.ts'
-import { gatherPacketFilter } from '../../../../lib/checks/shared/packet-filter/gather.ts'
+import { gatherFirewall } from '../../../../lib/checks/shared/packet-filter/gather.ts'
 import { within } from '../../../support/deadline.ts'
 import { onDebian, probesThatAnswer } from '../../../support/probes.ts'
 
@@ -26,6 +26,6 @@ test.each([
         ? success({ exitCode: 0, signal: undefined, stdout, stderr: '', cut: false })
         : missing,
   }
-  await within(5, deadline => gatherPacketFilter(false, probes, deadline))
+  await within(5, deadline => gatherFirewall(false, probes, deadline))
   expect(subjects.filter(each => each.endsWith('firewall'))).toEqual(expected)
 })

@@ -18,7 +18,7 @@ import { readSysctl } from '#probe/host/sysctl.ts'
 import { failure, success, valueIfOk } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { FirewallFacts } from '#shared/packet-filter/facts.ts'
-import { addDoubt, fewClients, trimPacketFilter } from '#shared/packet-filter/gather.ts'
+import { addDoubt, fewClients, trimFirewall } from '#shared/packet-filter/gather.ts'
 import type { ExpectedFacts, LocalFacts } from '../../facts.ts'
 import type { BalancedService, PacketFilterFacts } from '../facts.ts'
 
@@ -47,7 +47,7 @@ export function listServices(virtualServers: readonly VirtualServer[]): Balanced
 }
 
 /** Gathers the firewall facts, and keeps only the rules that matter for this configuration. */
-export async function selectPacketFilter(
+export async function selectFirewall(
   read: FirewallFacts,
   { services = [], instances, syncDaemon }: Pick<ExpectedFacts, 'services' | 'instances' | 'syncDaemon'>,
   addresses: LocalFacts['network'],
@@ -100,7 +100,7 @@ export async function selectPacketFilter(
   ]
   // So few rules are smaller than the services in the facts, and faster to follow than to select.
   const isSmall = sumOf(ruleset, chain => chain.rules.length) < 2 * services.length
-  const reading = await (isSmall ? addDoubt : trimPacketFilter)(read.value, journeys, probes)
+  const reading = await (isSmall ? addDoubt : trimFirewall)(read.value, journeys, probes)
   return { ...facts, marks, firewall: success(reading) }
 }
 

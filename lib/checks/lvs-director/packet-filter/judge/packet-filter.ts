@@ -11,7 +11,7 @@ import type { NotifyScript } from '#parsers/keepalived/candidate.ts'
 import { judgeLimits, reportUnreadable } from '#shared/packet-filter/judge.ts'
 import { type BlockedPackets, findBlockedPackets } from '#shared/packet-filter/packet-to-follow.ts'
 import {
-  describePacketFilter,
+  describeFirewall,
   describeRule,
   hintToPass,
   ruleOfStop,
@@ -31,14 +31,14 @@ import { hintForTracking, isLostByTracking, judgeClosing } from './tracking.ts'
  * Traces the packets of clients, health checks and adverts through the firewall rules.
  * Unreadable rules are only a problem with --firewall.
  */
-export function judgePacketFilter(view: DirectorView): Finding[] {
+export function judgeFirewall(view: DirectorView): Finding[] {
   const { packetFilter, ipvs } = view.facts
   const firewall = packetFilter?.firewall ?? 'not asked'
   const isWithoutIpvs = ipvs?.ok === true && ipvs.value.noModule
   if (packetFilter === undefined || isWithoutIpvs) return []
   // Without --firewall, a missing permission is not a problem, but this hop is unknown.
   const isOptional = firewall === 'not asked' || (!firewall.ok && !view.options.firewall)
-  if (isOptional) return [state('OK', describePacketFilter(firewall))]
+  if (isOptional) return [state('OK', describeFirewall(firewall))]
   if (!firewall.ok) return [reportUnreadable(firewall, view.options)]
   const { ruleset, gap, doubt } = firewall.value
   const journeys = listJourneys(packetFilter, view.expected?.instances ?? [])
@@ -68,8 +68,8 @@ export function judgePacketFilter(view: DirectorView): Finding[] {
     ...judgeClosing(view, ruleset, working, packetFilter),
     ...(gap !== undefined && view.options.firewall ? [reportUnreadable(gap, view.options)] : []),
   ]
-  if (found.length === 0 && (gap ?? doubt) !== undefined) return [state('OK', describePacketFilter(firewall))]
-  const details = [describePacketFilter(firewall)]
+  if (found.length === 0 && (gap ?? doubt) !== undefined) return [state('OK', describeFirewall(firewall))]
+  const details = [describeFirewall(firewall)]
   const passing =
     view.expected?.virtualServers === 0 && view.expected.otherServers === undefined
       ? 'no rule of the firewall stops all adverts'

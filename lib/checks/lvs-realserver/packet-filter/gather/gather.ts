@@ -4,7 +4,7 @@ import { readClients } from '#probe/host/clients.ts'
 import { success } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { FirewallFacts } from '#shared/packet-filter/facts.ts'
-import { fewClients, trimPacketFilter } from '#shared/packet-filter/gather.ts'
+import { fewClients, trimFirewall } from '#shared/packet-filter/gather.ts'
 import { type ForwardedService, interfacesOf, type LocalFacts } from '../../facts.ts'
 import { tryPorts } from '../../service/gather.ts'
 
@@ -15,7 +15,7 @@ const maxTestedRedirects = 5
  * Keeps the firewall rules that matter for the service.
  * If they send clients elsewhere, one test connection shows whether that endpoint responds.
  */
-export async function selectPacketFilter(
+export async function selectFirewall(
   read: FirewallFacts,
   targets: readonly ForwardedService[],
   about: Required<Pick<LocalFacts, 'facing' | 'interfaces' | 'directors'>>,
@@ -34,7 +34,7 @@ export async function selectPacketFilter(
   const directors = [...new Set([...about.directors, ...banned])]
   const clients = await findFewClients(probes, deadline)
   const journeys = listJourneys(targets, { ...about, directors, clients })
-  const trimmed = await trimPacketFilter(read.value, journeys, probes)
+  const trimmed = await trimFirewall(read.value, journeys, probes)
   const firewall = success(trimmed)
   const found = findBlockedPackets(trimmed.ruleset, journeys, ({ packet }) => JSON.stringify(packet))
   const redirected = found.flatMap(({ stop, journeys: own }) =>
