@@ -10,23 +10,23 @@ const packages: readonly string[] = [
   ...['postfix', 'fail2ban'],
 ]
 
-export const librariesOfBackEnds: readonly string[] = [
+export const librariesOfBackends: readonly string[] = [
   ...['libaio1', 'libnuma1', 'liburing2', 'libedit2', 'libncurses6', 'libpq5', 'libxml2', 'libicu72'],
   ...['libjemalloc2', 'liblzf1', 'libdb5.3', 'libnsl2', 'libsasl2-2', 'netbase', 'python3'],
 ]
 
-export const backEndDirectory: string = join(buildFolder, 'back-ends')
-const stamp: string = join(backEndDirectory, 'complete')
+export const backendDirectory: string = join(buildFolder, 'back-ends')
+const stamp: string = join(backendDirectory, 'complete')
 
-export function hasBackEnds(): boolean {
+export function hasBackends(): boolean {
   return existsSync(stamp) && readFileSync(stamp, 'utf8') === packages.join(' ')
 }
 
-export async function downloadBackEnds(): Promise<void> {
-  rmSync(backEndDirectory, { recursive: true, force: true })
-  mkdirSync(backEndDirectory, { recursive: true })
+export async function downloadBackends(): Promise<void> {
+  rmSync(backendDirectory, { recursive: true, force: true })
+  mkdirSync(backendDirectory, { recursive: true })
   const script = `apt-get -qq -o APT::Sandbox::User=root download ${packages.join(' ')}
     for each in *.deb; do dpkg-deb --extract "$each" .; rm "$each"; done`
-  await promisify(execFile)('sh', ['-ec', script], { cwd: backEndDirectory })
+  await promisify(execFile)('sh', ['-ec', script], { cwd: backendDirectory })
   writeFileSync(stamp, packages.join(' '))
 }

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { findProgram } from '../../lib/checks/probe/programs/command.ts'
 import { findNode, hasNode } from '../../scripts/build/node-runtime.ts'
 import { buildGuest, isBuilt } from '../lab/machine/build.ts'
-import { downloadBackEnds, hasBackEnds, librariesOfBackEnds } from './back-end-files.ts'
+import { downloadBackends, hasBackends, librariesOfBackends } from './back-end-files.ts'
 import { type ExtendedRoot, hasExtendedRoot, makeExtendedRoot } from './extended-root.ts'
 import { downloadKubernetes, gallery, hasKubernetes } from './gallery-root.ts'
 import { downloadHabetsArping, habetsArping } from './habets-arping.ts'
@@ -71,7 +71,7 @@ export const requirements = {
   ldirectord: program('ldirectord', 'ldirectord'),
   // The awk of CentOS. The tests of lvs-copy use each awk of the machine.
   gawk: program('gawk', 'gawk'),
-  backEnds: { met: hasBackEnds, packages: librariesOfBackEnds, download: downloadBackEnds },
+  backEnds: { met: hasBackends, packages: librariesOfBackends, download: downloadBackends },
   samples: {
     met: () => existsSync(samples),
     remedy: 'install keepalived with its documentation: /etc/dpkg/dpkg.cfg.d must not exclude /usr/share/doc',

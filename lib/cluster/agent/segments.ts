@@ -96,10 +96,10 @@ async function gatherLossEvidence(
     readNeighbours(probes, deadline, 'with times'),
     findProxies(probes, deadline),
   ])
-  const backEnds = proxies
+  const backends = proxies
     .flatMap(({ config }) => (config.ok ? config.value.pools : []))
     .flatMap(pool => pool.servers)
-  const servers = new Set([...realServers, ...backEnds.map(({ address }) => splitAddress(address).host)])
+  const servers = new Set([...realServers, ...backends.map(({ address }) => splitAddress(address).host)])
   const [worst, ...others]: PeerSegments[] = parsePeerSegments(valueIfOk(output) ?? '')
   const sum = (key: 'sent' | 'resent'): number => sumOf(others, each => each[key])
   const neighbours: string[] = (valueIfOk(known) ?? [])

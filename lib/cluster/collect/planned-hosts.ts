@@ -19,8 +19,8 @@ export function findPlannedHosts(
   if (planned.length + downtimes.length === 0) return {}
   const own = [...layout.directors, ...layout.realServers]
   const programs = listPrograms(views)
-  const backEnds: NamedHost[] = listBehindProxies(programs)
-  const hosts = [...own, ...backEnds]
+  const backends: NamedHost[] = listBehindProxies(programs)
+  const hosts = [...own, ...backends]
   const names = new Map([
     ...own.flatMap(({ name, addresses }) =>
       addresses.flatMap(address => [
@@ -40,7 +40,7 @@ export function findPlannedHosts(
   const findAll = (word: string): string[] => {
     const addresses = [word, ...(own.find(({ name }) => name === names.get(word))?.addresses ?? [])]
     // A monitoring system may know a back end with its domain. Several of them may run on one host.
-    const behind = backEnds.filter(
+    const behind = backends.filter(
       each =>
         [word, word.split('.')[0]].includes(each.name) || each.addresses.some(one => addresses.includes(one)),
     )

@@ -109,14 +109,14 @@ export function listTables({ services, trees, findDirector }: Cluster): ServiceT
 
 function makeTable(service: string, { director, balancer, isActive, pools }: ServiceBranch): ServiceTable {
   const all: Server[] = pools.flatMap(({ servers }) => servers)
-  const servers: TableServer[] = balancer.proxy ? listBackEnds(all) : listRealServers(all)
+  const servers: TableServer[] = balancer.proxy ? listBackends(all) : listRealServers(all)
   const sorry: Server | undefined = balancer.proxy ? undefined : all.find(({ isBackup }) => isBackup)
   const isSorryActive: boolean | undefined = sorry && sorry.inUse === 'yes'
   return { service, director, isActive, isSorryActive, forwarded: pools[0]?.forwarded, servers }
 }
 
 /** Lists the backends of a proxy. A backup does not count as a sorry server, because it can serve as well as the others. */
-function listBackEnds(all: readonly Server[]): TableServer[] {
+function listBackends(all: readonly Server[]): TableServer[] {
   const known = all
     .filter(each => summarizeServer(each) !== 'unknown')
     .map(each => ({ ...each, entries: each.connections, isSorry: false, isUp: isUsable(each) }))

@@ -194,14 +194,14 @@ function describeAnswers(asked: readonly Service[], cluster: Cluster, { strength
   const { length } = [...directors, ...realServers].filter(
     ({ name, isPlanned }) => used.has(name) && !isPlanned,
   )
-  const backEnds = new Set(
+  const backends = new Set(
     asked
       .flatMap(({ branches: [first] }) => (first?.balancer.noun === 'backend' ? first.pools : []))
       .flatMap(({ servers }) => servers.filter(isUsable).map(({ name }) => name)),
   )
   const hosts = [
     length > 0 ? count(length, 'real server') : [],
-    backEnds.size > 0 ? count(backEnds.size, 'backend') : [],
+    backends.size > 0 ? count(backends.size, 'backend') : [],
   ].flat()
   const behind = directors.length > 0 && hosts.length > 0 ? ` on ${hosts.join(' and ')}` : ''
   const verb: string =

@@ -77,7 +77,7 @@ export class Hosts implements AsyncDisposable {
    */
   async boot(system: System, layer?: string): Promise<void> {
     await settleAll([this.bootHost('web', layer), this.bootHost('monitor', layer, system)])
-    writeFileSync(this.web.path('/etc/nginx/sites-available/default'), backEnds)
+    writeFileSync(this.web.path('/etc/nginx/sites-available/default'), backends)
     await this.web.shell('systemctl start nginx')
     const turns = new Semaphore(pairsAtOnce)
     const directors = await settleAll(this.pairs.map(pair => turns.run(() => this.start(pair, layer))))
@@ -126,7 +126,7 @@ export async function settleAll<T>(working: readonly Promise<T>[]): Promise<T[]>
   return Promise.all(working)
 }
 
-const backEnds: string = 'server { listen 8081; listen 8082; access_log off; return 200 "well\\n"; }\n'
+const backends: string = 'server { listen 8081; listen 8082; access_log off; return 200 "well\\n"; }\n'
 
 /** They follow Debian's own settings, which log each request. */
 const services: string = `

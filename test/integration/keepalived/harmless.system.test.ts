@@ -1,7 +1,7 @@
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { addBackEnds, backEndLogs, findFailures, readLog, startBackEnds } from '../../support/back-ends.ts'
+import { addBackends, backendLogs, findFailures, readLog, startBackends } from '../../support/back-ends.ts'
 import type { Run } from '../../support/binary.ts'
 import { makeCertificates } from '../../support/certificates.ts'
 import { type Host, hideLoad } from '../../support/hosts/host.ts'
@@ -80,7 +80,7 @@ need(
   const certificates = makeCertificates()
   const starts = new Map<string, number>()
   /** The lines since all servers have started. */
-  const newLog = (host: Host, file: string = backEndLogs.syslog): string =>
+  const newLog = (host: Host, file: string = backendLogs.syslog): string =>
     readLog(host, file).slice(starts.get(host.path(file)))
   const linesOf = (host: Host, program: string): string =>
     (newLog(host).match(new RegExp(`^.* ${program}\\S*\\[\\d+\\]: .*\n`, 'gm')) ?? []).join('')
@@ -98,7 +98,7 @@ need(
   beforeAll(async () => {
     lan = await makeLan()
     const { m, d1, d2, r1, x } = lan
-    await Promise.all([r1, x].map(addBackEnds))
+    await Promise.all([r1, x].map(addBackends))
     await Promise.all([m, d1, d2, r1].map(prepareForSsh))
     const key: string = await makeRootKey(m)
     for (const name of ['d1', 'd2', 'm', 'x'] as const)
@@ -115,12 +115,12 @@ need(
       await untilBound(true, [vip], d1)
     }
     await Promise.all([
-      startBackEnds(r1, certificates.valid).then(() => startSshd(r1)),
+      startBackends(r1, certificates.valid).then(() => startSshd(r1)),
       startDirector('d1', 255).then(() => startDirector('d2', 100)),
     ])
     writeFileSync(m.path('/run/shop.yaml'), site)
-    const logs = [d1.path(backEndLogs.syslog), d2.path(backEndLogs.syslog)]
-    for (const path of [...logs, ...Object.values(backEndLogs).map(file => r1.path(file))])
+    const logs = [d1.path(backendLogs.syslog), d2.path(backendLogs.syslog)]
+    for (const path of [...logs, ...Object.values(backendLogs).map(file => r1.path(file))])
       starts.set(path, readFileSync(path, 'utf8').length)
   }, 120_000)
   afterAll(async () => {
@@ -220,13 +220,13 @@ need(
         /: disconnect from \S+ quit=1 commands=1$/,
       ),
       mariadb: findOthers(
-        newLog(r1, backEndLogs.mariadb),
+        newLog(r1, backendLogs.mariadb),
         /Access denied for user ''@'\w+' \(using password: NO\)$/,
       ),
-      postgresql: findOthers(newLog(r1, backEndLogs.postgresql)),
-      redis: findOthers(newLog(r1, backEndLogs.redis)),
+      postgresql: findOthers(newLog(r1, backendLogs.postgresql)),
+      redis: findOthers(newLog(r1, backendLogs.redis)),
       nginx: findOthers(
-        newLog(r1, backEndLogs.nginx),
+        newLog(r1, backendLogs.nginx),
         /\[info\] .* closed (?:keepalive connection|connection while waiting for request)/,
       ),
     }).toEqual({ haproxy: [], sshd: [], postfix: [], mariadb: [], postgresql: [], redis: [], nginx: [] })
@@ -247,6 +247,6 @@ need(
       'postfix[mode=aggressive]',
     ]
     for (const filter of filters) expect(await findFailures(x, filter, syslog), filter).toEqual([hosts.x[4]])
-    expect(await findFailures(x, 'mysqld-auth', newLog(r1, backEndLogs.mariadb))).toEqual(['x'])
+    expect(await findFailures(x, 'mysqld-auth', newLog(r1, backendLogs.mariadb))).toEqual(['x'])
   }, 120_000)
 })

@@ -5,7 +5,7 @@ import { doorSettings, helperWorkerStateDirectory } from '../../../lib/checks/co
 import { missingProgramsFile } from '../../../lib/checks/core/missing-programs.ts'
 import { systemDirectory } from '../../../lib/checks/probe/files/store.ts'
 import { setupDirectory } from '../../../lib/cluster/site/file/ssh-login.ts'
-import { backEndDirectory } from '../../support/back-end-files.ts'
+import { backendDirectory } from '../../support/back-end-files.ts'
 import { makeHostPackage } from '../../support/host-package.ts'
 import type { BootedHost } from '../../support/hosts/systemd.ts'
 import { until } from '../../support/until.ts'
@@ -92,7 +92,7 @@ async function addServices(pair: WatchedPair): Promise<void> {
       host.path('/etc/nginx/sites-available/default'),
       `upstream app { server ${web.address}:8081; }\nserver { listen 8000; location / { proxy_pass http://app; } }\n`,
     )
-    copyFileSync(join(backEndDirectory, 'usr/bin/redis-server'), host.path('/usr/bin/redis-server'))
+    copyFileSync(join(backendDirectory, 'usr/bin/redis-server'), host.path('/usr/bin/redis-server'))
     for (const library of globSync('/usr/lib/*/lib{jemalloc,lzf,atomic}.so.?'))
       if (!existsSync(host.path(library))) copyFileSync(library, host.path(library))
     await host.shell(`systemctl restart haproxy nginx

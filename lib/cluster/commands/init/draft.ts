@@ -85,13 +85,13 @@ export async function draftSite(
   const pools = trees.flatMap(each => each.pools)
   const passedOn: Set<string> = listPassedOn(trees)
   const unusedPools: UnusedPools = selectUnusedPools(pools)
-  const backEndPorts: Set<number> = listBackEndPorts(pools, directors)
+  const backendPorts: Set<number> = listBackendPorts(pools, directors)
   const local = ports.map(each => ({
     ...each,
     way: findPortWithoutDefault(each, directors),
     isIdle: unusedPools.idleServices.includes(keyOf(each)),
     isPassedOn: passedOn.has(keyOf(each)),
-    isBackEnd: !each.isBound && backEndPorts.has(each.port),
+    isBackEnd: !each.isBound && backendPorts.has(each.port),
   }))
   const first = <Item>(all: readonly Item[]): Item[] => all.slice(0, maxEntries)
   const agents: string[] = addressesOf(directors)
@@ -234,7 +234,7 @@ export function listPassedOn(trees: readonly Tree[]): Set<string> {
 }
 
 /** Returns the ports of the directors to which a proxy sends its clients, except for ports with backends of their own. */
-export function listBackEndPorts(
+export function listBackendPorts(
   pools: readonly Pool[],
   directors: readonly Pick<Director, 'name' | 'addresses' | 'description'>[],
 ): Set<number> {

@@ -150,11 +150,11 @@ export function aboutCourses(
 ): ProblemSubjects {
   const [{ director, pool }] = group
   if (pool === undefined) return aboutServices(group, director, servers)
-  const backEnds: readonly string[] = servers.length > 0 || subject === undefined ? servers : [subject]
+  const backends: readonly string[] = servers.length > 0 || subject === undefined ? servers : [subject]
   const { websites, pools } = joinAbout(
     group.map(each => ({ websites: each.websites, pools: [each.pool ?? ''] })),
   )
-  return { ...aboutServices(group, director), backEnds, websites, pools }
+  return { ...aboutServices(group, director), backEnds: backends, websites, pools }
 }
 
 const untestable = new Map<

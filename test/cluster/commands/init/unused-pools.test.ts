@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Pool, Server } from '../../../../lib/checks/balancers/tree.ts'
 import {
-  listBackEndPorts,
+  listBackendPorts,
   listPassedOn,
   selectUnusedPools,
 } from '../../../../lib/cluster/commands/init/draft.ts'
@@ -65,7 +65,7 @@ test.each([
   'a proxy on port 8443 with the server %s makes these ports of a director backends: %j',
   (address, ports) => {
     const director = { name: 'cp1', addresses: ['192.0.2.2'], description: undefined }
-    expect([...listBackEndPorts([pool('api', 8443, { address })], [director])]).toEqual(ports)
+    expect([...listBackendPorts([pool('api', 8443, { address })], [director])]).toEqual(ports)
   },
 )
 

@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { promisify } from 'node:util'
-import { backEndDirectory } from '../../../support/back-end-files.ts'
+import { backendDirectory } from '../../../support/back-end-files.ts'
 import type { BootedHost } from '../../../support/hosts/systemd.ts'
 import { type Director, shopText } from './configs.ts'
 import type { Pair } from './pair.ts'
@@ -115,5 +115,5 @@ async function copyPrograms(host: BootedHost, files: string, programs: string = 
   const unpack = `${host.enter.join(' ')} tar -x -C / --skip-old-files`
   const script = String.raw`tar -c ${files} | ${unpack}
     ldd ${programs} | sed -En 's|.* => (/usr)?/(lib/\S+).*|usr/\2|p' | sort -u | tar -ch -C / -T - | ${unpack}`
-  await promisify(execFile)('bash', ['-eo', 'pipefail', '-c', script], { cwd: backEndDirectory })
+  await promisify(execFile)('bash', ['-eo', 'pipefail', '-c', script], { cwd: backendDirectory })
 }

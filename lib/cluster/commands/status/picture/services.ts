@@ -192,7 +192,7 @@ function drawServers(
   const total: number = sumOf(servers, each => countOf(each) ?? 0)
   return servers.map(server => {
     const { name, inUse, alive, role, weight, configuredWeight, defect } = server
-    const state: ServerRow['state'] = isOfProxy ? stateOfBackEnd(server) : stateInTable(server)
+    const state: ServerRow['state'] = isOfProxy ? stateOfBackend(server) : stateInTable(server)
     const count: number | undefined = countOf(server)
     const ofHost: FaultMark | undefined =
       isOfProxy || state === 'standby' ? undefined : marks.get(`server ${name}`)
@@ -211,7 +211,7 @@ function drawServers(
   })
 }
 
-function stateOfBackEnd(server: Server): ServerRow['state'] {
+function stateOfBackend(server: Server): ServerRow['state'] {
   const state = summarizeServer(server)
   return state === 'up' && server.whyUnused === 'backup' ? 'standby' : state
 }

@@ -90,9 +90,9 @@ export function findFaultPath(
     good && hasTakenOver(name, good, context) ? name : [],
   )
   const { pools, names, otherNames } = splitTrees(all, services, context)
-  const backEnds = servers.union(new Set(all.flatMap(({ about }) => about.backEnds ?? [])))
+  const backends = servers.union(new Set(all.flatMap(({ about }) => about.backEnds ?? [])))
   const members = pools.flatMap(pool => pool.servers)
-  const down = members.filter(({ name, host = name }) => backEnds.has(name) || backEnds.has(host))
+  const down = members.filter(({ name, host = name }) => backends.has(name) || backends.has(host))
   const named: string[] = [
     ...all.flatMap(({ about }) => Object.values(about).flat()),
     ...vips,
@@ -173,7 +173,7 @@ function splitTrees(
   const websites = trees.flatMap(each => each.websites)
   const allPools: Pool[] = trees.flatMap(each => each.pools)
   // A host may fail in one pool only.
-  const backEnds = new Set(
+  const backends = new Set(
     all.flatMap(({ about, traffic }) => (about.pools || traffic?.pool ? [] : (about.backEnds ?? []))),
   )
   const asked = new Set([...list('websites')].map(each => each?.split('/')[0] ?? ''))
@@ -181,7 +181,7 @@ function splitTrees(
   const failing = new Set([
     ...list('pools'),
     ...all.flatMap(({ traffic }) => (traffic?.tree.balancer.proxy && traffic.pool ? traffic.pool.name : [])),
-    ...allPools.flatMap(({ name, servers }) => (servers.some(each => backEnds.has(each.name)) ? name : [])),
+    ...allPools.flatMap(({ name, servers }) => (servers.some(each => backends.has(each.name)) ? name : [])),
   ])
   if (failing.size === 0) for (const { pool } of named.flatMap(({ routes }) => routes)) failing.add(pool)
   const pools: Pool[] = allPools.filter(({ name }) => failing.has(name))

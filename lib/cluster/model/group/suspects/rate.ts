@@ -52,7 +52,7 @@ export function rateSuspect(difference: OnHosts<SectionDifference>, own: FaultAn
   const isNamed: boolean = mentionsFailingPart(difference, way)
   const severity: ChangeSeverity = findChangeSeverity(difference)
   const isAimed: boolean = packets === 'failing' || (packets === undefined && isNamed)
-  const isOfBackEnd: boolean = way.defect !== undefined && isOnDirector
+  const isOfBackend: boolean = way.defect !== undefined && isOnDirector
   const reasons: readonly (readonly [applies: boolean, points: number])[] = [
     [blamed, isOpen ? 3 : 6],
     [isOn(way.failing), 1],
@@ -69,18 +69,18 @@ export function rateSuspect(difference: OnHosts<SectionDifference>, own: FaultAn
     [severity === 'mild' && fault.clients === 'slow' && findSettingArea(difference) === 'balancing', 2],
     // A setting for all packets would hit the other back ends too, and one of a single director would spare the others.
     [
-      isOfBackEnd &&
+      isOfBackend &&
         way.reachesOthers &&
         !isAimed &&
         findSettingArea(difference) === 'packets' &&
         kind !== 'link',
       severity === 'drastic' ? -2 : -4,
     ],
-    [isOfBackEnd && fault.alike.some(({ host }) => context.findDirector(host) && !hosts.includes(host)), -4],
+    [isOfBackend && fault.alike.some(({ host }) => context.findDirector(host) && !hosts.includes(host)), -4],
     // Another real server fails in the same way without this setting.
     [!blamed && !isOnDirector && way.failingServers.some(each => !hosts.includes(each)), -6],
     // Another director reaches the back ends with this setting.
-    [isOfBackEnd && isOn(new Set(fault.cause.values.witnesses?.split(' '))), -4],
+    [isOfBackend && isOn(new Set(fault.cause.values.witnesses?.split(' '))), -4],
     // A director treats all servers of a pool alike, unless a setting names one.
     [fault.cause.rule === 'server-outlier' && isOnDirector && !isAimed, -4],
     // Other real servers work with this setting, or behind this director.
