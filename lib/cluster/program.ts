@@ -122,8 +122,8 @@ async function sshSetup(words: readonly string[], signal: AbortSignal): Promise<
 
 async function sshCommand(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runSshCommand } = await import('./commands/ssh/command.ts')
-  const { forwardToDoor } = await import('./commands/ssh/forward.ts')
-  const answer = await forwardToDoor(words, signal)
+  const { forwardToHelper } = await import('./commands/ssh/forward.ts')
+  const answer = await forwardToHelper(words, signal)
   return answer && 'exitCode' in answer
     ? answer
     : runSshCommand(words, signal, ownProcess(), registry, answer)

@@ -21,7 +21,7 @@ guardSelf()
 delegateCommands(new Starter().run)
 void main(async signal => {
   if (command === 'ssh-command')
-    return runSshCommand(words, signal, ownProcess(), checks, globalThis.unansweredByDoor)
+    return runSshCommand(words, signal, ownProcess(), checks, globalThis.unansweredByHelper)
   const { runHelperWorker } = await import('../../lib/cluster/commands/door/reader.ts')
   return runHelperWorker(words[1] ?? '', signal, ownProcess(), checks)
 })

@@ -8,12 +8,12 @@ import { AbortableSignal } from '../../lib/plugin/run/signal.ts'
 
 declare global {
   /** For the script of the agent, which shares no module with this one. */
-  var unansweredByDoor: FailedHelperCall | undefined
+  var unansweredByHelper: FailedHelperCall | undefined
 }
 
 void forwardCalls(process.argv.slice(3), new AbortableSignal()).then(answer => {
   if (answer && 'exitCode' in answer)
     process.exit(printResult(programService, answer, Number.POSITIVE_INFINITY))
-  globalThis.unansweredByDoor = answer
+  globalThis.unansweredByHelper = answer
   require('agent')
 })

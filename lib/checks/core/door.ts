@@ -4,7 +4,7 @@
  */
 
 /** The service name before the state, if the privileged helper refuses a call. */
-export const doorService = 'LVS DOOR'
+export const helperService = 'LVS DOOR'
 
 /** The user of the helper's worker, which runs the checks. It may read each file, but change none. */
 export const helperWorkerUser = 'lvs-checks-reader'
@@ -13,17 +13,17 @@ export const helperWorkerUser = 'lvs-checks-reader'
 export const helperWorkerStateDirectory = '/var/cache/lvs-checks-reader'
 
 /** The directory with a file for each user of the helper. The file lists the further options that this user's calls may have. */
-export const doorSettings = '/etc/lvs-checks-door'
+export const helperSettings = '/etc/lvs-checks-door'
 
-export const doorDirectory = '/run/lvs-checks-door'
+export const helperDirectory = '/run/lvs-checks-door'
 
 /** Returns the path of the helper's socket for a user. Only this user may connect to it. */
-export function locateDoor(uid: number): string {
-  return `${doorDirectory}/${uid}`
+export function locateHelper(uid: number): string {
+  return `${helperDirectory}/${uid}`
 }
 
 /** The bytes that the helper sends before a result, so that a caller can distinguish a busy helper from a frozen one. */
 export const progress = { queued: '\x01', begun: '\x02' } as const
 
 /** The beginning of a response without a result. If the helper itself is at fault, two more lines have the fix and its command. */
-export const doorRefusal = `${doorService} UNKNOWN - `
+export const helperRefusal = `${helperService} UNKNOWN - `

@@ -23,13 +23,13 @@ export { decodeBytes } from '../core/bytes.ts'
 export { checksum, checksumOfSecret } from '../core/checksum.ts'
 export { describeAge, describeDays } from '../core/days.ts'
 export {
-  doorDirectory,
-  doorRefusal,
-  doorService,
-  doorSettings,
+  helperDirectory,
+  helperRefusal,
+  helperService,
+  helperSettings,
   helperWorkerStateDirectory,
   helperWorkerUser,
-  locateDoor,
+  locateHelper,
   progress,
 } from '../core/door.ts'
 export {

@@ -4,8 +4,8 @@ export { parts } from '../registry.ts'
 export { endpoint } from '../runtime/address-kinds.ts'
 export { type AnyMode, type Call, type Check, type CheckEnvironment, defineMode } from '../runtime/check.ts'
 export {
-  type DoorRequest,
   type FailedHelperCall,
+  type HelperRequest,
   identifyNetwork,
   requestHelperOnce,
   requestHelperWithRetries,
@@ -13,8 +13,8 @@ export {
 } from '../runtime/door/ask.ts'
 export { forwardCall } from '../runtime/door/forward.ts'
 export { listRiskyOptions } from '../runtime/door/options.ts'
-export { doorRules } from '../runtime/door/rules.ts'
-export { hasSystemd, nameDoor, readAllowed } from '../runtime/door/settings.ts'
+export { helperRules } from '../runtime/door/rules.ts'
+export { hasSystemd, nameHelper, readAllowed } from '../runtime/door/settings.ts'
 export { openIniFiles } from '../runtime/ini-files.ts'
 export { main, mainOf, ownProcess, runViaHelperIfAvailable } from '../runtime/main.ts'
 export { makePing, realProbes } from '../runtime/real-probes.ts'

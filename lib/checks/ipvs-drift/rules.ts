@@ -1,6 +1,6 @@
 import { makeReporter } from '#core/finding.ts'
 import type { Rules } from '#core/rule.ts'
-import { doorRules } from '#runtime/door/rules.ts'
+import { helperRules } from '#runtime/door/rules.ts'
 import { differenceRules } from './differences/rules.ts'
 import { healthRules } from './health/rules.ts'
 import { inputRules } from './inputs/rules.ts'
@@ -16,7 +16,7 @@ export const driftRules = {
   ...shareRules,
   ...loadRules,
   ...inputRules,
-  ...doorRules,
+  ...helperRules,
 } as const satisfies Rules
 
 export type DriftRule = keyof typeof driftRules

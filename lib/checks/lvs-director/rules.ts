@@ -1,5 +1,5 @@
 import type { Rules } from '#core/rule.ts'
-import { doorRules } from '#runtime/door/rules.ts'
+import { helperRules } from '#runtime/door/rules.ts'
 import { daemonRules } from './daemon/rules.ts'
 import { fromOutsideRules } from './from-outside/rules.ts'
 import { ipvsRules } from './ipvs/rules.ts'
@@ -18,10 +18,10 @@ const localRules = {
   ...logRules,
 } as const satisfies Rules
 
-export const directorRules = { ...localRules, ...fromOutsideRules, ...doorRules } as const satisfies Rules
+export const directorRules = { ...localRules, ...fromOutsideRules, ...helperRules } as const satisfies Rules
 
 export function listDirectorRules({ hostname }: { readonly hostname?: string }): Rules {
-  return hostname === undefined ? { ...localRules, ...doorRules } : fromOutsideRules
+  return hostname === undefined ? { ...localRules, ...helperRules } : fromOutsideRules
 }
 
 export type DirectorRule = keyof typeof directorRules

@@ -1,5 +1,5 @@
 import type { Rules } from '#core/rule.ts'
-import { doorRules } from '#runtime/door/rules.ts'
+import { helperRules } from '#runtime/door/rules.ts'
 import { alsoDirectorRules } from './also-director/rules.ts'
 import { arpRules } from './arp/rules.ts'
 import { expectedRules } from './expected/rules.ts'
@@ -34,7 +34,7 @@ const localRules = {
   ...expectedRules,
   ...settingsRules,
   ...scriptRules,
-  ...doorRules,
+  ...helperRules,
 } as const satisfies Rules
 
 export const realServerRules = { ...localRules, ...withHostname(remoteRules) } as const satisfies Rules

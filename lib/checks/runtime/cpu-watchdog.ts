@@ -16,7 +16,7 @@ const harmlessBytes = 16_384
  * The same limit in the privileged helper. There, the caller has its own time limit, and the supervisor kills the check.
  * So a usual snapshot needs no watchdog thread.
  */
-const harmlessBehindDoor = 262_144
+const harmlessBehindHelper = 262_144
 /**
  * The code after further connections is not watched.
  * Each watch costs a thread, and a whole cluster has thousands of connections. Their responses have their own limits.
@@ -42,7 +42,7 @@ export function watchComputing(
   isSlow: boolean,
   giveUp: () => never,
 ): Watchdog {
-  const harmless: number = probes.door === undefined ? harmlessBytes : harmlessBehindDoor
+  const harmless: number = probes.door === undefined ? harmlessBytes : harmlessBehindHelper
   probes.door?.killAfter(deadline.seconds)
   let bytes = 0
   let connections = 0

@@ -69,8 +69,8 @@ export function supervise({
       // The caller may give up at the time limit, so the result must be printed a second earlier.
       if (exit) await waitForClosing(signal.aborted ? 0 : remaining(deadline) - 1_000)
       if (whyNoDoor === undefined) return examined
-      const { addDoorFailure } = await import('./door/result.ts')
-      return { ...examined, ...(await addDoorFailure(call, examined.finding, whyNoDoor, probes)) }
+      const { addHelperFailure } = await import('./door/result.ts')
+      return { ...examined, ...(await addHelperFailure(call, examined.finding, whyNoDoor, probes)) }
     },
   }
 }

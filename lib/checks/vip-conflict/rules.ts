@@ -2,7 +2,7 @@ import { type FindingOf, makeReporter } from '#core/finding.ts'
 import type { Rules } from '#core/rule.ts'
 import type { Values } from '#core/values.ts'
 import type { Failure } from '#probe/outcome.ts'
-import { doorRules } from '#runtime/door/rules.ts'
+import { helperRules } from '#runtime/door/rules.ts'
 import { advertRules } from './adverts/rules.ts'
 import { answerRules } from './answers/rules.ts'
 import { requestRules } from './requests/rules.ts'
@@ -11,7 +11,7 @@ export const conflictRules = {
   ...answerRules,
   ...advertRules,
   ...requestRules,
-  ...doorRules,
+  ...helperRules,
 } as const satisfies Rules
 
 export type ConflictRule = keyof typeof conflictRules

@@ -7,7 +7,7 @@ import { hostRules } from '../../../lib/checks/keepalived-config/host/rules.ts'
 import { testRules } from '../../../lib/checks/keepalived-config/keepalived-test/rules.ts'
 import { differenceRules, peerRules } from '../../../lib/checks/keepalived-config/pair/rules.ts'
 import { rules } from '../../../lib/checks/keepalived-config/rules.ts'
-import { doorRules } from '../../../lib/checks/runtime/door/rules.ts'
+import { helperRules } from '../../../lib/checks/runtime/door/rules.ts'
 
 const folder = fileURLToPath(new URL('../../../lib/checks/parsers/keepalived/rules', import.meta.url))
 
@@ -19,7 +19,7 @@ test('the check has the rules of every table, and no two rules have one name', a
     differenceRules,
     backupRules,
     testRules,
-    doorRules,
+    helperRules,
   ]
   for (const file of readdirSync(folder))
     tables.push(...(Object.values(await import(`${folder}/${file}`)) as typeof tables))

@@ -1,7 +1,7 @@
 /** `lvs-checks setup` on booted hosts with Icinga 2. Then the cluster gets all that makes the checks store further kinds of files. */
 import { appendFileSync, copyFileSync, existsSync, globSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { doorSettings, helperWorkerStateDirectory } from '../../../lib/checks/core/door.ts'
+import { helperSettings, helperWorkerStateDirectory } from '../../../lib/checks/core/door.ts'
 import { missingProgramsFile } from '../../../lib/checks/core/missing-programs.ts'
 import { systemDirectory } from '../../../lib/checks/probe/files/store.ts'
 import { setupDirectory } from '../../../lib/cluster/site/file/ssh-login.ts'
@@ -22,7 +22,7 @@ const ofMonitor: readonly string[] = [
   '/usr/lib/systemd/system/lvs-checks*',
 ]
 const ofDirector: readonly string[] = [
-  doorSettings,
+  helperSettings,
   '/etc/fstab',
   '/etc/systemd/system/lvs-checks*',
   '~lvs-checks/.ssh/authorized_keys',

@@ -6,7 +6,7 @@
 import { execFileSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
-import { doorSettings, helperWorkerStateDirectory } from '../../../lib/checks/core/door.ts'
+import { helperSettings, helperWorkerStateDirectory } from '../../../lib/checks/core/door.ts'
 import type { State } from '../../../lib/plugin/result/state.ts'
 import { quoteWord } from '../../../lib/plugin/text/shell-word.ts'
 import { readOptions } from '../../../scripts/options.ts'
@@ -115,7 +115,7 @@ async function listFilesOfDirector(host: Host): Promise<Record<string, string>> 
     authorized_keys: `${home}/.ssh/authorized_keys`,
     sudoers: '/etc/sudoers.d/lvs-checks-lvs-checks',
     setup: '/var/lib/lvs-checks-setup',
-    door: doorSettings,
+    door: helperSettings,
     store: existsSync(host.path(helperWorkerStateDirectory))
       ? helperWorkerStateDirectory
       : `/var/tmp/lvs-checks-${uid}`,

@@ -61,7 +61,7 @@ function listPlacesOfMetrics(): StateLocation[][] {
     .map(name => [{ folder: `/var/cache/${name}/user-0`, owner: 0 }])
 }
 
-function listPlacesOfDoor(): StateLocation[][] {
+function listPlacesOfHelper(): StateLocation[][] {
   const owner: number | undefined = process.env.LVS_CHECKS_CACHE
     ? undefined
     : attempt(() => statSync(helperWorkerStateDirectory).uid)
@@ -76,7 +76,7 @@ export function listStoresOfMonitoring(): Store[] {
   return listMonitoringIds()
     .filter(id => id !== findOwnId())
     .map(listForeignPlaces)
-    .concat(listPlacesOfMetrics(), listPlacesOfDoor())
+    .concat(listPlacesOfMetrics(), listPlacesOfHelper())
     .map(places =>
       makeReadOnly({
         read: async (name, limit) => readStored(name, limit, places),

@@ -9,14 +9,14 @@ import { type Deadline, raceDeadline, remaining, type Signal } from '@lvs/plugin
 import { type Result, startDeadline } from '@lvs/plugin/runner'
 import { codeOf, quoteWord } from '@lvs/plugin/text'
 import { fix, type Hint, inspect } from '#core/action.ts'
-import { doorRefusal, locateDoor, progress } from '#core/door.ts'
+import { helperRefusal, locateHelper, progress } from '#core/door.ts'
 import { type Failure, failure, type Outcome, success } from '#probe/outcome.ts'
 import { pause } from '#probe/pause.ts'
 import { explainSystemError } from '#probe/system-error.ts'
-import { type DoorUser, findOwnUser, hasSystemd, nameDoor } from './settings.ts'
+import { findOwnUser, type HelperUser, hasSystemd, nameHelper } from './settings.ts'
 
 /** What a caller sends to the worker of the privileged helper, as JSON. */
-export interface DoorRequest {
+export interface HelperRequest {
   /** The name of a check, and its options. */
   readonly words: readonly string[]
   readonly colour: boolean
@@ -54,8 +54,8 @@ export function identifyNetwork(): number | undefined {
 }
 
 /** Calls the privileged helper of this user, from this network namespace. `seconds` is the -t of the check. */
-export async function callDoor(
-  request: DoorRequest,
+export async function callHelper(
+  request: HelperRequest,
   seconds: number,
   signal: Signal,
 ): Promise<Result | FailedHelperCall> {
@@ -75,8 +75,8 @@ export async function callDoor(
  * `deadline` is the -t of the check plus `spareSeconds`.
  */
 export async function requestHelperWithRetries(
-  user: DoorUser,
-  request: DoorRequest,
+  user: HelperUser,
+  request: HelperRequest,
   deadline: Deadline,
 ): Promise<Outcome<Result>> {
   let answer: Outcome<Result> = await requestHelperOnce(user, request, deadline)
@@ -95,11 +95,11 @@ function findCheckMs(deadline: Deadline): number {
 
 /** Like `requestHelperWithRetries`, but without waiting for a supervisor that is starting. */
 export async function requestHelperOnce(
-  user: DoorUser,
-  request: DoorRequest,
+  user: HelperUser,
+  request: HelperRequest,
   deadline: Deadline,
 ): Promise<Outcome<Result>> {
-  const socket = connect({ path: locateDoor(user.uid) }).setEncoding('utf8')
+  const socket = connect({ path: locateHelper(user.uid) }).setEncoding('utf8')
   let text: string = ''
   let timer: NodeJS.Timeout | undefined
   const expire = (): Failure => explainDelay(text, Math.round(deadline.elapsed() / 1000), user)
@@ -126,7 +126,7 @@ export async function requestHelperOnce(
   return answer
 }
 
-function explainDelay(received: string, seconds: number, user: DoorUser): Failure {
+function explainDelay(received: string, seconds: number, user: HelperUser): Failure {
   if (received === '') return failure('timeout', `it has not reacted for ${seconds} s`, adviseRestart(user))
   if (!received.startsWith(progress.queued))
     return failure('timeout', `its check did not finish within ${seconds} s`, adviseRestart(user))
@@ -136,29 +136,29 @@ function explainDelay(received: string, seconds: number, user: DoorUser): Failur
   ])
 }
 
-function explainUnreachable(error: Error, user: DoorUser): Failure {
+function explainUnreachable(error: Error, user: HelperUser): Failure {
   return ['ENOENT', 'ECONNREFUSED'].includes(codeOf(error))
     ? failure('closed', 'it is not running', adviseRestart(user))
     : failure(
         'unreachable',
-        explainSystemError(`cannot connect to ${locateDoor(user.uid)}`, error).text,
+        explainSystemError(`cannot connect to ${locateHelper(user.uid)}`, error).text,
         adviseRestart(user),
       )
 }
 
-function adviseRestart(user: DoorUser): Hint {
-  const open = fix('Start it again as root', `lvs-checks door --open --user ${nameDoor(user)}`)
+function adviseRestart(user: HelperUser): Hint {
+  const open = fix('Start it again as root', `lvs-checks door --open --user ${nameHelper(user)}`)
   return hasSystemd()
-    ? [open, inspect('Read its log', `journalctl -n 20 -u lvs-checks-door@${nameDoor(user)}`)]
+    ? [open, inspect('Read its log', `journalctl -n 20 -u lvs-checks-door@${nameHelper(user)}`)]
     : [open]
 }
 
-function readAnswer(text: string, user: DoorUser): Outcome<Result> {
+function readAnswer(text: string, user: HelperUser): Outcome<Result> {
   const stdout: string = text.slice(0, -2).replace(progress.queued, '').replace(progress.begun, '')
   const exitCode = ([0, 1, 2, 3] as const).find(each => text.endsWith(`\0${each}`))
   if (exitCode === undefined || stdout === '')
     return failure('closed', 'it has ended the call without a result', adviseRestart(user))
-  if (!stdout.startsWith(doorRefusal)) return success({ exitCode, stdout })
-  const [reason = '', step, command] = stdout.slice(doorRefusal.length).trim().split('\n')
+  if (!stdout.startsWith(helperRefusal)) return success({ exitCode, stdout })
+  const [reason = '', step, command] = stdout.slice(helperRefusal.length).trim().split('\n')
   return step === undefined ? failure('denied', reason) : failure('refused', reason, [fix(step, command)])
 }

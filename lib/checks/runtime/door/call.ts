@@ -13,14 +13,14 @@ import {
   withoutReason,
 } from '@lvs/plugin/runner'
 import { quote } from '@lvs/plugin/text'
-import { doorService } from '#core/door.ts'
+import { helperService } from '#core/door.ts'
 import { explainChangeable } from '#probe/distrust.ts'
 import { type Failure, failure } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { Check, CheckEnvironment } from '../check.ts'
-import { callDoor, type FailedHelperCall } from './ask.ts'
+import { callHelper, type FailedHelperCall } from './ask.ts'
 import { listUnallowed } from './options.ts'
-import { reportDoor } from './result.ts'
+import { reportHelper } from './result.ts'
 
 /** The timeout for a call with --extra-opts, because the options file may contain any -t. */
 const maxSeconds: number = 3_600
@@ -29,7 +29,7 @@ const maxSeconds: number = 3_600
  * Lets the privileged helper run a check of this host.
  * If the helper does not run it, the check runs with the rights of this user.
  */
-export async function runBehindDoor(
+export async function runBehindHelper(
   check: Check,
   argv: readonly string[],
   signal: Signal,
@@ -48,16 +48,20 @@ export async function runBehindDoor(
       'denied',
       `the privileged helper does not allow the option ${quote(refused.replace(/=.*/s, ''))}`,
     )
-    return runWithoutDoor(check, argv, signal, surroundings, { problem, seconds: 0 })
+    return runWithoutHelper(check, argv, signal, surroundings, { problem, seconds: 0 })
   }
   const seconds: number = call.values['extra-opts'].length > 0 ? maxSeconds : call.values.timeout
   const isNrpe: boolean = probes.environment('NRPE_PROGRAMVERSION').ok
-  const answer = await callDoor({ words: [check.name, ...argv], colour, isTerminal, isNrpe }, seconds, signal)
-  return 'problem' in answer ? runWithoutDoor(check, argv, signal, surroundings, answer) : answer
+  const answer = await callHelper(
+    { words: [check.name, ...argv], colour, isTerminal, isNrpe },
+    seconds,
+    signal,
+  )
+  return 'problem' in answer ? runWithoutHelper(check, argv, signal, surroundings, answer) : answer
 }
 
 /** Runs a check with the rights of this user, in the time that remains after the call to the privileged helper. */
-export async function runWithoutDoor(
+export async function runWithoutHelper(
   check: Check,
   argv: readonly string[],
   signal: Signal,
@@ -66,9 +70,9 @@ export async function runWithoutDoor(
 ): Promise<Result> {
   const call = await loadCall(check, argv, surroundings.probes, surroundings.isTerminal)
   if ('exitCode' in call) return withoutReason(call)
-  const whyNoDoor: Failure =
+  const whyNoHelper: Failure =
     (problem.kind === 'closed' && (await findDistrustedProgram(surroundings.probes, problem))) || problem
-  const probes: Probes = { ...surroundings.probes, whyNoDoor }
+  const probes: Probes = { ...surroundings.probes, whyNoDoor: whyNoHelper }
   const timeout: number = call.values.timeout - (problem.kind === 'denied' ? 0 : Math.floor(seconds))
   // With less time, a healthy server might seem to be dead.
   if (timeout >= call.values.timeout / 2) {
@@ -84,9 +88,9 @@ export async function runWithoutDoor(
   if (check.name === 'check_lvs_cluster')
     return {
       exitCode: exitCodes.UNKNOWN,
-      stdout: renderLine(doorService, 'UNKNOWN', `the privileged helper fails: ${whyNoDoor.text}`),
+      stdout: renderLine(helperService, 'UNKNOWN', `the privileged helper fails: ${whyNoHelper.text}`),
     }
-  return present(call, { finding: reportDoor(whyNoDoor) }, surroundings)
+  return present(call, { finding: reportHelper(whyNoHelper) }, surroundings)
 }
 
 /**

@@ -2,7 +2,7 @@
 
 import type { GivenOption } from '@lvs/plugin/runner'
 import { type AgentCheck, isAgentCheck } from '#core/ssh-call.ts'
-import { findOwnUser, nameDoor, readAllowed } from './settings.ts'
+import { findOwnUser, nameHelper, readAllowed } from './settings.ts'
 
 /** A check and the options on its command line. */
 interface WrittenCall {
@@ -99,6 +99,6 @@ export function listUnallowed(check: string, given: readonly GivenOption[]): str
   const risky: string[] = given.flatMap(({ name, value }) =>
     listRiskyOptions({ check, options: { [name]: value ?? true } }),
   )
-  const allowed: string[] = (risky.length > 0 && readAllowed(nameDoor(findOwnUser()))) || risky
+  const allowed: string[] = (risky.length > 0 && readAllowed(nameHelper(findOwnUser()))) || risky
   return risky.filter(option => !allowed.includes(option))
 }

@@ -10,17 +10,17 @@ import type { Failure } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { Call } from '../check.ts'
 import { listUnallowed } from './options.ts'
-import { doorRules, lackingRights } from './rules.ts'
+import { helperRules, lackingRights } from './rules.ts'
 
-const report = makeReporter(doorRules)
+const report = makeReporter(helperRules)
 
 /**
  * The checks that read the firewall or run ipvsadm at each run.
  * The others need the privileged helper only on a host that restricts access to their data sources.
  */
-const alwaysNeedDoor: readonly string[] = ['check_lvs_director', 'check_lvs_realserver', 'check_ipvs_drift']
+const alwaysNeedHelper: readonly string[] = ['check_lvs_director', 'check_lvs_realserver', 'check_ipvs_drift']
 
-export function reportDoor({ text, hint }: Failure): FindingOf {
+export function reportHelper({ text, hint }: Failure): FindingOf {
   return report('door-failed', say`the privileged helper on ${thisHost} fails: ${text}`, {
     values: { reason: text },
     explanation: [
@@ -31,19 +31,19 @@ export function reportDoor({ text, hint }: Failure): FindingOf {
 }
 
 /** Adds the failure of the privileged helper to the result of a check that needs the helper. */
-export async function addDoorFailure(
+export async function addHelperFailure(
   call: Call,
   finding: FindingOf,
   problem: Failure,
   probes: Probes,
 ): Promise<{ readonly finding: FindingOf; readonly forCluster?: FindingOf }> {
-  if (!needsDoor(call, finding)) return { finding }
+  if (!needsHelper(call, finding)) return { finding }
   if (problem.kind === 'denied') {
     const note: string = `the check has only the rights of its user, because ${problem.text}`
     return { finding: { ...finding, notes: [...(finding.notes ?? []), note] } }
   }
   if (probes.door === undefined && !(await isAllowed(call, probes))) return { finding }
-  const door: FindingOf = applyStates(call, reportDoor(problem))
+  const door: FindingOf = applyStates(call, reportHelper(problem))
   const complete: FindingOf = putFirst(door, finding)
   // UNKNOWN would replace the state of a WARNING that the check has still found.
   if (finding.state !== 'WARNING' || door.state !== 'UNKNOWN') return { finding: complete }
@@ -63,9 +63,9 @@ function putFirst(door: FindingOf, { unchecked, notes, ...root }: FindingOf): Fi
   return { ...joined, unchecked, notes }
 }
 
-function needsDoor({ check, mode, values }: Call, finding: FindingOf): boolean {
+function needsHelper({ check, mode, values }: Call, finding: FindingOf): boolean {
   if (!Object.hasOwn(check.rules, 'door-failed')) return false
-  if (alwaysNeedDoor.includes(check.name) && mode.isAboutItsHost?.(values)) return true
+  if (alwaysNeedHelper.includes(check.name) && mode.isAboutItsHost?.(values)) return true
   return statementsOf(finding).some(({ rule = '' }) => lackingRights.includes(rule))
 }
 

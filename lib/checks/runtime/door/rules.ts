@@ -18,7 +18,7 @@ export const lackingRights: readonly string[] = [
 ]
 
 /** The rule for a failed privileged helper. Each check of a director or a real server has it. */
-export const doorRules = {
+export const helperRules = {
   'door-failed': {
     state: 'UNKNOWN',
     basis: 'risk',

@@ -2,10 +2,10 @@
 
 /** The user for whom a privileged helper runs. */
 import { existsSync, readFileSync } from 'node:fs'
-import { doorSettings, locateDoor } from '#core/door.ts'
+import { helperSettings, locateHelper } from '#core/door.ts'
 
 /** The user for whom a privileged helper runs. */
-export interface DoorUser {
+export interface HelperUser {
   readonly name: string
   readonly uid: number
 }
@@ -14,11 +14,11 @@ export interface DoorUser {
  * Returns the name of the helper's systemd instance and of its options file: the user name, or the uid if the name is
  * unusual. A directory server may have any name for a user.
  */
-export function nameDoor({ name, uid }: DoorUser): string {
+export function nameHelper({ name, uid }: HelperUser): string {
   return /^[a-z_][\w.-]*$/i.test(name) ? name : `${uid}`
 }
 
-export function findOwnUser(): DoorUser {
+export function findOwnUser(): HelperUser {
   const uid: number = process.getuid?.() ?? 0
   try {
     // An import would cost each check time at its start.
@@ -29,15 +29,15 @@ export function findOwnUser(): DoorUser {
 }
 
 /** True if root has set up a privileged helper for this user. A helper that has not started since the boot has no socket. */
-export function hasDoor(): boolean {
-  if (existsSync(locateDoor(process.getuid?.() ?? 0))) return true
-  return existsSync(doorSettings) && existsSync(`${doorSettings}/${nameDoor(findOwnUser())}`)
+export function hasHelper(): boolean {
+  if (existsSync(locateHelper(process.getuid?.() ?? 0))) return true
+  return existsSync(helperSettings) && existsSync(`${helperSettings}/${nameHelper(findOwnUser())}`)
 }
 
 /** Reads the additional options that root has allowed for a privileged helper. Returns undefined if this user cannot read them. */
 export function readAllowed(door: string): string[] | undefined {
   try {
-    return readFileSync(`${doorSettings}/${door}`, 'utf8').match(/^[^#\n].*/gm) ?? []
+    return readFileSync(`${helperSettings}/${door}`, 'utf8').match(/^[^#\n].*/gm) ?? []
   } catch {
     return undefined
   }

@@ -7,22 +7,22 @@ import { spawn } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import {
-  doorDirectory,
-  doorService,
-  doorSettings,
+  helperDirectory,
+  helperService,
+  helperSettings,
   helperWorkerStateDirectory,
   helperWorkerUser,
-  locateDoor,
+  locateHelper,
 } from '@lvs/checks/core'
 import { explainSystemError, type Probes, pause, readOutput } from '@lvs/checks/probe'
-import { hasSystemd, nameDoor, readAllowed } from '@lvs/checks/runtime'
+import { hasSystemd, nameHelper, readAllowed } from '@lvs/checks/runtime'
 import { type Deadline, exitCodes, remaining, type Signal, type Values, withinSeconds } from '@lvs/plugin'
 import { containsFlag, type Result, renderLine, startDeadline } from '@lvs/plugin/runner'
 import { clean, quote, quoteWords } from '@lvs/plugin/text'
 import { parseCommand } from '#core/command.ts'
 import { type Account, findAccount } from '../permissions/account.ts'
 import { doorHelp, doorOptions } from './options.ts'
-import { findRefusal, isUnitCurrent, tryDoor } from './state.ts'
+import { findRefusal, isUnitCurrent, tryHelper } from './state.ts'
 import { renderUnit, unitFile } from './unit.ts'
 
 const seconds: number = 60
@@ -76,7 +76,7 @@ export async function runDoor(words: readonly string[], signal: Signal, probes: 
   const changes = new Changes(probes, deadline)
   const end = (state: 'OK' | 'UNKNOWN', text: string): Result => ({
     exitCode: exitCodes[state],
-    stdout: renderLine(doorService, state, text) + changes.lines.map(line => `${clean(line)}\n`).join(''),
+    stdout: renderLine(helperService, state, text) + changes.lines.map(line => `${clean(line)}\n`).join(''),
   })
   try {
     const parsed = parseCommand(doorOptions, words)
@@ -91,9 +91,9 @@ export async function runDoor(words: readonly string[], signal: Signal, probes: 
     if (process.getuid?.() !== 0) throw new RangeError('only root can start or stop the privileged helper')
     const account = await findAccount(user, probes, deadline)
     process.umask(0o022)
-    if (account !== undefined && open) await openDoor(account, parsed.values, changes)
-    else if (account !== undefined) await closeDoor(nameDoor(account), changes)
-    else if (close && listNames(doorSettings).includes(user)) await closeDoor(user, changes)
+    if (account !== undefined && open) await openHelper(account, parsed.values, changes)
+    else if (account !== undefined) await closeHelper(nameHelper(account), changes)
+    else if (close && listNames(helperSettings).includes(user)) await closeHelper(user, changes)
     else throw new RangeError(`this host has no user ${quote(user)}`)
     return end('OK', `the privileged helper for ${account?.name ?? user} is ${open ? 'open' : 'closed'}`)
   } catch (error) {
@@ -102,13 +102,13 @@ export async function runDoor(words: readonly string[], signal: Signal, probes: 
   }
 }
 
-async function openDoor(
+async function openHelper(
   account: Account,
   { allow, revoke }: Values<typeof doorOptions>,
   changes: Changes,
 ): Promise<void> {
   const program: string = process.execPath
-  const name: string = nameDoor(account)
+  const name: string = nameHelper(account)
   const refusal: string | undefined = findRefusal(program)
   if (refusal !== undefined) throw new RangeError(refusal)
   if (account.uid === 0 || account.name === helperWorkerUser)
@@ -131,7 +131,7 @@ async function openDoor(
     await changes.run('install', '-d', '-m', '700', '-o', helperWorkerUser, helperWorkerStateDirectory)
   const known: string[] = readAllowed(name) ?? []
   const allowed: string[] = [...new Set([...known, ...allow])].filter(each => !revoke.includes(each))
-  const settings: string = `${doorSettings}/${name}`
+  const settings: string = `${helperSettings}/${name}`
   if (allowed.join('\n') !== known.join('\n') || !existsSync(settings))
     changes.write(
       settings,
@@ -144,7 +144,7 @@ async function openDoor(
 }
 
 async function startUnit(program: string, account: Account, changes: Changes): Promise<void> {
-  const unit: string = `lvs-checks-door@${nameDoor(account)}.service`
+  const unit: string = `lvs-checks-door@${nameHelper(account)}.service`
   const isCurrent: boolean = isUnitCurrent(program)
   if (!isCurrent) {
     changes.write(unitFile, renderUnit(program))
@@ -165,14 +165,14 @@ async function startUnit(program: string, account: Account, changes: Changes): P
  * Root can connect to each socket, so a response alone does not show that the user gets one.
  */
 async function isWorking(account: Account, { deadline }: Changes): Promise<boolean> {
-  const socket = statSync(locateDoor(account.uid), { throwIfNoEntry: false })
+  const socket = statSync(locateHelper(account.uid), { throwIfNoEntry: false })
   const isOwn: boolean = socket?.uid === account.uid && (socket.mode & 0o200) !== 0
-  return isOwn && (await tryDoor(account, withinSeconds(20, deadline))).ok
+  return isOwn && (await tryHelper(account, withinSeconds(20, deadline))).ok
 }
 
 async function startByHand(program: string, account: Account, changes: Changes): Promise<void> {
   if (await isWorking(account, changes)) return
-  const words: string[] = ['door', '--keep', nameDoor(account)]
+  const words: string[] = ['door', '--keep', nameHelper(account)]
   spawn(program, words, { cwd: '/', env: {}, detached: true, stdio: 'ignore' }).unref()
   changes.lines.push(
     `+ ${program} ${words.join(' ')} &`,
@@ -182,13 +182,13 @@ async function startByHand(program: string, account: Account, changes: Changes):
 
 async function waitForAnswer(account: Account, deadline: Deadline): Promise<void> {
   const soon: Deadline = withinSeconds(20, deadline)
-  let answer = await tryDoor(account, soon)
+  let answer = await tryHelper(account, soon)
   while (!answer.ok && remaining(soon) > 2_000) {
     // The supervisor for a deleted user may refuse calls at the same socket, until the new one has started.
     await pause(answer.kind === 'refused' ? 1_000 : 100, soon)
-    answer = await tryDoor(account, soon)
+    answer = await tryHelper(account, soon)
   }
-  const log: string = hasSystemd() ? `. See: journalctl -n 20 -u lvs-checks-door@${nameDoor(account)}` : ''
+  const log: string = hasSystemd() ? `. See: journalctl -n 20 -u lvs-checks-door@${nameHelper(account)}` : ''
   if (!answer.ok) throw new RangeError(`the privileged helper fails: ${answer.text}${log}`)
 }
 
@@ -196,21 +196,22 @@ function listNames(directory: string): string[] {
   return existsSync(directory) ? readdirSync(directory) : []
 }
 
-async function closeDoor(name: string, changes: Changes): Promise<void> {
+async function closeHelper(name: string, changes: Changes): Promise<void> {
   const hasUnit: boolean = hasSystemd() && existsSync(unitFile)
-  if (hasUnit && existsSync(`${doorSettings}/${name}`))
+  if (hasUnit && existsSync(`${helperSettings}/${name}`))
     await changes.run('systemctl', 'disable', '--now', `lvs-checks-door@${name}.service`)
   if (hasUnit) await changes.succeeds('systemctl', 'reset-failed', `lvs-checks-door@${name}.service`)
-  changes.remove(`${doorSettings}/${name}`)
+  changes.remove(`${helperSettings}/${name}`)
   // The uid of a deleted user is unknown. Without systemd, the supervisor ends when its socket is gone.
   const others = await Promise.all(
-    listNames(doorSettings).map(each => findAccount(each, changes.probes, changes.deadline)),
+    listNames(helperSettings).map(each => findAccount(each, changes.probes, changes.deadline)),
   )
-  for (const socket of listNames(doorDirectory))
+  for (const socket of listNames(helperDirectory))
     if (!others.some(each => each?.uid === Number.parseInt(socket, 10)))
-      changes.remove(`${doorDirectory}/${socket}`)
+      changes.remove(`${helperDirectory}/${socket}`)
   if (others.length > 0) return
-  for (const path of [doorSettings, doorDirectory, helperWorkerStateDirectory, unitFile]) changes.remove(path)
+  for (const path of [helperSettings, helperDirectory, helperWorkerStateDirectory, unitFile])
+    changes.remove(path)
   if (hasUnit) await changes.run('systemctl', 'daemon-reload')
   if (await changes.succeeds('id', helperWorkerUser))
     await changes.run('userdel', '--force', helperWorkerUser)

@@ -7,10 +7,10 @@ import { execFile, spawn, spawnSync } from 'node:child_process'
 import { chownSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs'
 import { createServer, type Socket } from 'node:net'
 import {
-  doorDirectory,
-  doorRefusal,
+  helperDirectory,
+  helperRefusal,
   helperWorkerStateDirectory,
-  locateDoor,
+  locateHelper,
   progress,
 } from '@lvs/checks/core'
 import { environment, listSetprivArguments, serveWorkerRequests } from './orders.ts'
@@ -29,7 +29,7 @@ export function runSupervisor(user: string): void {
   const program: string = process.execPath
   const inode: number | undefined = inspectProgram(program)
   const uid: number = findUid(user) ?? end(`This host has no user ${user}.`, 1)
-  const socket: string = locateDoor(uid)
+  const socket: string = locateHelper(uid)
   const waiting: Socket[] = []
   let readers: number = 0
   const serve = async (caller: Socket): Promise<void> => {
@@ -56,7 +56,7 @@ export function runSupervisor(user: string): void {
   server.maxConnections = 2 * maxWaiting
   if (process.env.NOTIFY_SOCKET !== undefined) feedWatchdog()
   process.umask(0o022)
-  mkdirSync(doorDirectory, { recursive: true })
+  mkdirSync(helperDirectory, { recursive: true })
   process.umask(0o077)
   // No caller finds a socket that still belongs to root.
   const draft: string = `${socket}.new`
@@ -118,7 +118,7 @@ function feedWatchdog(): void {
  * Otherwise it would see a broken pipe instead of these lines.
  */
 function refuse(caller: Socket, ...lines: readonly string[]): void {
-  caller.end(`${doorRefusal}${lines.join('\n')}\n\x003`)
+  caller.end(`${helperRefusal}${lines.join('\n')}\n\x003`)
   setTimeout(() => caller.destroy(), 1_000)
 }
 

@@ -3,10 +3,10 @@ import { readSync, writeSync } from 'node:fs'
 import { Socket } from 'node:net'
 import {
   type Action,
-  doorRefusal,
-  doorSettings,
   findOutputLimit,
   fix,
+  helperRefusal,
+  helperSettings,
   limits,
   progress,
 } from '@lvs/checks/core'
@@ -31,7 +31,7 @@ import {
 } from '@lvs/checks/probe'
 import {
   type CheckEnvironment,
-  type DoorRequest,
+  type HelperRequest,
   identifyNetwork,
   makePing,
   readAllowed,
@@ -64,7 +64,7 @@ export async function runHelperWorker(
     if (network !== undefined && network !== identifyNetwork())
       return refuse('the privileged helper is in another network namespace')
     const byRoot: string[] = readAllowed(user) ?? []
-    if (byRoot.length > 0) probes.door?.demandRoot(`${doorSettings}/${user}`)
+    if (byRoot.length > 0) probes.door?.demandRoot(`${helperSettings}/${user}`)
     const allowed: string[] = byRoot.filter(option => keyAllows?.includes(option) ?? true)
     const { check, argv } = await admitCall(words, allowed, 'the privileged helper', checks, probes)
     if (isNrpe) process.env.NRPE_PROGRAMVERSION = '4'
@@ -88,7 +88,7 @@ function greetCaller(): void {
  * Reads the request from stdin.
  * @throws RangeError if it is invalid
  */
-function readRequest(): DoorRequest {
+function readRequest(): HelperRequest {
   const bytes: Buffer = Buffer.allocUnsafe(maxRequestLength)
   let size: number = 0
   for (let read = 1; read > 0 && size < maxRequestLength; size += read)
@@ -97,7 +97,7 @@ function readRequest(): DoorRequest {
 }
 
 /** @throws RangeError if it is invalid */
-export function parseRequest(text: string): DoorRequest {
+export function parseRequest(text: string): HelperRequest {
   try {
     const { words, colour, isTerminal, isNrpe, network, keyAllows, readsProgress } = JSON.parse(text)
     if (isWords(words) && (keyAllows === undefined || isWords(keyAllows)))
@@ -126,7 +126,7 @@ function isWords(value: unknown): value is string[] {
  */
 function refuse(text: string, action?: Action): Result {
   const lines: string[] = [shorten(text, 1_000), action?.text ?? [], action?.command ?? []].flat()
-  return { exitCode: exitCodes.UNKNOWN, stdout: `${doorRefusal}${lines.map(clean).join('\n')}\n` }
+  return { exitCode: exitCodes.UNKNOWN, stdout: `${helperRefusal}${lines.map(clean).join('\n')}\n` }
 }
 
 /** Sends an order to the supervisor. The signal ends the order, and the reply has its output until then. */

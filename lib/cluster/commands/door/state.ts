@@ -27,7 +27,7 @@ export function isUnitCurrent(program: string): boolean {
 }
 
 /** Tests the privileged helper with a complete call that checks nothing. */
-export function tryDoor(account: Account, deadline: Deadline): Promise<Outcome<Result>> {
+export function tryHelper(account: Account, deadline: Deadline): Promise<Outcome<Result>> {
   return requestHelperOnce(
     account,
     { words: ['check_lvs_cluster', '--version'], colour: false, isNrpe: false },

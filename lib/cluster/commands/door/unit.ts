@@ -1,5 +1,5 @@
 import { basename } from 'node:path'
-import { doorDirectory, helperWorkerStateDirectory } from '@lvs/checks/core'
+import { helperDirectory, helperWorkerStateDirectory } from '@lvs/checks/core'
 
 export const unitFile: string = '/etc/systemd/system/lvs-checks-door@.service'
 
@@ -21,7 +21,7 @@ RestartPreventExitStatus=3
 # The keeper starts the watchdog of systemd, which restarts it if it is frozen.
 NotifyAccess=main
 TimeoutStopSec=10
-RuntimeDirectory=${basename(doorDirectory)}
+RuntimeDirectory=${basename(helperDirectory)}
 RuntimeDirectoryPreserve=yes
 MemoryMax=2G
 LimitNOFILE=65536

@@ -1,4 +1,4 @@
-import { type Check, doorRules } from '@lvs/checks/runtime'
+import { type Check, helperRules } from '@lvs/checks/runtime'
 import { exitCodes } from '@lvs/plugin'
 import { findRuleId, type Result, wrap } from '@lvs/plugin/runner'
 import { advise, quote } from '@lvs/plugin/text'
@@ -30,7 +30,7 @@ export function explain(
   const having = checks.filter(({ rules }) => findRuleId(rules, first) !== undefined)
   if (having.length === 0) return refuseRule(first, checks)
   // All checks share the rules of the privileged helper.
-  const explanations: string[] = Object.hasOwn(doorRules, first)
+  const explanations: string[] = Object.hasOwn(helperRules, first)
     ? having.slice(0, 1).map(each => describe(each, first, pages, 'the checks of a host'))
     : having.map(each => describe(each, first, pages))
   return succeed(explanations.join(`\n${'-'.repeat(79)}\n\n`))

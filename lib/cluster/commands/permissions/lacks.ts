@@ -6,10 +6,10 @@
 import { findProxies } from '@lvs/checks/balancers'
 import type { Tool } from '@lvs/checks/core'
 import { locateConfig, type Probes, readLog, readTextFile } from '@lvs/checks/probe'
-import { nameDoor, readAllowed, requestHelperWithRetries } from '@lvs/checks/runtime'
+import { nameHelper, readAllowed, requestHelperWithRetries } from '@lvs/checks/runtime'
 import type { Deadline } from '@lvs/plugin'
 import { findChangeable } from '../door/ownership.ts'
-import { findRefusal, isUnitCurrent, tryDoor } from '../door/state.ts'
+import { findRefusal, isUnitCurrent, tryHelper } from '../door/state.ts'
 import type { AgentCall } from '../ssh/allowed.ts'
 import type { Account } from './account.ts'
 import { type AccessBarrier, hasAccess, listBarriers, requiredPermission } from './barrier.ts'
@@ -61,7 +61,7 @@ export function prepareAccessTest({ paths }: AccessRecord): () => InaccessiblePa
 }
 
 /** Sends each call through the privileged helper. Returns the setup that is missing, or the reasons why the helper refuses. */
-export async function testDoor(
+export async function testHelper(
   calls: readonly AgentCall[],
   account: Account,
   probes: Probes,
@@ -69,10 +69,10 @@ export async function testDoor(
 ): Promise<Pick<MissingAccess, 'door' | 'refusals'>> {
   if (calls.length === 0 || account.uid === 0) return { refusals: [] }
   const program: string = process.execPath
-  const isOpen: boolean = (await tryDoor(account, deadline)).ok
+  const isOpen: boolean = (await tryHelper(account, deadline)).ok
   const refusal: string | undefined = isOpen ? undefined : findRefusal(program)
   if (refusal !== undefined) return { refusals: [refusal] }
-  const allowed: string[] = readAllowed(nameDoor(account)) ?? []
+  const allowed: string[] = readAllowed(nameHelper(account)) ?? []
   const allow: string[] = [...new Set(calls.flatMap(({ risky }) => risky))].filter(
     each => !allowed.includes(each),
   )

@@ -24,7 +24,7 @@ import {
   type MissingAccess,
   neededPrograms,
   prepareAccessTest,
-  testDoor,
+  testHelper,
 } from './lacks.ts'
 import { permissionsHelp, permissionsOptions } from './options.ts'
 import { type AccessRecord, emptyAccessRecord, recordProbes } from './record.ts'
@@ -74,26 +74,31 @@ async function testHost(
   const takesAny = calls.some(words => words.join(' ') === 'check_lvs_director')
   const located = takesAny ? await locateConfig({}, probes) : undefined
   if (located?.ok === false && located.kind === 'malformed') return refuse(`${located.text}: ${nameFile}`)
-  const behindDoor = await Promise.all(calls.map(words => parseLocalAgentCall(words, checks)))
-  const ofDoor: AccessRecord = emptyAccessRecord()
+  const behindHelper = await Promise.all(calls.map(words => parseLocalAgentCall(words, checks)))
+  const ofHelper: AccessRecord = emptyAccessRecord()
   const ofUser: AccessRecord = emptyAccessRecord()
   await Promise.all(
     calls.map(async ([name = '', ...words], at) => {
       const check = await checks[name]?.()
-      const surroundings = { probes: recordProbes(probes, behindDoor[at] ? ofDoor : ofUser), colour: false }
+      const surroundings = {
+        probes: recordProbes(probes, behindHelper[at] ? ofHelper : ofUser),
+        colour: false,
+      }
       return check && run(check, words, deadline.signal, surroundings)
     }),
   )
-  const doorCalls: AgentCall[] = behindDoor.filter(each => each !== undefined)
+  const helperCalls: AgentCall[] = behindHelper.filter(each => each !== undefined)
   const found = {
-    ...(await testDoor(doorCalls, account, probes, deadline)),
+    ...(await testHelper(helperCalls, account, probes, deadline)),
     programs: neededPrograms.filter(each =>
-      [ofDoor, ofUser].some(({ programs }) => programs.get(each) === false),
+      [ofHelper, ofUser].some(({ programs }) => programs.get(each) === false),
     ),
-    noLog: await lacksLog(ofDoor, probes, deadline),
-    processes: doorCalls.length > 0 && (await hidesProcesses(probes)),
+    noLog: await lacksLog(ofHelper, probes, deadline),
+    processes: helperCalls.length > 0 && (await hidesProcesses(probes)),
   }
-  const listUnseen = prepareAccessTest(found.door || found.refusals.length > 0 ? ofDoor : emptyAccessRecord())
+  const listUnseen = prepareAccessTest(
+    found.door || found.refusals.length > 0 ? ofHelper : emptyAccessRecord(),
+  )
   const listClosed = prepareAccessTest(ofUser)
   const host: GrantHost = await describeHost(account, probes)
   if (host.isRoot) becomeUser(account)

@@ -66,7 +66,7 @@ export async function planSetup(
   const files: PackageFile[] = options.package.map(readPackage)
   const earlier: SetupRecord | undefined = readSetupRecord(site.cluster)
   const monitoring: MonitoringInstallation = await chooseMonitoring(options, site, earlier)
-  const opensDoor: boolean = !options['no-door'] && earlier?.opensDoor !== false
+  const opensHelper: boolean = !options['no-door'] && earlier?.opensDoor !== false
   const machines: Machine[] = directors.map(({ machine }) => machine)
   const facts: HostFacts[] = []
   const installs: Step[] = []
@@ -84,7 +84,7 @@ export async function planSetup(
   const agents = new AgentPlanner(session, directors, {
     site,
     owner: monitoring.user,
-    opensDoor,
+    opensDoor: opensHelper,
   })
   const serve: Step[] = options['no-serve'] ? [] : await planServe(session, monitoring)
   return {
@@ -107,7 +107,7 @@ export async function planSetup(
         site.site === undefined ? [] : [...matchDirectors(site.site, directors).keys()]
       const hadAgents: boolean = addresses.some(address => existsSync(locateHostKeys(address)))
       const { format, folder } = monitoring
-      const start: SetupRecord = { hadObjects, hadAgents, ...earlier, format, folder, opensDoor }
+      const start: SetupRecord = { hadObjects, hadAgents, ...earlier, format, folder, opensDoor: opensHelper }
       const isSettled: boolean = options['no-serve'] || (serve.length === 0 && monitoring.canUseServe)
       await session.runHere(`mkdir -p ${recordDirectory}; rm -f ${locateRecords(site.cluster).undone}
 write ${locateRecords(site.cluster).start} ${quoteWord(JSON.stringify(start, Object.keys(start).sort()))} 2>/dev/null

@@ -1,8 +1,8 @@
 /** Texts that list each change of the setup, for its plan and for the header of the script. */
 
 import {
-  doorDirectory,
-  doorSettings,
+  helperDirectory,
+  helperSettings,
   helperWorkerStateDirectory,
   helperWorkerUser,
   missingProgramsFile,
@@ -15,19 +15,19 @@ import { packages } from './host-steps.ts'
 /** What the setup changes on the monitoring host. */
 export const ownChanges: string = `This host keeps the keys, the host keys and a list of the hosts in ${setupDirectory}.`
 
-const doorChanges: readonly string[] = [
+const helperChanges: readonly string[] = [
   `- The privileged helper, through which this user sees what root sees, but can change nothing: lvs-checks-door@${setupUser}.service,`,
-  `  ${unitFile}, ${doorSettings} and ${doorDirectory}.`,
+  `  ${unitFile}, ${helperSettings} and ${helperDirectory}.`,
   `- The user and group ${helperWorkerUser}, which runs the checks in the privileged helper, with ${helperWorkerStateDirectory}.`,
   '- If /proc has hidepid: the group procview for the privileged helper, gid=procview in /etc/fstab, and a remount of /proc.',
 ]
 
-export function listHostChanges(opensDoor: boolean): string[] {
+export function listHostChanges(opensHelper: boolean): string[] {
   return [
     `- The user and group ${setupUser}, with /home/${setupUser}. The key in its .ssh/authorized_keys can only run the checks.`,
     `- Linger for this user, which keeps the journal short: /var/lib/systemd/linger/${setupUser}.`,
-    ...(opensDoor
-      ? doorChanges
+    ...(opensHelper
+      ? helperChanges
       : ['- No privileged helper: the agent only sees what every user sees, unless you have enabled one.']),
     `- Those of these packages that the checks miss: ${packages.join(', ')}.`,
     `  If one cannot be installed, ${missingProgramsFile} names its program.`,

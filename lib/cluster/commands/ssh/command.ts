@@ -10,7 +10,7 @@ import { sshCommandHelp, sshCommandOptions } from './options.ts'
 
 /**
  * `lvs-checks ssh-command`: the forced command of a key. It starts no shell, and never runs as root by itself.
- * `unanswered` comes from `forwardToDoor`; if it is set, the privileged helper is not queried again.
+ * `unanswered` comes from `forwardToHelper`; if it is set, the privileged helper is not queried again.
  */
 export async function runSshCommand(
   argv: readonly string[],

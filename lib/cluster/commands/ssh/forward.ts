@@ -5,13 +5,13 @@
  */
 
 import { newerOptionsVariable } from '@lvs/checks/core'
-import { type DoorRequest, type FailedHelperCall, forwardCall } from '@lvs/checks/runtime'
+import { type FailedHelperCall, forwardCall, type HelperRequest } from '@lvs/checks/runtime'
 import type { Signal } from '@lvs/plugin'
 import type { Result } from '@lvs/plugin/runner'
 import { splitWords } from '@lvs/plugin/text'
 
 /** The call with which the monitoring host takes a snapshot. */
-interface SnapshotCall extends Pick<DoorRequest, 'words' | 'keyAllows'> {
+interface SnapshotCall extends Pick<HelperRequest, 'words' | 'keyAllows'> {
   /** The value of -t. */
   readonly seconds: number
 }
@@ -20,7 +20,7 @@ interface SnapshotCall extends Pick<DoorRequest, 'words' | 'keyAllows'> {
  * Passes the usual call to the privileged helper. Returns undefined for any other call, and without a helper.
  * `runSshCommand` must run each call that gets no result here. `argv` are the words after `ssh-command`.
  */
-export async function forwardToDoor(
+export async function forwardToHelper(
   argv: readonly string[],
   signal: Signal,
 ): Promise<Result | FailedHelperCall | undefined> {

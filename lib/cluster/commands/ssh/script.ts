@@ -294,11 +294,11 @@ function renderTarget(
 }
 
 /** Renders the shell line that sets the variables and arguments for `setupSteps`. */
-export function renderSettings({ address, allowed, calls }: SshSetupTarget, opensDoor: boolean): string {
+export function renderSettings({ address, allowed, calls }: SshSetupTarget, opensHelper: boolean): string {
   if (allowed.some(each => /[\0-\x1f\x7f]/.test(each)))
     throw new RangeError(
       `an option for ${address} contains a control character, which authorized_keys cannot contain`,
     )
   const options: string = allowed.map(each => formatAllowed([each])).join('\n')
-  return `door=${opensDoor ? 'yes' : 'no'} allow=${quoteWord(options)}; set -- ${quoteWords(calls.flat())}`
+  return `door=${opensHelper ? 'yes' : 'no'} allow=${quoteWord(options)}; set -- ${quoteWords(calls.flat())}`
 }

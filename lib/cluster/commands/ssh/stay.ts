@@ -9,13 +9,13 @@ import type { FailedHelperCall } from '@lvs/checks/runtime'
 import type { Signal } from '@lvs/plugin'
 import { printResult, type Result } from '@lvs/plugin/runner'
 import { stayWord } from '#core/ssh-call.ts'
-import { forwardToDoor } from './forward.ts'
+import { forwardToHelper } from './forward.ts'
 
 /** The maximum length of a command, in bytes. Linux allows an environment variable of 128 KiB. */
 const maxCommandLength: number = 130_000
 
 /**
- * Like `forwardToDoor`, but it also handles further calls that `lvs-checks serve` sends on stdin.
+ * Like `forwardToHelper`, but it also handles further calls that `lvs-checks serve` sends on stdin.
  * It returns for the last one, or ends the process.
  * Each call gets a new worker of the privileged helper, and the same restrictions of the key.
  */
@@ -23,7 +23,7 @@ export async function forwardCalls(
   argv: readonly string[],
   signal: Signal,
 ): Promise<Result | FailedHelperCall | undefined> {
-  let answer = await forwardToDoor(argv, signal)
+  let answer = await forwardToHelper(argv, signal)
   while (answer && 'exitCode' in answer && process.env.SSH_ORIGINAL_COMMAND?.startsWith(`env ${stayWord} `)) {
     printResult(
       programService,
@@ -33,7 +33,7 @@ export async function forwardCalls(
     // The setup waits for each ssh-command before it ends a connection.
     process.title = 'lvs-checks: for serve'
     process.env.SSH_ORIGINAL_COMMAND = readCommand() ?? process.exit(0)
-    answer = await forwardToDoor(argv, signal)
+    answer = await forwardToHelper(argv, signal)
     // Without the privileged helper, a check would run in this process, which may be older than the package.
     if (answer === undefined)
       process.execve?.(process.execPath, [process.execPath, 'ssh-command', ...argv], process.env)

@@ -1,6 +1,6 @@
 import {
-  doorDirectory,
-  doorSettings,
+  helperDirectory,
+  helperSettings,
   helperWorkerStateDirectory,
   helperWorkerUser,
   missingProgramsFile,
@@ -58,10 +58,10 @@ const leftovers: string = `  close_door() {
     if command -v lvs-checks >/dev/null && run lvs-checks door --close --user "$user"; then return; fi
     # The package is gone, or it has version 0.12.0 and the user is gone.
     [ ! -e ${unitFile} ] || run systemctl disable --now "lvs-checks-door@$user.service"
-    [ -z "$uid" ] || rm -f "${doorDirectory}/$uid"
-    run rm -f "${doorSettings}/$user"
-    [ -z "$(ls ${doorSettings})" ] || return 0
-    run rm -rf ${doorSettings} ${doorDirectory} ${helperWorkerStateDirectory} ${unitFile}
+    [ -z "$uid" ] || rm -f "${helperDirectory}/$uid"
+    run rm -f "${helperSettings}/$user"
+    [ -z "$(ls ${helperSettings})" ] || return 0
+    run rm -rf ${helperSettings} ${helperDirectory} ${helperWorkerStateDirectory} ${unitFile}
     [ ! -d /run/systemd/system ] || run systemctl daemon-reload
     ! id ${helperWorkerUser} >/dev/null 2>&1 || run userdel --force ${helperWorkerUser}
   }
@@ -141,7 +141,7 @@ ${leftovers}
 
   if has_user; then uid=$(id -u "$user"); else find_deleted_user; fi
   if [ "$origin" != foreign ] || grep -qx door $record/changes; then
-    [ ! -e "${doorSettings}/$user" ] || close_door
+    [ ! -e "${helperSettings}/$user" ] || close_door
   fi
   step="read $record/changes"
   tac $record/changes >$record/reversed

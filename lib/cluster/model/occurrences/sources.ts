@@ -37,7 +37,7 @@ export function listFailingSources(facts: Facts): FailingSource[] {
   const { sightings, observer, ended } = snapshot
   const reported = new Map(evidence.sources.map(each => [identifySource(each), each]))
   const reporting = new Set(evidence.sources.flatMap(each => (each.hasOwnAlarm ? [] : each.host)))
-  const withoutDoor: string[] = findings.flatMap(({ rule, host }) => (rule === 'door-failed' ? host : []))
+  const withoutHelper: string[] = findings.flatMap(({ rule, host }) => (rule === 'door-failed' ? host : []))
   const isBorrowed = (each: Occurrence): boolean =>
     !isService(observer) && isService(each.observer) && each.after !== undefined
   return (sightings?.list ?? []).flatMap(earlier => {
@@ -50,7 +50,7 @@ export function listFailingSources(facts: Facts): FailingSource[] {
       (reporting.has(host) ? assumeStillLost(earlier) : undefined)
     if (source === undefined || (source.isReadable && !(source.isPartial && alarms))) return []
     const isExcused: boolean =
-      source.hasOwnAlarm === true || planned.includes(host) || withoutDoor.includes(host)
+      source.hasOwnAlarm === true || planned.includes(host) || withoutHelper.includes(host)
     const { needsRequests } = source
     return {
       source,

@@ -67,7 +67,7 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
   const silent = [...cluster.directors, ...cluster.realServers].flatMap(({ name, agent, isPlanned }) =>
     agent.or(true) || isPlanned ? [] : name,
   )
-  const withoutDoor = cluster.problems.flatMap(({ rule, host }) => (rule === 'door-failed' ? host : []))
+  const withoutHelper = cluster.problems.flatMap(({ rule, host }) => (rule === 'door-failed' ? host : []))
   const [who] = describeAffectedClients(ofClients, cluster)
   const isWell = ofClients.size === 0
   const isPending: boolean = describePendingImpact(cluster) !== undefined
@@ -94,7 +94,7 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
     traces: [...traces].map(each => `part of an earlier incident: ${explain(each).reason[0]}`),
     levels: listLevels(alarms),
     stateOf: some => (findWorst(some.values()) === 'CRITICAL' ? 'WARNING' : findWorst(some.values())),
-    isHidden: key => failure !== undefined || [...silent, ...withoutDoor].includes(hostOfFault(key)),
+    isHidden: key => failure !== undefined || [...silent, ...withoutHelper].includes(hostOfFault(key)),
     describeWho(some) {
       // "A possible cause" must follow the impact that it may explain.
       const own: LevelsByCause = new Map([...ofClients].filter(([cause]) => some.has(cause)))
