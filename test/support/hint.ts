@@ -50,7 +50,7 @@ const removesObstacle: readonly string[] = [
 ]
 
 /** The command deletes or stops something that clients may use, but its words do not name them. */
-export function hidesHarm(rule: string, command: string, words: string): boolean {
+export function hidesImpact(rule: string, command: string, words: string): boolean {
   if (!removes.test(command) || movesAddress.test(command) || removesObstacle.includes(rule)) return false
   // No client needs a rule that drops its packets.
   return !/ -j (?:DROP|REJECT)|nft delete/.test(command) && !/ cuts off (?:the|all) clients /.test(words)
@@ -63,7 +63,7 @@ export function listFlaws({ rule = '', actions = [] }: { rule?: string; actions?
     const flaws = {
       'has a placeholder': placeholder.test(command.replace(unknowable, '')),
       'is changed or cut in the output': cleanCommand(command) !== command || /[|…]/.test(command),
-      'does not say whom it cuts off': hidesHarm(rule, command, text),
+      'does not say whom it cuts off': hidesImpact(rule, command, text),
       'does not last': !isLasting && !isAlternative && changesKernel.test(command),
     }
     return Object.entries(flaws).flatMap(([flaw, isFound]) => (isFound ? `${rule}: ${command} ${flaw}` : []))

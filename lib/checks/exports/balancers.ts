@@ -41,10 +41,16 @@ export {
 } from '../balancers/source.ts'
 export { evidence, evidenceBelowShare, klDivergence } from '../balancers/traffic/chance.ts'
 export { type CounterReading, followCounters } from '../balancers/traffic/counters.ts'
-export { evidenceForThreshold, findHarm, findPeak, type Harm, hasReached } from '../balancers/traffic/harm.ts'
+export {
+  evidenceForThreshold,
+  findImpact,
+  findPeak,
+  type Harm,
+  hasReached,
+} from '../balancers/traffic/harm.ts'
 export { joinTraffic } from '../balancers/traffic/join.ts'
 export { continueTraffic, keyOfServer, loadTraffic } from '../balancers/traffic/memory.ts'
-export { hasHarm, mayAlarm, shortenPast } from '../balancers/traffic/past.ts'
+export { hasImpact, mayAlarm, shortenPast } from '../balancers/traffic/past.ts'
 export { isRepaired } from '../balancers/traffic/repair.ts'
 export {
   bucketRangeSeconds,
@@ -76,7 +82,7 @@ export {
   trafficSources,
   type VisitorCounts,
 } from '../balancers/traffic/traffic.ts'
-export { rateHarm, selectPast, type TrafficWindow } from '../balancers/traffic/windows.ts'
+export { rateImpact, selectPast, type TrafficWindow } from '../balancers/traffic/windows.ts'
 export {
   hasDetour,
   hasServer,

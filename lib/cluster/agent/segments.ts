@@ -2,7 +2,7 @@
 
 import {
   type CounterReading,
-  findHarm,
+  findImpact,
   findProxies,
   followCounters,
   type NoteSource,
@@ -63,7 +63,8 @@ export async function watchSegments(
     if (own === undefined) return undefined
     // A lasting loss must not become the baseline.
     const traffic: Traffic = { ...own, usual: undefined }
-    const isSuspicious: boolean = findHarm(traffic, { limit }) !== undefined && remaining(deadline) > reserve
+    const isSuspicious: boolean =
+      findImpact(traffic, { limit }) !== undefined && remaining(deadline) > reserve
     return { traffic, ...(isSuspicious && (await gatherLossEvidence(realServers, context))) }
   }
 }

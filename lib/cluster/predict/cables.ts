@@ -45,16 +45,16 @@ export function judgeCables(
       ...listHeld(moves).difference(listHeld(simulateEvents(cluster, [...events, otherEnd]).vips)),
     ]
     if (vips.length === 0) continue
-    const harm: string = `both directors lose the link, and neither has ${joinWords(vips, 3)}`
+    const impact: string = `both directors lose the link, and neither has ${joinWords(vips, 3)}`
     const action = fix(
       `If it is one, send the adverts through the interface of the VIP, and do not track ${device}`,
     )
     const hasRoomForTwo: boolean = prefix >= (address.includes(':') ? 126 : 30)
     if (!hasRoomForTwo || vips.every(cluster.isVouched)) {
-      unseen.push(makeGap(`whether ${device} leads to a switch`, `with a direct cable, ${harm}`, action))
+      unseen.push(makeGap(`whether ${device} leads to a switch`, `with a direct cable, ${impact}`, action))
       continue
     }
-    const because: string = `${device} may be a direct cable, since its network has only two addresses. Then ${harm}`
+    const because: string = `${device} may be a direct cable, since its network has only two addresses. Then ${impact}`
     const vouch = fix(
       `Switch a director off once. If clients are served, list ${joinWords(vips, 3)} under failover-tested in the site file`,
     )

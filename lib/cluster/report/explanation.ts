@@ -15,7 +15,7 @@ import { isOfWebsite, type Problem } from '#model/problem.ts'
 import { lowerFirst } from '#predict/words.ts'
 import { isMistakeInFile } from '#rules/rule-index.ts'
 import { type Line, listTexts, makeCauseLines, makeLines } from './words/budget.ts'
-import { describeHarms, isMeasured } from './words/clients.ts'
+import { describeImpacts, isMeasured } from './words/clients.ts'
 import { type ConsequenceSummary, summarizeConsequences } from './words/consequences.ts'
 import { usualFreeLength, writeFirstLine } from './words/first-line.ts'
 import { adviseHealthCheck, describeDisagreement, isFirstStep } from './words/health-checks.ts'
@@ -100,8 +100,8 @@ export function explainFault(
         : !(fault.shared && each.shows === 'pool' && harms.length > 0),
     )
   const isVisit = (each: Problem): boolean => isOfWebsite(each) && !isMeasured(each)
-  const [who] = describeHarms(harms)
-  const others: string[] = describeHarms(
+  const [who] = describeImpacts(harms)
+  const others: string[] = describeImpacts(
     harms.filter(({ isSeen, allWebsites }) => isSeen || allWebsites),
   ).flatMap(({ text }) => (text === who?.text ? [] : text))
   const ofRule: NonEmpty<string> =

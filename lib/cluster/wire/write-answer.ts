@@ -1,7 +1,7 @@
 /** Serializes the response of an agent, and shortens it until it fits into the size limit of NRPE. */
 
 import {
-  hasHarm,
+  hasImpact,
   limitSources,
   mayAlarm,
   type SourceReport,
@@ -134,7 +134,7 @@ function selectSuspiciousTraffic(all: readonly ServerTraffic[]): ServerTraffic[]
 /** Merges the time buckets into four, which still show a repair, the last minute, and how long a fault has lasted. */
 function mergeTimeBuckets(traffic: Traffic): Traffic {
   const groups = Map.groupBy(traffic.stretches, ({ age }) => [3, 55, 150].findIndex(end => age < end))
-  const past = traffic.past?.some(hasHarm) ? shortenPast(traffic.past, 6) : undefined
+  const past = traffic.past?.some(hasImpact) ? shortenPast(traffic.past, 6) : undefined
   return { ...traffic, stretches: [...groups.values()].map(sumBuckets), past }
 }
 

@@ -14,10 +14,10 @@ import {
 } from '../proxy/proxy.ts'
 import { reportSource } from '../source.ts'
 import { type CounterReading, countFailed, followCounters, type RequestCounts } from '../traffic/counters.ts'
-import { findHarm } from '../traffic/harm.ts'
+import { findImpact } from '../traffic/harm.ts'
 import type { LoggedRequest } from '../traffic/logged-request.ts'
 import { attachTraffic, keyOfAll, keyOfServer } from '../traffic/memory.ts'
-import { hasHarm, mayAlarm } from '../traffic/past.ts'
+import { hasImpact, mayAlarm } from '../traffic/past.ts'
 import { followRequests } from '../traffic/requests.ts'
 import {
   bucketRangeSeconds,
@@ -190,7 +190,7 @@ function isBusy(traffic: Traffic): boolean {
 function looksHarmed(traffic: Traffic | undefined): boolean {
   if (traffic === undefined) return false
   const isSlow: boolean = traffic.stretches.some(({ age, ms = 0 }) => age < presentSeconds && ms >= slowMs)
-  return isSlow || findHarm({ ...traffic, past: undefined }, { limit: suspiciousShare }) !== undefined
+  return isSlow || findImpact({ ...traffic, past: undefined }, { limit: suspiciousShare }) !== undefined
 }
 
 /**
@@ -214,7 +214,7 @@ function showsClients(traffic: Traffic | undefined): boolean {
     requests > testRequestsPerRun ||
     failed > 0 ||
     traffic.lone !== undefined ||
-    traffic.past?.some(hasHarm) === true
+    traffic.past?.some(hasImpact) === true
   )
 }
 

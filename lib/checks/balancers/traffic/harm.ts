@@ -8,7 +8,7 @@ import { hasEnded, type OpenFault } from './repair.ts'
 import {
   defaultFailureThreshold,
   type HistoryBucket,
-  maxHarmAge,
+  maxImpactAge,
   medianShare,
   minFailures,
   presentSeconds,
@@ -23,7 +23,7 @@ import {
   countsSlowResponses,
   listWindows,
   measureFaultDuration,
-  selectHarm,
+  selectImpact,
   selectPast,
   type TrafficWindow,
 } from './windows.ts'
@@ -47,18 +47,19 @@ const healthyPart: number = 0.4
 /** The maximum age of a request that counts. Within days, even the errors of single scanners add up. */
 const maxWindowSeconds: number = 10 * 3_600
 /** The minimum length of a window. A shorter one only counts if nothing more is known. */
-const minHarmSeconds: number = 5
+const minImpactSeconds: number = 5
 
 /** Returns the current impact on clients, or undefined if the requests prove none or show that it has ended. */
-export function findHarm(traffic: Traffic, expectation: TrafficExpectation): Harm | undefined {
+export function findImpact(traffic: Traffic, expectation: TrafficExpectation): Harm | undefined {
   const { since = Number.POSITIVE_INFINITY, slow } = expectation
   const past: readonly HistoryBucket[] = selectPast(traffic)
-  const whole: readonly TrafficWindow[] = selectHarm(past, slow?.minMs)
+  const whole: readonly TrafficWindow[] = selectImpact(past, slow?.minMs)
   const all: TrafficWindow[] = whole.filter(
     ({ age, seconds }) => age + seconds <= since && age < maxWindowSeconds,
   )
   const newest: TrafficWindow | undefined = all.find(({ failed }) => failed > 0)
-  if (newest === undefined || newest.age >= (newest.visitors ? maxHarmAge : presentSeconds)) return undefined
+  if (newest === undefined || newest.age >= (newest.visitors ? maxImpactAge : presentSeconds))
+    return undefined
   const isOfMedian: boolean = slow !== undefined && !countsSlowResponses(past, slow.minMs)
   const limit: number = isOfMedian ? medianShare : expectation.limit
   const minFailed: number = slow && isOfMedian ? slow.minRequests : minFailures
@@ -75,7 +76,7 @@ export function findHarm(traffic: Traffic, expectation: TrafficExpectation): Har
   const windows: TrafficWindow[] = listWindows(all)
   const proving: TrafficWindow[] = windows.filter(
     (window, at) =>
-      (window.seconds >= minHarmSeconds || at === windows.length - 1 || hasGap(all, at)) &&
+      (window.seconds >= minImpactSeconds || at === windows.length - 1 || hasGap(all, at)) &&
       window.failed >= minFailed &&
       weigh(window) >= evidence.ofHarm,
   )
@@ -144,11 +145,13 @@ export function findPeak(
   const present = selectPast(traffic).filter(
     ({ age, seconds }) => age < presentSeconds && age + seconds <= since,
   )
-  return listWindows(present).findLast(each => each.seconds >= minHarmSeconds && hasReached(each, limit))
+  return listWindows(present).findLast(each => each.seconds >= minImpactSeconds && hasReached(each, limit))
 }
 
 /** True if time is missing between this bucket and the next older one. The end of a busy log only shows a moment of each run. */
 function hasGap(all: readonly TimeBucket[], at: number): boolean {
   const [newer, older] = all.slice(at, at + 2)
-  return newer !== undefined && older !== undefined && older.age > newer.age + newer.seconds + minHarmSeconds
+  return (
+    newer !== undefined && older !== undefined && older.age > newer.age + newer.seconds + minImpactSeconds
+  )
 }

@@ -4,7 +4,7 @@ import {
   cutBucket,
   type HistoryBucket,
   maxBuckets,
-  maxHarmAge,
+  maxImpactAge,
   maxPastSeconds,
   minFailures,
   roundSeconds,
@@ -18,7 +18,7 @@ export const calmBuckets: number = 3
 /** The number of requests that is enough to prove any share that a threshold can have. */
 const enoughRequests: number = 5_000
 
-export function hasHarm({ failed, late = 0, ms = 0 }: HistoryBucket): boolean {
+export function hasImpact({ failed, late = 0, ms = 0 }: HistoryBucket): boolean {
   return failed + late > 0 || ms >= slowMs
 }
 
@@ -50,12 +50,12 @@ export function sumPast(all: readonly HistoryBucket[]): HistoryBucket {
  */
 export function shortenPast(past: readonly HistoryBucket[], maxCount: number): HistoryBucket[] {
   const all: HistoryBucket[][] = past.map(each => [each])
-  const lastHarm: HistoryBucket | undefined = past.find(hasHarm)
+  const lastImpact: HistoryBucket | undefined = past.find(hasImpact)
   while (all.length > maxCount) {
     const costs: number[] = all.slice(1).map((older, at) => {
       const end: number = Number(all[at]?.[0]?.age)
       const { age, seconds } = older.at(-1) as HistoryBucket
-      return older[0] === lastHarm ? Number.MAX_VALUE : (age + seconds - end) / (end + 10)
+      return older[0] === lastImpact ? Number.MAX_VALUE : (age + seconds - end) / (end + 10)
     })
     const at: number = costs.indexOf(Math.min(...costs))
     all[at]?.push(...(all.splice(at + 1, 1)[0] ?? []))
@@ -84,12 +84,12 @@ export function continuePast(
     if (each.requests > 0) all.push(each)
     requests += each.requests
   }
-  return shortenPast(all, all.some(hasHarm) ? maxBuckets : calmBuckets)
+  return shortenPast(all, all.some(hasImpact) ? maxBuckets : calmBuckets)
 }
 
 /** True if some threshold could open an alarm for this history. Otherwise a few buckets are enough, to end one. */
 export function mayAlarm(past: readonly HistoryBucket[] = []): boolean {
   const { failed, late = 0 } = sumBuckets(past)
   const hasEnough: boolean = failed + late >= minFailures || past.some(({ ms = 0 }) => ms >= slowMs)
-  return hasEnough && past.some(each => hasHarm(each) && each.age < maxHarmAge)
+  return hasEnough && past.some(each => hasImpact(each) && each.age < maxImpactAge)
 }

@@ -5,7 +5,7 @@
 import { evidence, evidenceBelowShare } from './chance.ts'
 import {
   bucketRangeSeconds,
-  maxHarmAge,
+  maxImpactAge,
   minFailures,
   type RequestSample,
   shareOf,
@@ -13,7 +13,7 @@ import {
   testRequestsPerRun,
   type VisitorCounts,
 } from './traffic.ts'
-import { listWindows, measureFaultDuration, rateHarm, selectHarm, type TrafficWindow } from './windows.ts'
+import { listWindows, measureFaultDuration, rateImpact, selectImpact, type TrafficWindow } from './windows.ts'
 
 /** What is known about the fault of an open alarm. Its times are seconds. */
 export interface OpenFault {
@@ -50,7 +50,7 @@ export function hasEnded(all: readonly TrafficWindow[], proof: TrafficWindow, li
   const weighEnd = (window: TrafficWindow): number => {
     const before = { requests: proof.requests - window.requests, failed: proof.failed - window.failed }
     const share: number = (rateFault(proof) * shareOf(before)) / shareOf(proof)
-    return before.failed >= proof.failed / 2 && coversPages(window, proof) && rateHarm(window) < limit
+    return before.failed >= proof.failed / 2 && coversPages(window, proof) && rateImpact(window) < limit
       ? weighRepair(window, proof, share, proof.visitors && countUntouched(window, proof))
       : 0
   }
@@ -64,11 +64,11 @@ export function isRepaired(
   limit: number,
   minMs?: number,
 ): boolean {
-  const all: readonly TrafficWindow[] = selectHarm(traffic.past ?? traffic.stretches, minMs)
+  const all: readonly TrafficWindow[] = selectImpact(traffic.past ?? traffic.stretches, minMs)
   const usual: number = minMs === undefined ? 1.25 * (traffic.usual?.share ?? 0) : 0
   const maxShare: number = Math.max(limit * repairedPart, Math.min(limit, usual))
   // A fault has few pauses of hours, so it has few chances to pass for a repair.
-  const needed: number = lastSeen > 2 * maxHarmAge ? evidence.ofEnd : evidence.ofOpenAlarm
+  const needed: number = lastSeen > 2 * maxImpactAge ? evidence.ofEnd : evidence.ofOpenAlarm
   const weigh = (window: TrafficWindow): number => {
     // A calm history has long buckets, which may begin before the impact.
     const newPart: number = Math.min(1, (lastSeen - window.age) / Math.max(1, window.seconds))
@@ -84,9 +84,9 @@ export function isRepaired(
     return (older?.age ?? lastSeen) >= ofLong && (!isMoment || lastSeen >= ofMoments.minRepairSeconds)
   }
   // A rollback may remove the broken pages, so nobody waits for them longer than an hour.
-  const hasPages = (window: TrafficWindow): boolean => lastSeen > maxHarmAge || coversPages(window, proof)
+  const hasPages = (window: TrafficWindow): boolean => lastSeen > maxImpactAge || coversPages(window, proof)
   return listEnds(all, proof).some(
-    each => rateHarm(each) <= maxShare && hasPages(each) && isLongEnough(each) && weigh(each) >= needed,
+    each => rateImpact(each) <= maxShare && hasPages(each) && isLongEnough(each) && weigh(each) >= needed,
   )
 }
 
@@ -124,7 +124,7 @@ function listEnds(all: readonly TrafficWindow[], fault: TrafficWindow): TrafficW
 }
 
 function rateFault(fault: TrafficWindow): number {
-  return Math.max(rateHarm(fault), shareOf(fault))
+  return Math.max(rateImpact(fault), shareOf(fault))
 }
 
 /**
@@ -139,7 +139,7 @@ function weighRepair(
 ): number {
   const { requests, visitors } = window
   const weighRequests = (count: number): number =>
-    evidenceBelowShare({ requests: count, failed: count * rateHarm(window) }, share)
+    evidenceBelowShare({ requests: count, failed: count * rateImpact(window) }, share)
   if (visitors === undefined || fault.visitors === undefined) return weighRequests(requests - untouched)
   const { returned, main, brokenPages = window } = visitors
   const before: RequestSample = toSample(fault.visitors)

@@ -125,7 +125,7 @@ export const maxBuckets: number = 24
 export const maxPastBuckets: number = 48
 export const maxPastSeconds: number = 7 * 86_400
 /** The maximum age, in seconds, of an impact that opens an alarm. An older one may still add to a newer one. */
-export const maxHarmAge: number = 3_600
+export const maxImpactAge: number = 3_600
 /** The minimum number of failures that can prove anything. */
 export const minFailures: number = 5
 /** The default threshold for the share of failed requests. */

@@ -23,7 +23,7 @@ const maxPause = { seconds: 30, requests: 10 }
  * Returns the buckets with the affected requests in `failed`.
  * @param minMs if given, a request is affected if it takes so long, and not if it fails
  */
-export function selectHarm(
+export function selectImpact(
   all: readonly HistoryBucket[],
   minMs: number | undefined,
 ): readonly TrafficWindow[] {
@@ -39,7 +39,7 @@ export function selectHarm(
       lateMs < minMs ? 0 : Math.min(late, ms >= minMs || ms < slowMs ? late : (timed ?? 0) / 3)
     total.requests += late
     total.failed += failed
-    const visitors = waiting && scaleHarm(waiting, shareOf(total))
+    const visitors = waiting && scaleImpact(waiting, shareOf(total))
     return timed === undefined ? [] : { age, seconds, requests: timed, failed, ms: lateMs, visitors }
   })
 }
@@ -49,7 +49,7 @@ export function countsSlowResponses(all: readonly HistoryBucket[], minMs: number
   return minMs >= slowMs && all.some(({ waiting }) => waiting)
 }
 
-function scaleHarm(
+function scaleImpact(
   { count, hurt, equal, main, returned, brokenPages }: VisitorCounts,
   factor: number,
 ): VisitorCounts {
@@ -84,7 +84,7 @@ export function listWindows(all: readonly TrafficWindow[]): TrafficWindow[] {
 }
 
 /** Returns the share of affected requests of the typical visitor. Without addresses, each request is a visitor. */
-export function rateHarm(window: TrafficWindow): number {
+export function rateImpact(window: TrafficWindow): number {
   const { visitors } = window
   const samples = visitors ? [visitors.equal, visitors.main] : [window]
   return Math.max(...samples.map(each => (each ? shareOf(each) : 0)))

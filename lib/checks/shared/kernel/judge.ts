@@ -24,12 +24,12 @@ export function judgeSlowLink(link: SlowLink): Finding[] {
     const values = { duplex: 'half', megabits: link.halfDuplex }
     return [report('slow-link', text, { about, values, actions })]
   }
-  const harm = describeHarm(link)
-  if (harm === undefined) return []
+  const impact = describeImpact(link)
+  if (impact === undefined) return []
   const { kind, loss, delay, rate, removal } = link
   const values = { qdisc: kind, lossShare: loss, delaySeconds: delay, bytesPerSecond: rate }
   const actions = [fix('If this test is over, remove it', removal)]
-  return [report('slow-link', `${name} ${harm} (${kind})`, { about, values, actions })]
+  return [report('slow-link', `${name} ${impact} (${kind})`, { about, values, actions })]
 }
 
 /**
@@ -72,7 +72,7 @@ const slowest = 1_250_000
 /** The shortest delay that is reported, in seconds. Shorter ones may be meant for a service. */
 const minDelay = 0.1
 
-function describeHarm({ delay = 0, loss = 0, rate = slowest }: Shaper): string | undefined {
+function describeImpact({ delay = 0, loss = 0, rate = slowest }: Shaper): string | undefined {
   if (loss > 0) return `drops ${Math.round(loss * 1000) / 10} % of its packets on purpose`
   if (delay >= minDelay) return `delays its packets by ${Math.round(delay * 1000)} ms on purpose`
   return rate < slowest

@@ -6,11 +6,11 @@
 import {
   bucketRangeSeconds,
   defaultFailureThreshold,
-  findHarm,
+  findImpact,
   findPeak,
   type Harm,
   type HistoryBucket,
-  hasHarm,
+  hasImpact,
   hasReached,
   joinTraffic,
   listChosen,
@@ -89,11 +89,11 @@ export function judgePool(pool: Pool, question: TrafficQuestion): TrafficVerdict
  * Most of a thousand virtual servers have none, and summing them would cost time.
  */
 function isHarmless({ stretches, past = [] }: Traffic): boolean {
-  return !stretches.some(each => hasHarm(each) || each.denied) && !past.some(hasHarm)
+  return !stretches.some(each => hasImpact(each) || each.denied) && !past.some(hasImpact)
 }
 
-function roundCounts(harm: Harm): Harm {
-  return { ...harm, requests: Math.round(harm.requests), failed: Math.round(harm.failed) }
+function roundCounts(impact: Harm): Harm {
+  return { ...impact, requests: Math.round(impact.requests), failed: Math.round(impact.failed) }
 }
 
 /** Judges the traffic of a website or a program as a whole, because its servers are unknown. */
@@ -156,8 +156,8 @@ export function showsStatus({ source }: Pick<Traffic, 'source'>): boolean {
 
 function judgeFailures(traffic: Traffic, { limits, since }: TrafficQuestion): TrafficVerdict | undefined {
   const isOfClients: boolean = showsStatus(traffic) || traffic.source === 'handshakes'
-  const harm = isOfClients ? findHarm(traffic, { limit: limits.warning, since }) : undefined
-  return harm && { kind: 'failed', source: traffic.source, harm, outliers: [], siblings: [] }
+  const impact = isOfClients ? findImpact(traffic, { limit: limits.warning, since }) : undefined
+  return impact && { kind: 'failed', source: traffic.source, harm: impact, outliers: [], siblings: [] }
 }
 
 function judgeTime(traffic: Traffic, { limits, since }: TrafficQuestion): TrafficVerdict | undefined {
@@ -170,15 +170,15 @@ function judgeTime(traffic: Traffic, { limits, since }: TrafficQuestion): Traffi
   // The threshold of the site file applies to the median response time.
   const limit: number =
     limits.slowMs !== undefined && slowShare === undefined ? medianShare : defaultFailureThreshold
-  const harm = findHarm(traffic, { limit, since, slow: { minMs, minRequests: min.ofPool } })
+  const impact = findImpact(traffic, { limit, since, slow: { minMs, minRequests: min.ofPool } })
   return (
-    harm && {
+    impact && {
       kind: 'slow',
       source,
-      harm,
+      harm: impact,
       minMs,
       usualMs: usual?.ms,
-      slowShare: harm.visitors ? shareOf(harm) : slowShare,
+      slowShare: impact.visitors ? shareOf(impact) : slowShare,
       outliers: [],
       siblings: [],
     }
@@ -198,7 +198,7 @@ function compareFailures(
   limit: number,
 ): TrafficVerdict | undefined {
   const find = ({ traffic, since }: ComparedServer, share?: number): Harm | undefined =>
-    findHarm(traffic, { limit, share, since })
+    findImpact(traffic, { limit, share, since })
   const { suspects, others, harm, siblings } = splitMembers(members, find)
   const rest: TimeBucket = sumBuckets(siblings.map(({ seen }) => seen))
   // Siblings with few requests may fail as often.
@@ -252,7 +252,12 @@ function compareTimes(members: readonly ComparedServer[], whole: Traffic): Traff
     minMs: number = least,
     share?: number,
   ): Harm | undefined =>
-    findHarm(traffic, { limit: defaultFailureThreshold, share, since, slow: { minMs, minRequests: enough } })
+    findImpact(traffic, {
+      limit: defaultFailureThreshold,
+      share,
+      since,
+      slow: { minMs, minRequests: enough },
+    })
   const { suspects, siblings } = splitMembers(members, find)
   const { ms, requests, late = 0 } = sumBuckets(siblings.map(({ seen }) => seen))
   if (ms === undefined || requests < enough) return undefined
@@ -291,16 +296,16 @@ function splitMembers(
   members: readonly ComparedServer[],
   find: (member: ComparedServer) => Harm | undefined,
 ): Split {
-  const harms = new Map(members.map(each => [each, find(each)]))
+  const impacts = new Map(members.map(each => [each, find(each)]))
   const { suspects = [], others = [] } = Object.groupBy(members, each =>
-    harms.get(each) ? 'suspects' : 'others',
+    impacts.get(each) ? 'suspects' : 'others',
   )
-  const harm: TimeBucket = sumBuckets(suspects.flatMap(each => harms.get(each) ?? []))
+  const impact: TimeBucket = sumBuckets(suspects.flatMap(each => impacts.get(each) ?? []))
   const siblings = others.map(({ server, traffic }) => ({
     server,
-    seen: sumSibling(traffic, harm.age + harm.seconds),
+    seen: sumSibling(traffic, impact.age + impact.seconds),
   }))
-  return { suspects, others, harm, siblings }
+  return { suspects, others, harm: impact, siblings }
 }
 
 /**
@@ -329,7 +334,7 @@ function describeOutliers(
     const all: TrafficWindow = sumRecent(whole, sum.age + sum.seconds - 0.5)
     return shareOf(all) > 0 || kind === 'slow' ? all : sum
   }
-  const harm: Harm = {
+  const impact: Harm = {
     ...sumWhole([own]),
     failure: own.failure,
     ms: own.ms,
@@ -337,7 +342,7 @@ function describeOutliers(
     lastSeen: Math.min(...outliers.map(({ seen }) => seen.lastSeen)),
     proof: sumWhole(outliers.map(({ seen }) => seen.proof)),
   }
-  return { kind, source: whole.source, harm, outliers, siblings }
+  return { kind, source: whole.source, harm: impact, outliers, siblings }
 }
 
 /** Sums the requests and failures of the last `seconds`. */

@@ -29,7 +29,7 @@ export function isDuplicate(problem: Problem, all: readonly Problem[], parts: Cl
     case 'vip-not-routed':
       return hasOnHost(isSuspect)
     case 'source-lost':
-      return isHarmStillSeen(problem, all)
+      return isImpactStillSeen(problem, all)
     case 'status':
       return false
     // An error page lacks the expected text too.
@@ -88,7 +88,7 @@ function isLossKnown(
  * True if a test request fails for each service of a lost source.
  * The doubt after a lost source only keeps an alarm from ending, and a failing request does the same.
  */
-function isHarmStillSeen({ place, services = new Set() }: Problem, all: readonly Problem[]): boolean {
+function isImpactStillSeen({ place, services = new Set() }: Problem, all: readonly Problem[]): boolean {
   const seen: Problem[] = all.filter(
     each => each.check === 'check_vip_service' && each.clients === 'all fail',
   )

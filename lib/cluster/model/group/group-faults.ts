@@ -6,7 +6,7 @@ import type { Fault } from '../fault.ts'
 import { findRole } from '../hosts.ts'
 import type { ClusterParts, Director } from '../parts.ts'
 import { affectsClients, isOfWebsite, isOutage, type Problem, places, problemsOf } from '../problem.ts'
-import { listHarms } from './harms.ts'
+import { listImpacts } from './harms.ts'
 import { traceOrigins } from './trace.ts'
 
 /** A fault without its impacts, which depend on the consequences that remain in the end. */
@@ -80,8 +80,8 @@ export function groupFaults(problems: readonly Problem[], parts: ClusterParts): 
   return ranked.map(draft => {
     const consequences = draft.consequences.filter(each => !listed.has(each))
     for (const each of consequences) listed.add(each)
-    const harms = listHarms({ ...draft, consequences }, parts)
-    return { ...draft, consequences, harms, state: stateOf(draft.cause, consequences) }
+    const impacts = listImpacts({ ...draft, consequences }, parts)
+    return { ...draft, consequences, harms: impacts, state: stateOf(draft.cause, consequences) }
   })
 }
 

@@ -4,14 +4,14 @@ import { isOfWebsite, type Problem } from '../problem.ts'
 import { listTestedServices } from '../services.ts'
 
 /** Lists the worst impact of a fault on each target. What a request has shown comes before what a check expects. */
-export function listHarms(
+export function listImpacts(
   { hurting, alike, consequences }: Omit<Fault, 'harms'>,
   parts: ClusterParts,
 ): Harm[] {
   const { seen = [], expected = [] } = Object.groupBy(hurting, ({ place }) =>
     place === 'service' ? 'seen' : 'expected',
   )
-  const harms = new Map<ClientTarget, Harm>()
+  const impacts = new Map<ClientTarget, Harm>()
   const findPart = (target: ClientTarget, problem: Problem): Harm['part'] => {
     if (isOfWebsite(problem)) return { websites: problem.about.websites }
     const isEmptyPool = ({ rule, services }: Problem): boolean =>
@@ -24,9 +24,9 @@ export function listHarms(
     for (const target of problem.harm?.targets ?? []) {
       // If its failed request is not among those of this fault, another fault explains it.
       if (!isSeen && seen.length > 0 && typeof target !== 'string' && !target.answers.or(true)) continue
-      const known: Harm | undefined = harms.get(target)
+      const known: Harm | undefined = impacts.get(target)
       if (known === undefined || (known.isSeen === isSeen && state === 'CRITICAL' && known.state !== state))
-        harms.set(target, { target, state, problem, isSeen, part: findPart(target, problem) })
+        impacts.set(target, { target, state, problem, isSeen, part: findPart(target, problem) })
     }
   }
   for (const each of [...seen, ...expected]) add(each)
@@ -35,7 +35,7 @@ export function listHarms(
     parts.index.isVip(vip) && listTestedServices(parts).every(each => each.vip !== vip)
   for (const each of [...alike, ...consequences])
     if (each.shows === 'VIP' && each.state === 'CRITICAL' && isUnasked(each.host)) add(each, 'CRITICAL')
-  return [...harms.values()]
+  return [...impacts.values()]
 }
 
 /** True if this problem leaves open whether the clients of a service are served. */

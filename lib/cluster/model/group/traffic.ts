@@ -28,10 +28,12 @@ export interface TrafficLinks {
 export function linkTraffic(problems: readonly Problem[]): TrafficLinks {
   const kept = new Set(problems.filter(({ traffic }) => traffic === undefined))
   const effects = new Map<Problem, string[]>()
-  const harms = problems
-    .flatMap(harm => (harm.traffic && harm.place === 'service' ? { harm, finding: harm.traffic } : []))
+  const impacts = problems
+    .flatMap(impact =>
+      impact.traffic && impact.place === 'service' ? { harm: impact, finding: impact.traffic } : [],
+    )
     .toSorted(orderBy(({ finding }) => -finding.harm.failed))
-  for (const { harm, finding } of harms) {
+  for (const { harm, finding } of impacts) {
     const others: Problem[] = [...kept]
     const symptoms: Problem[] = others.filter(each => isOwnSymptom(each, finding, harm))
     if (symptoms.some(each => showsMore(each, finding) && !isWorse(harm, each))) continue
@@ -61,23 +63,23 @@ function isWorse(one: Problem, other: Problem): boolean {
   return one.state === 'CRITICAL' && other.state !== 'CRITICAL'
 }
 
-function isCovered(symptom: Problem, finding: TrafficFinding, harm: Problem): boolean {
+function isCovered(symptom: Problem, finding: TrafficFinding, impact: Problem): boolean {
   if (finding.kind === 'slow' && symptom.clients !== 'slow') return false
   const { status, reason } = symptom.values
   // A test request meets the errors of the clients by chance, and that must not change the state from run to run.
   const isSample: boolean = status === undefined ? reason === 'status' : Number(status) >= 500
-  return isSample || !isWorse(symptom, harm)
+  return isSample || !isWorse(symptom, impact)
 }
 
 /** True if the problem is a failed test request that may have taken the same path as these clients. */
-function isOwnSymptom(problem: Problem, { pool, websites }: TrafficFinding, harm: Problem): boolean {
+function isOwnSymptom(problem: Problem, { pool, websites }: TrafficFinding, impact: Problem): boolean {
   const { place, rule, values, about, services = new Set<Service>() } = problem
   if (place !== 'service' || !doClientsNotice(problem) || hasTrait(rule, 'of traffic')) return false
   if (hasTrait(values.reason ?? rule, 'certificate')) return false
   if (about.websites !== undefined) return about.websites.every(name => websites.includes(name))
   return [...services].some(
     each =>
-      harm.services?.has(each) &&
+      impact.services?.has(each) &&
       (pool === undefined || listPoolsReachedBy(each.websites, each.request).includes(pool.name)),
   )
 }
@@ -116,7 +118,7 @@ function showsMore(symptom: Problem, { harm, kind }: TrafficFinding): boolean {
 }
 
 /** True if another problem affects the same clients, and is closer to the cause. */
-function mayExplain(cause: Problem, finding: TrafficFinding, harm: Problem): boolean {
+function mayExplain(cause: Problem, finding: TrafficFinding, impact: Problem): boolean {
   const { tree, pool, outliers } = finding
   const { place, host, state, about, servers, services } = cause
   // No health check watches a real server that keepalived.conf lacks.
@@ -124,7 +126,7 @@ function mayExplain(cause: Problem, finding: TrafficFinding, harm: Problem): boo
     doClientsNotice(cause) ||
     (cause.rule === 'real-server-stray' && outliers.some(({ server }) => server.isStray))
   if (state === 'UNKNOWN' || place === 'service' || !mayHurt) return false
-  if (services?.size && services.isDisjointFrom(harm.services ?? new Set())) return false
+  if (services?.size && services.isDisjointFrom(impact.services ?? new Set())) return false
   if (pool !== undefined && about.pools?.includes(pool.name) === false) return false
   const suspects = findOutliers(finding) ?? pool?.servers ?? []
   // One host may have another name in each pool.

@@ -106,13 +106,13 @@ export function continueSources(facts: Facts, faults: readonly Fault[]): Occurre
   )
   for (const { sighting } of listFailingSources(facts))
     if (sighting.observer === observer) own.set(identify(sighting), sighting)
-  const harms: Problem[] = unique(
+  const impacts: Problem[] = unique(
     faults.flatMap(each => (each.isPlanned ? [] : each.harms.map(({ problem }) => problem))),
   )
   for (const source of facts.evidence.sources.filter(each => each.isReadable && !each.isPartial)) {
     const key: string = identifySource(source)
     const services = new Set(
-      harms
+      impacts
         .filter(each => !isBrief(each) && restsOn(each, source))
         .flatMap(each => [...(each.services ?? [])]),
     )

@@ -49,12 +49,12 @@ export function weigh(
     const treated: Problem = treatments[treatment](problem, comparison, facts)
     if (treated.state === 'OK') return treated
     const final: Problem = { ...treated, state: chosen ?? treated.state }
-    return { ...final, harm: { state: rateHarm(final, basis, chosen), targets: comparison.targets } }
+    return { ...final, harm: { state: rateImpact(final, basis, chosen), targets: comparison.targets } }
   })
 }
 
 /** Returns the state of the service Clients if this problem affects them. */
-function rateHarm(
+function rateImpact(
   { rule, state, clients, place }: Problem,
   basis: EvidenceBasis,
   chosen: State | undefined,

@@ -94,7 +94,7 @@ const joined: readonly BootFact['kind'][] = ['setting', 'vip', 'mark', 'filter']
 function judgeLosses(answer: BootAnswer, rebooted: Rebooted, startsKeepalived: boolean): Concern[] {
   const open = answer.facts.filter(({ effect }) => effect !== 'restored')
   if (open.length === 0) return []
-  const findHarm = makeHarmFinder(answer.facts, rebooted, startsKeepalived)
+  const findImpact = makeImpactFinder(answer.facts, rebooted, startsKeepalived)
   return groupAlike(open, ({ kind, name, effect, obstacle, hiddenBy }) =>
     JSON.stringify([
       effect,
@@ -103,12 +103,12 @@ function judgeLosses(answer: BootAnswer, rebooted: Rebooted, startsKeepalived: b
         ? [kind, obstacle.detail]
         : (obstacle ?? (joined.includes(kind) ? kind : [kind, name])),
     ]),
-  ).map(facts => judgeGroup(facts, facts.map(findHarm).find(Boolean), answer, rebooted))
+  ).map(facts => judgeGroup(facts, facts.map(findImpact).find(Boolean), answer, rebooted))
 }
 
 function judgeGroup(
   facts: NonEmpty<BootFact>,
-  harm: string | undefined,
+  impact: string | undefined,
   answer: BootAnswer,
   { host, model }: Rebooted,
 ): Concern {
@@ -117,7 +117,7 @@ function judgeGroup(
   const isHidden: boolean = gap !== undefined || first.obstacle?.reason === 'unknown restart policy'
   const isCertain: boolean = first.effect === 'lost'
   const noStart = `keepalived ${mayWaitForInterfaces(model) ? 'may' : 'does'} not start`
-  const result = harm ?? (facts.some(each => isNeededForStart(each, model)) ? noStart : undefined)
+  const result = impact ?? (facts.some(each => isNeededForStart(each, model)) ? noStart : undefined)
   const cause: string =
     explainBootLoss(first) ??
     `no file or script was found that restores ${plural(facts.length, 'it', 'them')} at boot`
@@ -126,7 +126,7 @@ function judgeGroup(
     facts.flatMap(each => (each.kind === kind ? each.name : []))
   return {
     rule: isHidden ? 'boot-unknown' : isCertain ? 'lost-at-boot' : 'not-found-at-boot',
-    state: isHidden ? 'UNKNOWN' : isCertain && harm !== undefined ? 'CRITICAL' : 'WARNING',
+    state: isHidden ? 'UNKNOWN' : isCertain && impact !== undefined ? 'CRITICAL' : 'WARNING',
     text: `${describeLoss(facts)}${result === undefined ? '' : `${isCertain ? ', and' : ': then'} ${result}`}`,
     because: gap === undefined ? cause : `${cause}. The agent has not seen everything: ${gap.reason}`,
     actions: gap?.actions.length ? [...gap.actions, ...actions.slice(0, 1).map(orElse)] : actions,
@@ -157,10 +157,14 @@ function* adviseOnLinks(facts: readonly BootFact[], { cluster, host, model }: Re
 }
 
 /** Describes how a loss affects clients. Returns undefined if health checks or the other directors keep them away from it. */
-type HarmFinder = (fact: BootFact) => string | undefined
+type ImpactFinder = (fact: BootFact) => string | undefined
 
-/** Builds the `HarmFinder` of a host. `all` are its facts. */
-function makeHarmFinder(all: readonly BootFact[], rebooted: Rebooted, startsKeepalived: boolean): HarmFinder {
+/** Builds the `ImpactFinder` of a host. `all` are its facts. */
+function makeImpactFinder(
+  all: readonly BootFact[],
+  rebooted: Rebooted,
+  startsKeepalived: boolean,
+): ImpactFinder {
   const { cluster, host, model } = rebooted
   const ofKind = Object.groupBy(all, ({ kind }) => kind)
   const returns = ({ effect }: BootFact): boolean => effect !== 'lost'

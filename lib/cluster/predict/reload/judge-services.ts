@@ -19,7 +19,7 @@ import {
 import { timeToAdmit, timeToNotice } from '#simulation/ipvs/timing.ts'
 import type { ServerPlan } from '#simulation/reload/servers.ts'
 import type { ServicePlan } from '#simulation/reload/services.ts'
-import { adviseOnHash, describeQuorum, explainHash, harms } from '../services/outcomes.ts'
+import { adviseOnHash, describeQuorum, explainHash, impacts } from '../services/outcomes.ts'
 import { aboutServices, checkDrift, formatSeconds, nameServices } from '../words.ts'
 import type { Reload } from './health.ts'
 import { placeOf } from './pending.ts'
@@ -150,31 +150,31 @@ function* judgeOutcome(service: ServicePlan, setting: ReloadContext): SharedConc
   const quorum = service.quorum ?? later
   const { outcome } = predictOutcome(pool)
   const isNew = before === undefined || predictOutcome(before).outcome !== outcome || outcome === 'unknown'
-  const harm = isNew && outcome in harms ? harms[outcome as keyof typeof harms] : undefined
-  if (harm === undefined && (quorum === undefined || outcome !== 'served')) return
+  const impact = isNew && outcome in impacts ? impacts[outcome as keyof typeof impacts] : undefined
+  if (impact === undefined && (quorum === undefined || outcome !== 'served')) return
   const cause =
     outcome === 'some refused' || outcome === 'unknown' ? pool.scheduler : quorum?.weight ? quorum : undefined
-  const [because, action] = explainHarm(cause, outcome !== 'unknown')
+  const [because, action] = explainImpact(cause, outcome !== 'unknown')
   const isActive = setting.isActive(service)
   // A new service has no clients yet.
-  const isFelt = isActive && harm !== undefined && before !== undefined
+  const isFelt = isActive && impact !== undefined && before !== undefined
   const state = !isFelt ? 'WARNING' : outcome === 'unknown' ? 'UNKNOWN' : 'CRITICAL'
   const describe = ({ services }: Group) => ({
-    text: harm
-      ? `${isActive ? '' : `after a failover to ${setting.host}, `}${harm.tell(services)}`
+    text: impact
+      ? `${isActive ? '' : `after a failover to ${setting.host}, `}${impact.tell(services)}`
       : `the quorum of ${services} is lost, although clients are still served`,
     because,
     actions: [fix(action)],
   })
-  const kind = [harm && isActive, cause]
-  yield { rule: harm?.rule ?? 'quorum-would-be-lost', state, kind, mark: after.block.mark, describe }
+  const kind = [impact && isActive, cause]
+  yield { rule: impact?.rule ?? 'quorum-would-be-lost', state, kind, mark: after.block.mark, describe }
 }
 
 /**
  * Returns the reason for an outage and the advice.
  * `cause` is a scheduler that refuses clients, or a quorum that the remaining weights miss.
  */
-function explainHarm(
+function explainImpact(
   cause: string | PredictedServiceImpact['quorum'],
   isCertain: boolean,
 ): [because: string, action: string] {

@@ -112,10 +112,10 @@ function describeOrder([best, ...rest]: readonly Sequence[], hasDetour: boolean)
   const name = ({ reloads }: Sequence) => reloads[0]?.host
   const known = new Set(best.concerns.map(({ rule }) => rule))
   const isWorse = stateOf(worst) !== stateOf(best)
-  const harm = worst.concerns.find(({ rule, state }) => isWorse && state !== 'OK' && !known.has(rule))
+  const impact = worst.concerns.find(({ rule, state }) => isWorse && state !== 'OK' && !known.has(rule))
   const order = joinWords(best.reloads.slice(1).map(({ host }) => host))
   return [
-    `reload ${name(best)} first, then ${order}${harm === undefined ? '' : `. If you begin with ${name(worst)}, ${harm.text}`}`,
+    `reload ${name(best)} first, then ${order}${impact === undefined ? '' : `. If you begin with ${name(worst)}, ${impact.text}`}`,
   ]
 }
 

@@ -40,7 +40,7 @@ export type CourseGroup = NonEmpty<PredictedServiceImpact>
 type Words = Pick<Concern, 'rule' | 'text' | 'because' | 'actions' | 'isByDesign' | 'location'>
 
 /** The rule and the sentence for each bad outcome, whether a failure or a reload causes it. */
-export const harms = {
+export const impacts = {
   'no server': { rule: 'no-server-would-remain', tell: (of: string) => `clients of ${of} get no answer` },
   'sorry server': {
     rule: 'sorry-server-would-answer',
@@ -224,7 +224,10 @@ function describe(group: CourseGroup, cluster: Cluster, server: string | undefin
     actions: [edit(text)],
     location: pool && formatPlace(cluster, director, pool.block.mark),
   })
-  const report = (harm: keyof typeof harms) => ({ rule: harms[harm].rule, text: harms[harm].tell(services) })
+  const report = (impact: keyof typeof impacts) => ({
+    rule: impacts[impact].rule,
+    text: impacts[impact].tell(services),
+  })
   const ofQuorum = editBlock(describeQuorum(quorum), 'Add a real server, or lower the quorum,')
   if (outcome === 'missing') {
     const isConfigured = cause !== 'not configured'
@@ -353,11 +356,16 @@ function reportUnnoticedFailure(
 ): Concern {
   const [{ director }] = group
   const wrong: string[] = listWrong(group)
-  const harm: string = `sending clients of ${nameServices(group)} to ${joinWords(nameServers(cluster, wrong), 3)}, where they get no answer`
+  const impact: string = `sending clients of ${nameServices(group)} to ${joinWords(nameServers(cluster, wrong), 3)}, where they get no answer`
   const common = { ...explainByProblem(problem, cluster), about: aboutServices(group, director, wrong) }
   return isCertain(problem)
-    ? { ...common, rule: 'failure-would-go-unnoticed', state: 'CRITICAL', text: `${director} keeps ${harm}` }
-    : { ...common, ...unpredictable, text: `${director} may keep ${harm}` }
+    ? {
+        ...common,
+        rule: 'failure-would-go-unnoticed',
+        state: 'CRITICAL',
+        text: `${director} keeps ${impact}`,
+      }
+    : { ...common, ...unpredictable, text: `${director} may keep ${impact}` }
 }
 
 /** Reports a broken server that gets its first clients, or that must stand in without a healthy one beside it. */

@@ -38,9 +38,10 @@ export function holdAlarm(
   status: string,
 ): Finding | undefined {
   const [last] = previous.states
-  const harm = brief.find(({ place }) => place === 'service')
-  if (harm === undefined || !previous.isHard || (last !== 'WARNING' && last !== 'CRITICAL')) return undefined
-  const text: string = `${beginSentence(formatPhrase(harm.text))}, so the alarm stays`
+  const impact = brief.find(({ place }) => place === 'service')
+  if (impact === undefined || !previous.isHard || (last !== 'WARNING' && last !== 'CRITICAL'))
+    return undefined
+  const text: string = `${beginSentence(formatPhrase(impact.text))}, so the alarm stays`
   const actions: Action[] = [inspect('Next step on the monitoring host', status)]
   return { ...state(last, sanitizeForNotification(text), { actions }), memory: repeatMemory(previous) }
 }

@@ -29,7 +29,7 @@ import {
 import { holdAlarm, holdState } from './hold.ts'
 import { fitMail, sanitizeForNotification, writeStep, writeStepLines } from './mail.ts'
 import { type AlarmAssignment, assignAlarms, listNotified } from './news.ts'
-import { type AlarmReport, describeMove, listHarms, listLevels, reportClientAlarms } from './questions.ts'
+import { type AlarmReport, describeMove, listImpacts, listLevels, reportClientAlarms } from './questions.ts'
 import { explainUnknownRedundancy, reportRedundancyAlarms } from './redundancy.ts'
 
 const maxListed = 10
@@ -128,10 +128,10 @@ function reportAlarms(
   const others = ranked.slice(1)
   const [cause] = first.keys()
   const [who, ...more] = writer.describeWho(first, notified)
-  const harms: Harm[] = listHarms(first)
-  const words: CauseWords = focus(cause, harms, writer.summary)
+  const impacts: Harm[] = listImpacts(first)
+  const words: CauseWords = focus(cause, impacts, writer.summary)
   const listHurt = (some: readonly Harm[]) => new Set(some.map(({ target }) => target))
-  const hurt = [...listHurt(listHarms(others, notified)).difference(listHurt(harms))]
+  const hurt = [...listHurt(listImpacts(others, notified)).difference(listHurt(impacts))]
   const which = hurt.length === 0 ? '' : `, for ${listTargets(hurt)}`
   const ends: string[] =
     others.length === 0 ? [] : [which, ''].map(each => ` (and ${count(others.length, 'more fault')}${each})`)
@@ -210,10 +210,10 @@ function reportAlarms(
  * Returns the text for the cause of these failures.
  * If only connections show it, the text must not name those of an older outage.
  */
-function focus(cause: Cause | undefined, harms: readonly Harm[], summary: Summary): CauseWords {
+function focus(cause: Cause | undefined, impacts: readonly Harm[], summary: Summary): CauseWords {
   const whole: CauseWords = explainCause(cause, summary)
   if (!isFault(cause) || cause.shared) return whole
-  const shown = new Set(harms.map(({ problem }) => problem))
+  const shown = new Set(impacts.map(({ problem }) => problem))
   const alike = cause.alike.filter(each => each.place === 'service' && shown.has(each))
   const [first] = alike
   if (first === undefined || alike.length === cause.alike.length) return whole

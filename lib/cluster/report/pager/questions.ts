@@ -17,7 +17,7 @@ import { type AlarmLevels, findWorst, joinLevels, toLevels } from '#wire/levels.
 import type { Summary } from '../summary.ts'
 import {
   type ClientSentence,
-  describeHarms,
+  describeImpacts,
   describeServed,
   describeTestResults,
   listTargets,
@@ -60,7 +60,7 @@ export function reportClientAlarms(summary: Summary): AlarmReport {
   const { cluster } = summary
   const alarms = listClientAlarms(summary)
   // The saved state lists all client impacts before the UNKNOWN alarms.
-  const levels = joinLevels([...listHarms(alarms).map(levelsOfHarm), ...alarms.values()])
+  const levels = joinLevels([...listImpacts(alarms).map(levelsOfImpact), ...alarms.values()])
   const unproven = alarms.size === 0 ? listUnproven(cluster) : []
   const unseen: string[] = listUncheckedHosts(cluster)
   const targets = Map.groupBy(
@@ -109,8 +109,8 @@ function listUncheckedHosts(cluster: Cluster): string[] {
 export function listClientAlarms({ cluster, causes, planned, explain }: Summary): LevelsByCause {
   const alarms: LevelsByCause = dropEmpty(
     [...causes, ...planned].map(fault => {
-      const harms: readonly Harm[] = fault.isPlanned ? [] : fault.harms
-      return [fault, joinLevels([...harms.map(levelsOfHarm), toLevels(listDoubtKeys(fault), 'UNKNOWN')])]
+      const impacts: readonly Harm[] = fault.isPlanned ? [] : fault.harms
+      return [fault, joinLevels([...impacts.map(levelsOfImpact), toLevels(listDoubtKeys(fault), 'UNKNOWN')])]
     }),
   )
   if (alarms.size > 0) return alarms
@@ -122,7 +122,7 @@ export function listClientAlarms({ cluster, causes, planned, explain }: Summary)
   return new Map(hasClientEvidence(ways, cluster) ? [] : [[fault, doubt]])
 }
 
-function levelsOfHarm({ target, state, part, problem, isSeen }: Harm): AlarmLevels {
+function levelsOfImpact({ target, state, part, problem, isSeen }: Harm): AlarmLevels {
   const key: string = keyOfTarget(target)
   const { clients, values } = problem
   // Some clients accept any certificate.
@@ -140,13 +140,13 @@ function listDoubtKeys(fault: Fault): string[] {
 }
 
 /** Lists the client impacts that have a key of these alarms. With `notified`, those of each fault are ranked. */
-export function listHarms(
+export function listImpacts(
   alarms: Iterable<readonly [Cause | undefined, AlarmLevels]>,
   notified?: AlarmLevels,
 ): Harm[] {
   return [...alarms].flatMap(([cause, levels]) => {
     if (!isFault(cause) || cause.isPlanned) return []
-    const own = selectKeys(new Map(cause.harms.map(harm => [harm, levelsOfHarm(harm)])), levels)
+    const own = selectKeys(new Map(cause.harms.map(impact => [impact, levelsOfImpact(impact)])), levels)
     return [...(notified ? rankByLevel(own, notified) : own).keys()]
   })
 }
@@ -195,11 +195,11 @@ export function describeAffectedClients(
   notified?: AlarmLevels,
 ): NonEmpty<ClientSentence> {
   const doubt = { state: 'UNKNOWN', text: 'The check cannot tell whether clients are served' } as const
-  const harms: ClientSentence[] = describeHarms(listHarms(alarms, notified))
+  const impacts: ClientSentence[] = describeImpacts(listImpacts(alarms, notified))
   const hasDoubt: boolean = [...alarms].some(
     ([cause, own]) =>
       own.has(wholeCluster) || (isFault(cause) && listDoubtKeys(cause).some(key => own.has(key))),
   )
-  const [first, ...others] = hasDoubt ? [...harms, doubt] : harms
+  const [first, ...others] = hasDoubt ? [...impacts, doubt] : impacts
   return [first ?? { state: 'OK', text: describeServed(cluster) }, ...others]
 }

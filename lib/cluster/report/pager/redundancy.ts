@@ -137,9 +137,9 @@ function emptiesPool({ rule, shows }: Problem): boolean {
 function isBehindOutage(fault: Fault, all: readonly Fault[]): boolean {
   const { cause } = fault
   if (!emptiesPool(cause) && listLostServers(cause).length === 0) return false
-  const harms = all.flatMap(each => each.harms)
+  const impacts = all.flatMap(each => each.harms)
   const dead = new Set(
-    harms.flatMap(({ problem, part, target }) => (problem.clients === 'all fail' && !part ? target : [])),
+    impacts.flatMap(({ problem, part, target }) => (problem.clients === 'all fail' && !part ? target : [])),
   )
   return problemsOf(fault).some(
     each => emptiesPool(each) && each.services?.size && each.services.isSubsetOf(dead),

@@ -19,7 +19,7 @@ import { isMeasured } from '../words/clients.ts'
 import { mentionUnchecked } from '../words/gaps.ts'
 import { listUntestedStandbys } from '../words/local-services.ts'
 import { type Cause, explainCause } from './causes.ts'
-import { type AlarmReport, listHarms, listUnproven, reportClientAlarms } from './questions.ts'
+import { type AlarmReport, listImpacts, listUnproven, reportClientAlarms } from './questions.ts'
 import { reportRedundancyAlarms } from './redundancy.ts'
 
 /** The short result for clients or for redundancy. */
@@ -75,15 +75,15 @@ function judgeClients(answer: AlarmReport, summary: Summary): Verdict {
     const reason = alarms.has(undefined) ? explainCause(undefined, summary).reason[0] : text
     return { state, isQualified: false, title: 'Clients: unknown', text: reason }
   }
-  return { state, isQualified: false, title: nameHarm(listHarms(alarms), asked), text }
+  return { state, isQualified: false, title: nameImpact(listImpacts(alarms), asked), text }
 }
 
-function nameHarm(harms: readonly Harm[], asked: readonly Harm['target'][]): string {
-  const { websites = [], pools = [] } = joinAbout(harms.map(({ part }) => part))
+function nameImpact(impacts: readonly Harm[], asked: readonly Harm['target'][]): string {
+  const { websites = [], pools = [] } = joinAbout(impacts.map(({ part }) => part))
   const down: number = websites.length || pools.length
-  if (harms.every(({ part, problem }) => part !== undefined && !isMeasured(problem)) && down > 0)
+  if (impacts.every(({ part, problem }) => part !== undefined && !isMeasured(problem)) && down > 0)
     return down === 1 ? 'A website is down' : 'Websites are down'
-  const seen = harms.filter(({ isSeen }) => isSeen)
+  const seen = impacts.filter(({ isSeen }) => isSeen)
   if (seen.length === 0) return 'Clients are at risk'
   if (seen.every(({ problem }) => problem.clients === 'slow')) return 'Clients wait too long'
   const lost = new Set(

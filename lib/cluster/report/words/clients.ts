@@ -29,18 +29,18 @@ export interface ClientSentence {
 }
 
 /** Describes what clients get, in one sentence for each kind of impact. The worst comes first. */
-export function describeHarms(harms: readonly Harm[]): ClientSentence[] {
-  const ranked = harms.toSorted(
+export function describeImpacts(impacts: readonly Harm[]): ClientSentence[] {
+  const ranked = impacts.toSorted(
     orderBy(
       each => severity(each.state),
       each => !each.isSeen,
     ),
   )
-  const identify = (harm: Harm) =>
-    isTotalAndShared(harm) ? harm.allWebsites : `${describeEffect(harm)} ${harm.part === undefined}`
+  const identify = (impact: Harm) =>
+    isTotalAndShared(impact) ? impact.allWebsites : `${describeEffect(impact)} ${impact.part === undefined}`
   return groupAlike(ranked, identify).map(own => {
     const isPlain: boolean = own.every(each => !each.part && describeEffect(each) === describeEffect(own[0]))
-    if (own.length > 1 && isTotalAndShared(own[0]) && !isPlain) return describeSharedHarms(own)
+    if (own.length > 1 && isTotalAndShared(own[0]) && !isPlain) return describeSharedImpacts(own)
     const targets: ClientTarget[] = unique(own.map(({ target }) => target))
     const effect: string = describeEffect(own[0])
     const { websites = [], pools = [] } = joinAbout(own.map(({ part }) => part))
@@ -83,26 +83,26 @@ function isTotalAndShared({ allWebsites, state, part, problem }: Harm): boolean 
  * Describes the impacts of a shared cause in one sentence: `Clients get errors from all 5 websites and 192.0.2.11:6379`.
  * A pool without a website of its own serves the unknown names.
  */
-function describeSharedHarms(harms: NonEmpty<Harm>): ClientSentence {
-  const [{ state, allWebsites = new Set() }] = harms
-  const pools: string[] = harms.flatMap(({ part }) => (part?.websites ? [] : (part?.pools ?? [])))
+function describeSharedImpacts(impacts: NonEmpty<Harm>): ClientSentence {
+  const [{ state, allWebsites = new Set() }] = impacts
+  const pools: string[] = impacts.flatMap(({ part }) => (part?.websites ? [] : (part?.pools ?? [])))
   const names = new Set([
-    ...harms.flatMap(({ part }) => part?.websites ?? []),
+    ...impacts.flatMap(({ part }) => part?.websites ?? []),
     ...pools.map(name => `the pool ${name}`),
   ])
   const isAll: boolean = allWebsites.size > 0 && allWebsites.isSubsetOf(names)
   // All websites stand for their service.
-  const covered = new Set(harms.flatMap(({ part, target }) => (isAll && part?.websites ? target : [])))
+  const covered = new Set(impacts.flatMap(({ part, target }) => (isAll && part?.websites ? target : [])))
   const targets: ClientTarget[] = unique(
-    harms.flatMap(({ part, target }) => (part || covered.has(target) ? [] : target)),
+    impacts.flatMap(({ part, target }) => (part || covered.has(target) ? [] : target)),
   )
   const isPathOfOther = (name: string): boolean =>
     name.includes('/') && names.has(name.split('/', 1)[0] ?? '')
   const parts: string[] = [...names].filter(each => !isPathOfOther(each))
   const counted: string = `${isAll && parts.length > 2 ? 'all ' : ''}${count(parts.length, allWebsites.size > 0 ? 'website' : 'pool')}`
   const named: string[] = parts.length <= 2 ? parts : [isAll ? counted : joinWords(parts, 2)]
-  const plain: Harm | undefined = harms.find(({ problem }) => !isMeasured(problem))
-  const isUniform: boolean = new Set(harms.map(describeEffect)).size === 1
+  const plain: Harm | undefined = impacts.find(({ problem }) => !isMeasured(problem))
+  const isUniform: boolean = new Set(impacts.map(describeEffect)).size === 1
   const effect: string =
     (parts.length === 0 || isUniform) && plain ? describeEffect(plain) : 'Clients get errors from'
   const write = (ofParts: readonly string[], ofTargets: () => string): string =>

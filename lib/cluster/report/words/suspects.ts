@@ -11,7 +11,7 @@ import type { Cluster } from '#model/cluster.ts'
 import { listChanges, maxImpactDelayMs } from '#model/group/suspects/past.ts'
 import type { Suspect } from '#model/group/suspects/ranking.ts'
 import type { SuspectSelection } from '#model/group/suspects/suspects.ts'
-import { findUnprovenHarm, type UnprovenHarm } from '#model/group/suspects/unproven.ts'
+import { findUnprovenImpact, type UnprovenImpact } from '#model/group/suspects/unproven.ts'
 import {
   describeChange,
   describeDifference,
@@ -155,7 +155,7 @@ export function adviseOnMore(inquiry: SuspectSelection, cluster: Cluster): NextS
   return [makeStep('also', inspect('See all changes', writeDiff(inquiry.moreSince, cluster)), false)]
 }
 
-const signs: Readonly<Record<UnprovenHarm['sign'], string>> = {
+const signs: Readonly<Record<UnprovenImpact['sign'], string>> = {
   silence: 'clients have stopped coming',
   failures: 'some requests have failed',
   rejections: 'some requests were rejected',
@@ -165,10 +165,10 @@ const signs: Readonly<Record<UnprovenHarm['sign'], string>> = {
  * Names a change that may have affected clients, although no check proves it.
  * With `isBrief`, only refers to `-v`, because an OK result lists no change.
  */
-export function describeUnprovenHarm(cluster: Cluster, isBrief: boolean): string[] {
-  const harm: UnprovenHarm | undefined = findUnprovenHarm(cluster)
-  if (harm === undefined) return []
-  const { change, sign } = harm
+export function describeUnprovenImpact(cluster: Cluster, isBrief: boolean): string[] {
+  const impact: UnprovenImpact | undefined = findUnprovenImpact(cluster)
+  if (impact === undefined) return []
+  const { change, sign } = impact
   return isBrief
     ? [`A new setting on ${joinWords(change.hosts, 3)} may be why ${signs[sign]}: use -v`]
     : [`${describeChange(change, cluster.ended)}. This may be why ${signs[sign]}`]

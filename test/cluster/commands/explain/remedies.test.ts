@@ -3,7 +3,7 @@ import { listSystems } from '../../../../lib/checks/core/systems.ts'
 import { troubleshootingGuides } from '../../../../lib/cluster/commands/explain/order-of-work.ts'
 import type { Step } from '../../../../lib/cluster/commands/explain/remedy.ts'
 import { readCall, variants } from '../../../support/contract.ts'
-import { hidesHarm } from '../../../support/hint.ts'
+import { hidesImpact } from '../../../support/hint.ts'
 import { commandsOf, explainedRules, fillIn, unknownPlaceholders } from './steps.ts'
 
 const orders = Object.values(troubleshootingGuides).flatMap(({ stages }) =>
@@ -34,7 +34,7 @@ describe('remedies', () => {
     const silent = explainedRules.flatMap(({ rule, remedy }) =>
       remedy.fix.flatMap(({ run = '', text }) =>
         // A remedy has not seen the host, so its rule only excuses the removal of an address that serves nobody.
-        hidesHarm(run.includes(' address del ') ? rule : '', run, text) ? `${rule}: ${run}` : [],
+        hidesImpact(run.includes(' address del ') ? rule : '', run, text) ? `${rule}: ${run}` : [],
       ),
     )
     expect(silent).toEqual([])

@@ -21,7 +21,7 @@ import {
 import type { NoteSource } from '../../source.ts'
 import type { LoggedRequest } from '../../traffic/logged-request.ts'
 import { attachTraffic, keyOfAll, keyOfServer } from '../../traffic/memory.ts'
-import { hasHarm } from '../../traffic/past.ts'
+import { hasImpact } from '../../traffic/past.ts'
 import { followRequests, type ParsedAccessLog } from '../../traffic/requests.ts'
 import { bucketRangeSeconds, slowMs, type Traffic } from '../../traffic/traffic.ts'
 import { type EarlierVisits, isHarmed, loadVisits } from '../../traffic/visitors/visits.ts'
@@ -258,7 +258,7 @@ async function followLogs(
     deadline,
   )
   const isIdle: boolean = requests.every(({ time }) => now - time > bucketRangeSeconds * 1000)
-  return isIdle && !all.values().some(({ past }) => past?.some(hasHarm)) ? new Map() : all
+  return isIdle && !all.values().some(({ past }) => past?.some(hasImpact)) ? new Map() : all
 }
 
 /**

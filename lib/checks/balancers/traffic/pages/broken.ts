@@ -1,7 +1,7 @@
 /** Tracks the pages that have failed or were slow repeatedly. Only their success shows a repair. */
 import { checksum } from '#core/checksum.ts'
 import type { LoggedRequest } from '../logged-request.ts'
-import { maxHarmAge } from '../traffic.ts'
+import { maxImpactAge } from '../traffic.ts'
 import { namePage } from './page.ts'
 
 /**
@@ -11,11 +11,11 @@ import { namePage } from './page.ts'
 export type HarmedPage = readonly [checksum: number, time: number, harms: number]
 
 /** The number of failed or slow requests that makes a page broken. Nobody may ever again request a page with fewer. */
-const minHarms: number = 3
+const minImpacts: number = 3
 const maxPages: number = 100
 
 /** Adds the failed or slow requests that no earlier run has counted. The pages of an earlier fault drop out. */
-export function countHarms(earlier: readonly HarmedPage[], harmed: readonly LoggedRequest[]): HarmedPage[] {
+export function countImpacts(earlier: readonly HarmedPage[], harmed: readonly LoggedRequest[]): HarmedPage[] {
   const all = new Map<number, HarmedPage>(earlier.map(each => [each[0], each]))
   const pages = [...Map.groupBy(harmed, namePage)].sort(([, one], [, other]) => other.length - one.length)
   for (const [name, own] of pages.slice(0, maxPages)) {
@@ -26,16 +26,16 @@ export function countHarms(earlier: readonly HarmedPage[], harmed: readonly Logg
   }
   const newest: number = findLastBreak([...all.values()])
   return [...all.values()]
-    .filter(([, time]) => newest - time < maxHarmAge * 1000)
-    .sort((one, other) => Number(other[2] >= minHarms) - Number(one[2] >= minHarms) || other[1] - one[1])
+    .filter(([, time]) => newest - time < maxImpactAge * 1000)
+    .sort((one, other) => Number(other[2] >= minImpacts) - Number(one[2] >= minImpacts) || other[1] - one[1])
     .slice(0, maxPages)
 }
 
 export function findLastBreak(pages: readonly HarmedPage[]): number {
-  return pages.reduce((max, [, time, harms]) => Math.max(max, harms < minHarms ? 0 : time), 0)
+  return pages.reduce((max, [, time, harms]) => Math.max(max, harms < minImpacts ? 0 : time), 0)
 }
 
 export function matchBroken(pages: readonly HarmedPage[]): (name: string) => boolean {
-  const broken = new Set(pages.flatMap(([id, , harms]) => (harms < minHarms ? [] : id)))
+  const broken = new Set(pages.flatMap(([id, , harms]) => (harms < minImpacts ? [] : id)))
   return name => broken.size > 0 && broken.has(checksum(name))
 }

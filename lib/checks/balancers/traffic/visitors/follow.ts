@@ -6,7 +6,7 @@
 import { checksum } from '#core/checksum.ts'
 import type { LoggedRequest } from '../logged-request.ts'
 import { keyOfAll, poolOf } from '../memory.ts'
-import { countHarms, findLastBreak, type HarmedPage, matchBroken } from '../pages/broken.ts'
+import { countImpacts, findLastBreak, type HarmedPage, matchBroken } from '../pages/broken.ts'
 import { namePage, type Page, type SavedPage } from '../pages/page.ts'
 import { memoizeByItems } from '../share-results.ts'
 import {
@@ -15,7 +15,7 @@ import {
   defaultFailureThreshold,
   findMostFrequentFailure,
   type HistoryBucket,
-  maxHarmAge,
+  maxImpactAge,
   type RequestSample,
   roundSeconds,
   slowMs,
@@ -59,7 +59,7 @@ export async function followVisitors(log: RatedLog, now: number): Promise<Map<st
   const older: Visit[] = earlier.visits.filter(
     ({ time, keys }) => time < (since.get(keys.at(-1) ?? keyOfAll) ?? earlier.start),
   )
-  const pages: HarmedPage[] = countHarms(
+  const pages: HarmedPage[] = countImpacts(
     earlier.pages,
     requests.filter(each => each.failure || slow.has(each)),
   )
@@ -70,7 +70,7 @@ export async function followVisitors(log: RatedLog, now: number): Promise<Map<st
   for (const visit of all) for (const key of visit.keys) byKey.get(key)?.push(visit)
   if (byKey.has(keyOfAll)) byKey.set(keyOfAll, all)
   const strangers: SuspectedCrawlers = findSuspectedCrawlers(fresh)
-  const hasBrokenPages: boolean = now - findLastBreak(pages) < maxHarmAge * 1000
+  const hasBrokenPages: boolean = now - findLastBreak(pages) < maxImpactAge * 1000
   const findShares = memoizeByItems((own: readonly Visit[]) => findMainAddresses(own, strangers, hasOwn))
   const count = memoizeByItems((own: readonly Visit[], main: MainAddressShares | undefined) =>
     countVisits(own, { main: main ?? new Map(), hasBrokenPages }, now),
@@ -151,7 +151,7 @@ interface Vote {
 /** So many of the worst visitors only count as much as the next one. */
 const maxLone: number = 2
 /** The number of most recent impacts that count. Older ones may belong to another fault. */
-const lastHarms: number = 40
+const lastImpacts: number = 40
 
 /** Counts the visitors with one kind of impact, from the newest visit backwards. */
 class VisitorTally {
@@ -169,13 +169,13 @@ class VisitorTally {
   /** The sum of 1 / requests of all votes. */
   #variance: number = 0
 
-  constructor(harm: VisitOutcome, slots: readonly (readonly Visit[])[], context: CountContext) {
-    this.#harm = harm
+  constructor(impact: VisitOutcome, slots: readonly (readonly Visit[])[], context: CountContext) {
+    this.#harm = impact
     this.#context = context
     for (const slot of slots) {
-      const hurt = new Set(slot.filter(({ outcome }) => outcome === harm).map(({ visitor }) => visitor))
+      const hurt = new Set(slot.filter(({ outcome }) => outcome === impact).map(({ visitor }) => visitor))
       for (const visitor of hurt) this.#everHurt.add(visitor)
-      if (this.#allHarms >= lastHarms) continue
+      if (this.#allHarms >= lastImpacts) continue
       for (const visitor of hurt) this.#harms.set(visitor, (this.#harms.get(visitor) ?? 0) + 1)
       this.#allHarms += hurt.size
     }
@@ -255,9 +255,9 @@ class VisitorTally {
 }
 
 /** Converts a weighted mean to the number of independent requests that proves as much (Kish's effective sample size). */
-function toSample(harm: number, weight: number, variance: number): RequestSample {
+function toSample(impact: number, weight: number, variance: number): RequestSample {
   const requests: number = Math.max(1, Math.round(weight ** 2 / variance))
-  return { requests, failed: Math.round((100 * requests * harm) / weight) / 100 }
+  return { requests, failed: Math.round((100 * requests * impact) / weight) / 100 }
 }
 
 /**

@@ -60,9 +60,9 @@ export function addMinutes(visits: readonly FreshVisit[]): Visit[] {
   const hurt = collectHarmed(visits)
   const ofHurt: Visit[] = visits.filter(({ visitor }) => hurt.has(visitor))
   for (const [visitor, own] of Map.groupBy(ofHurt, each => each.visitor)) {
-    const harms: Visit[] = own.filter(isHarmed)
-    if (harms.length < defaultFailureThreshold * own.length) continue
-    const first: number = harms.reduce((least, { time }) => Math.min(least, time), Number.POSITIVE_INFINITY)
+    const impacts: Visit[] = own.filter(isHarmed)
+    if (impacts.length < defaultFailureThreshold * own.length) continue
+    const first: number = impacts.reduce((least, { time }) => Math.min(least, time), Number.POSITIVE_INFINITY)
     const hadPast: boolean = own.filter(({ time }) => time < first).length >= minFailures
     hurtSince.set(visitor, hadPast ? first : 0)
   }

@@ -66,7 +66,7 @@ export const minSlotMs: number = 30_000
 const dayMs: number = 86_400_000
 const maxRows = { ofPool: 500, ofLog: 4_000 }
 /** A pool with failed or slow requests gets so many times the rows of another one. */
-const weightOfHarm: number = 10
+const weightOfImpact: number = 10
 
 /** Returns a visitor id: 20 bits of the FNV-1a hash of the address. Thousands of addresses have the same id. */
 export function identifyVisitor(address: string | undefined): number {
@@ -104,12 +104,12 @@ export function* splitIntoSlots(
   now: number,
   findBegin?: (time: number) => number | undefined,
 ): Generator<Visit[]> {
-  const lastHarm: number = visits.findIndex(isHarmed)
+  const lastImpact: number = visits.findIndex(isHarmed)
   for (let first = 0; first < visits.length; ) {
     const { time } = visits[first] as Visit
     const begin: number = findBegin?.(time) ?? findSlot(time, now)
     let end: number = first + 1
-    while (end < visits.length && end !== lastHarm && (visits[end] as Visit).time >= begin) end++
+    while (end < visits.length && end !== lastImpact && (visits[end] as Visit).time >= begin) end++
     yield visits.slice(first, end)
     first = end
   }
@@ -160,7 +160,7 @@ export async function saveVisits(
 ): Promise<void> {
   // The small pools come first, and leave their unused rows to the others.
   const pools: Visit[][] = groupAlike(visits, scopeOf).sort((one, other) => one.length - other.length)
-  const weigh = (own: readonly Visit[]): number => (own.some(isHarmed) ? weightOfHarm : 1)
+  const weigh = (own: readonly Visit[]): number => (own.some(isHarmed) ? weightOfImpact : 1)
   let weights: number = pools.reduce((sum, own) => sum + weigh(own), 0)
   const kept: Visit[] = []
   for (const own of pools) {

@@ -71,8 +71,10 @@ export function findUnclosedBlocks(
   const lost = findLostBlocks(lines, readings, root)
   const strangers = collectUnknownKeywords(readings).filter(each => each.opens)
   if (unclosed === 0 && lost.length === 0 && strangers.length === 0) return []
-  const harm = [...lost, ...strangers.map(each => each.at)]
-  const harmful = findUnclosed(lines, root).filter(({ seen }) => unclosed > 0 || harm.some(at => at >= seen))
+  const impact = [...lost, ...strangers.map(each => each.at)]
+  const harmful = findUnclosed(lines, root).filter(
+    ({ seen }) => unclosed > 0 || impact.some(at => at >= seen),
+  )
   if (harmful.length === 0) return unclosed > 0 ? [describeOpenEnd(lines, unclosed)] : []
   return harmful.map((suspect, place) => {
     const end = harmful[place + 1]?.seen ?? lines.length

@@ -18,7 +18,7 @@ import { describeProblem } from '#model/names.ts'
 import { fitLines, type Line, makeLines } from '#report/words/budget.ts'
 import { listRateLines } from '#report/words/rates.ts'
 import { listStepLines } from '#report/words/steps.ts'
-import { describeRecent, describeUnprovenHarm } from '#report/words/suspects.ts'
+import { describeRecent, describeUnprovenImpact } from '#report/words/suspects.ts'
 import { formatMoment } from '#report/words/timeline.ts'
 import { renderTerminal } from '../picture/terminal.ts'
 import { listEvidence, type Status, type StatusResult } from './status.ts'
@@ -152,7 +152,7 @@ function listLines(fault: Fault | undefined, status: Status, isVerbose = false):
       ? [
           ...makeLines(
             'change',
-            describeUnprovenHarm(cluster, status.state === 'OK' && !isVerbose).map(indent),
+            describeUnprovenImpact(cluster, status.state === 'OK' && !isVerbose).map(indent),
           ),
           ...makeLines('evidence', basis.map(indent)),
         ]

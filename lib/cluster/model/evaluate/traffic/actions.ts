@@ -23,13 +23,13 @@ export function adviseOnTraffic(
   parts: ClusterParts,
 ): Action[] {
   const { tree, harm } = finding
-  const actions: Action[] = adviseOnHarm(finding, all, parts)
+  const actions: Action[] = adviseOnImpact(finding, all, parts)
   const { logServers } = tree.balancer
   if (logServers === undefined || harm.failure?.kind === 'proxy' || !lacksServers(finding)) return actions
   return [...actions.slice(0, 1), inspect(`To see which server it is, ${logServers}`)]
 }
 
-function adviseOnHarm(
+function adviseOnImpact(
   finding: TrafficFinding,
   all: readonly TrafficFinding[],
   parts: ClusterParts,

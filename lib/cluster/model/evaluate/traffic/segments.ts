@@ -3,7 +3,7 @@
  * An IPVS director only forwards packets, so a loss there shows on its real servers.
  */
 
-import { findHarm, type Harm, type Server, shareOf, splitAddress } from '@lvs/checks/balancers'
+import { findImpact, type Harm, type Server, shareOf, splitAddress } from '@lvs/checks/balancers'
 import { type Action, elsewhere, groupAlike, inspect, sumOf } from '@lvs/checks/core'
 import { formatCount, joinWords } from '@lvs/plugin/text'
 import { resentLimits } from '#balancers/traffic/thresholds.ts'
@@ -88,19 +88,19 @@ function findLoss({ host, segments }: HostView, since: number): PacketLoss | und
   const isWide: boolean = others.peers >= min.peers && others.resent >= others.sent * resentLimits.withPings
   if (traffic === undefined || (lossy.length === 0 && !isWide)) return undefined
   // A loss of pings is a present state, so no earlier event explains it.
-  const harm = findHarm(traffic, {
+  const impact = findImpact(traffic, {
     limit,
     share: usualShare,
     since: lossy.length > 0 ? undefined : since,
   })
-  if (harm === undefined || harm.failed < min.resent) return undefined
+  if (impact === undefined || impact.failed < min.resent) return undefined
   // After a heavy loss, old connections still resend for a while. So it ends at a higher share.
-  const isHeavy: boolean = lossy.length === 0 && shareOf(harm) >= heavyLoss.begin
-  if (isHeavy && !findHarm(traffic, { limit: heavyLoss.end, share: usualShare, since })) return undefined
+  const isHeavy: boolean = lossy.length === 0 && shareOf(impact) >= heavyLoss.begin
+  if (isHeavy && !findImpact(traffic, { limit: heavyLoss.end, share: usualShare, since })) return undefined
   const server = lossy.length === 1 && pings.length > 1 ? lossy[0]?.server : undefined
   return {
     host,
-    harm,
+    harm: impact,
     pings,
     server,
     place: lossy.length > 0 && lossy.length === pings.length ? 'link' : 'way',

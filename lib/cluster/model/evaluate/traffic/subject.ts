@@ -11,7 +11,7 @@ import {
   medianShare,
   type Pool,
   presentSeconds,
-  rateHarm,
+  rateImpact,
   type Server,
   shareOf,
   sumBuckets,
@@ -218,10 +218,10 @@ function isCritical(
   if (open?.isCritical)
     return (
       harm.seconds > open.lasted + bucketRangeSeconds ||
-      windows.some(each => rateHarm(each) >= critical / 3) ||
+      windows.some(each => rateImpact(each) >= critical / 3) ||
       evidenceBelowShare(harm.proof, critical) < evidence.ofOpenAlarm
     )
-  if (open === undefined) return outliers.length > 0 ? rateHarm(harm) >= limit : hasReached(harm, limit)
+  if (open === undefined) return outliers.length > 0 ? rateImpact(harm) >= limit : hasReached(harm, limit)
   return windows.some(each => evidenceForThreshold(each, limit) >= evidence.ofHarm)
 }
 
@@ -232,7 +232,7 @@ function holdAlarm(open: TrafficAlarm, watched: AlarmSubject, now: number): Alar
   if (kind === 'slow' && open.outliers.length === 0 && Number(limits.slowMs) > Number(open.shown.ms))
     return undefined
   const lastSeen: number = Math.max(0, (now - open.lastHarm) / 1000)
-  const harm = { ...open.shown, proof: open.proof, lasted, lastSeen }
+  const impact = { ...open.shown, proof: open.proof, lasted, lastSeen }
   const judged: Server[] = pool ? listJudged(pool) : []
   // HAProxy shows the same requests in its counters and in its log.
   const select = (all: readonly Traffic[] = []): Traffic | undefined =>
@@ -254,11 +254,11 @@ function holdAlarm(open: TrafficAlarm, watched: AlarmSubject, now: number): Alar
     // A large response of the agent has lost the traffic of all servers.
     const isUnproven: boolean =
       pool?.traffic && !server?.traffic ? lasts(whole, open.proof) : lasts(select(server?.traffic), proof)
-    return server && isUnproven ? { server, seen: { ...harm, ...proof, proof } } : []
+    return server && isUnproven ? { server, seen: { ...impact, ...proof, proof } } : []
   })
   const isOpen: boolean = open.outliers.length > 0 ? outliers.length > 0 : lasts(whole, open.proof)
   return isOpen
-    ? { kind, source, harm, minMs, slowShare, outliers, siblings: [], isCritical, held: open }
+    ? { kind, source, harm: impact, minMs, slowShare, outliers, siblings: [], isCritical, held: open }
     : undefined
 }
 

@@ -2,7 +2,7 @@
 
 import {
   bucketRangeSeconds,
-  hasHarm,
+  hasImpact,
   hasServer,
   joinTraffic,
   listPoolNames,
@@ -34,7 +34,7 @@ import {
   type TrafficFinding,
   type TrafficSubject,
 } from './subject.ts'
-import { describeCause, describeHarm, describeNumbers } from './words.ts'
+import { describeCause, describeImpact, describeNumbers } from './words.ts'
 
 /**
  * The maximum number of findings, so that a broken agent cannot keep the judge busy.
@@ -60,17 +60,23 @@ export function judgeTraffic(facts: Facts): Problem[] {
     const confirmation: Action | undefined = adviseConfirmation(traffic, facts)
     const actions: Action[] = confirmation ? [confirmation, ...advice.slice(0, 1)] : advice
     // The variant lets a cause name this problem, and no other.
-    const harm: Problem = { ...reportHarm(traffic, facts), variant: `${at}`, actions, confirmation, traffic }
+    const impact: Problem = {
+      ...reportImpact(traffic, facts),
+      variant: `${at}`,
+      actions,
+      confirmation,
+      traffic,
+    }
     if (traffic.harm.lastSeen > maxUnprovenSeconds)
       return [
         {
-          ...harm,
+          ...impact,
           state: 'UNKNOWN',
           clients: 'unknown',
-          values: { ...harm.values, symptom: describeHarm(traffic) },
+          values: { ...impact.values, symptom: describeImpact(traffic) },
         },
       ]
-    return traffic.outliers.length === 0 ? [harm] : [reportOutliers(traffic, harm), harm]
+    return traffic.outliers.length === 0 ? [impact] : [reportOutliers(traffic, impact), impact]
   })
 }
 
@@ -81,7 +87,7 @@ function adviseConfirmation({ harm, sighting }: TrafficFinding, { snapshot }: Fa
   return elsewhere(fix('If you have fixed and tested it, run on the monitoring host', command))
 }
 
-function reportHarm(finding: TrafficFinding, parts: ClusterParts): Omit<Problem, 'actions'> {
+function reportImpact(finding: TrafficFinding, parts: ClusterParts): Omit<Problem, 'actions'> {
   const { kind, harm, isCritical, websites, pool, tree } = finding
   const services: Service[] = finding.services.flatMap(key => parts.index.findServices(key))
   const vips: string[] = listVipsOf(services)
@@ -94,7 +100,7 @@ function reportHarm(finding: TrafficFinding, parts: ClusterParts): Omit<Problem,
   return {
     rule: kind === 'failed' ? 'requests-failing' : 'requests-slow',
     state: isCritical ? 'CRITICAL' : 'WARNING',
-    text: describeHarm(finding),
+    text: describeImpact(finding),
     clients: kind === 'failed' ? 'some fail' : 'slow',
     values: {
       requests: harm.requests,
@@ -127,16 +133,16 @@ function quoteError({ tree, kind, harm }: TrafficFinding, parts: ClusterParts): 
   return error.seconds > oldest ? '' : `. ${balancer.name} on ${director} has logged: ${error.text}`
 }
 
-function reportOutliers(finding: TrafficFinding, harm: Problem): Problem {
+function reportOutliers(finding: TrafficFinding, impact: Problem): Problem {
   const { tree, kind, outliers } = finding
   const names: string[] = outliers.map(({ server }) => server.name)
-  const { vips, services } = harm.about
+  const { vips, services } = impact.about
   return {
-    ...harm,
+    ...impact,
     rule: 'server-outlier',
     variant: kind,
     text: describeCause(finding),
-    values: { lasted: harm.values.lasted, symptom: harm.values.symptom },
+    values: { lasted: impact.values.lasted, symptom: impact.values.symptom },
     host: tree.director,
     place: 'director',
     about: { vips, services, [tree.balancer.proxy ? 'backEnds' : 'realServers']: names },
@@ -225,8 +231,8 @@ function judgeTree(tree: DirectorTree, kind: TrafficVerdict['kind'], runs: Earli
       ),
     )
   }
-  const mayHaveHarm = (part: Pool | Website): boolean =>
-    part.traffic?.some(each => each.stretches.some(hasHarm) || mayAlarm(each.past)) ?? true
+  const mayHaveImpact = (part: Pool | Website): boolean =>
+    part.traffic?.some(each => each.stretches.some(hasImpact) || mayAlarm(each.past)) ?? true
   const services: string[] = unique(tree.websites.flatMap(each => each.services))
   const program: TrafficSubject = {
     kind,
@@ -240,8 +246,8 @@ function judgeTree(tree: DirectorTree, kind: TrafficVerdict['kind'], runs: Earli
   const isSettled: boolean =
     found.length > 0 ||
     runs.alarms.some(each => each.after === undefined && sharesClients(each, program)) ||
-    tree.pools.some(pool => settled.has(pool.name) && mayHaveHarm(pool)) ||
-    tree.websites.some(each => isTrafficIgnored(each.names, each.services, snapshot) && mayHaveHarm(each))
+    tree.pools.some(pool => settled.has(pool.name) && mayHaveImpact(pool)) ||
+    tree.websites.some(each => isTrafficIgnored(each.names, each.services, snapshot) && mayHaveImpact(each))
   // HAProxy only sends its sum while that has failures outside of all pools. Afterwards, the pools show the repair.
   const traffic =
     tree.traffic ??

@@ -4,7 +4,7 @@ import {
   bucketRangeSeconds,
   listServing,
   type RequestFailure,
-  rateHarm,
+  rateImpact,
   type Server,
   shareOf,
   type TimeBucket,
@@ -19,7 +19,7 @@ import type { TrafficFinding } from './subject.ts'
 const maxNamed: number = 3
 
 /** Describes the impact: `49 % of the requests for shop.example.com have failed in the last minute`. */
-export function describeHarm(finding: TrafficFinding): string {
+export function describeImpact(finding: TrafficFinding): string {
   const { kind, harm, source, outliers } = finding
   const seen: string[] = finding.part?.servers.map(({ name }) => name) ?? []
   const subject: string = nameSubject(finding) + (seen.length > 0 ? ` on ${joinWords(seen, maxNamed)}` : '')
@@ -32,7 +32,7 @@ export function describeHarm(finding: TrafficFinding): string {
   const have: string = isPresent ? 'have ' : ''
   const { visitors } = harm
   // A crawler or a monitor may send most requests.
-  if (visitors?.equal && rateHarm(harm) > 2 * shareOf(harm))
+  if (visitors?.equal && rateImpact(harm) > 2 * shareOf(harm))
     return `${formatCount(visitors.hurt)} of ${formatCount(visitors.count)} visitors of ${subject} ${have}got errors ${time}`
   const percent: number = Math.max(1, Math.round(100 * shareOf(harm)))
   return `${percent} % of the ${describeUnit(source)}s for ${subject} ${have}failed ${time}`

@@ -39,7 +39,7 @@ export function mergeFaults(members: NonEmpty<Fault>, context: FaultContext): Fa
     hurting: unique(members.flatMap(({ hurting }) => hurting)),
     hurtsUsers: felt.length > 0,
     isUnproven: felt.length > 0 && felt.every(({ isUnproven }) => isUnproven),
-    harms: joinHarms(
+    harms: joinImpacts(
       members.flatMap(({ harms }) => harms),
       context,
     ),
@@ -47,14 +47,14 @@ export function mergeFaults(members: NonEmpty<Fault>, context: FaultContext): Fa
 }
 
 /** Joins the impacts of several faults. One that a check only expects adds nothing to an outage that a request has shown. */
-function joinHarms(harms: readonly Harm[], { trees }: FaultContext): Harm[] {
+function joinImpacts(impacts: readonly Harm[], { trees }: FaultContext): Harm[] {
   const allWebsites = new Set(
     trees.flatMap(({ websites }) => websites.flatMap(({ names }) => names[0] ?? [])),
   )
   const seen = new Set(
-    harms.flatMap(({ isSeen, state, target }) => (isSeen && state === 'CRITICAL' ? target : [])),
+    impacts.flatMap(({ isSeen, state, target }) => (isSeen && state === 'CRITICAL' ? target : [])),
   )
-  return harms
+  return impacts
     .filter(({ isSeen, part, target }) => isSeen || part !== undefined || !seen.has(target))
     .map(each => ({ ...each, allWebsites }))
 }

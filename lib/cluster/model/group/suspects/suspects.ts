@@ -11,7 +11,7 @@ import { isCoveredByJournal } from './past.ts'
 import { isOnPath, type RatedSuspect, rankSuspects, type Suspect, type SuspectRanking } from './ranking.ts'
 import { type FaultAnalysis, isBlamed, severityPoints } from './rate.ts'
 import { listTriggers } from './triggers.ts'
-import { findUnprovenHarm } from './unproven.ts'
+import { findUnprovenImpact } from './unproven.ts'
 
 export interface SuspectSelection extends Pick<SuspectRanking, 'good' | 'workingHost' | 'isProxyLikelier'> {
   /** The chosen suspects, likeliest first. */
@@ -144,7 +144,7 @@ function isSideIssue({ fault, context, isOpen }: FaultAnalysis): boolean {
   return (
     isMinor &&
     (context.faults.some(each => each.cause !== cause && each.hurtsUsers) ||
-      findUnprovenHarm(context) !== undefined)
+      findUnprovenImpact(context) !== undefined)
   )
 }
 

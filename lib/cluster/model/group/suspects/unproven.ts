@@ -14,7 +14,7 @@ import type { FaultContext } from '../context.ts'
 import { listChanges } from './past.ts'
 
 /** A sign in the traffic that raises no alert, with a new change that can explain it. */
-export interface UnprovenHarm {
+export interface UnprovenImpact {
   readonly sign: 'silence' | 'failures' | 'rejections'
   readonly change: OnHosts<Change>
 }
@@ -22,7 +22,7 @@ export interface UnprovenHarm {
 /** The maximum age of the change. The traffic only shows the last minute, so an older change would be a coincidence. */
 const maxAgeMs: number = 120_000
 
-export function findUnprovenHarm(context: FaultContext): UnprovenHarm | undefined {
+export function findUnprovenImpact(context: FaultContext): UnprovenImpact | undefined {
   const { faults, settings, findDirector, ended } = context
   const sign = faults.some(({ hurtsUsers }) => hurtsUsers) ? undefined : findSign(context)
   if (sign === undefined) return undefined
@@ -37,7 +37,7 @@ export function findUnprovenHarm(context: FaultContext): UnprovenHarm | undefine
   return change && { sign, change }
 }
 
-function findSign(context: FaultContext): UnprovenHarm['sign'] | undefined {
+function findSign(context: FaultContext): UnprovenImpact['sign'] | undefined {
   // After a failover, only the former director has seen the clients.
   if (measureSilence(context.trees.flatMap(listSeen).map(({ traffic }) => traffic)) > 0) return 'silence'
   const all: Traffic[] = listActiveTrees(context)
@@ -49,7 +49,7 @@ function findSign(context: FaultContext): UnprovenHarm['sign'] | undefined {
     : undefined
 }
 
-function canExplain(change: OnHosts<Change>, sign: UnprovenHarm['sign'], context: FaultContext): boolean {
+function canExplain(change: OnHosts<Change>, sign: UnprovenImpact['sign'], context: FaultContext): boolean {
   const [area, severity] = [findSettingArea(change), findChangeSeverity(change)]
   if (area === 'requests') return severity === 'drastic'
   if (area !== 'packets' || sign === 'rejections' || severity === 'mild') return false

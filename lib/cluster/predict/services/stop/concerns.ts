@@ -15,7 +15,7 @@ import { hasHealthCheck, isDown, isServing, type SimulatedServer } from '#simula
 import { findMax } from '../../prediction.ts'
 import { aboutServices, expireTemplates, formatSeconds, nameServices, setOnDirectors } from '../../words.ts'
 import { reportUncounted } from '../losses.ts'
-import { adviseOnHash, harms } from '../outcomes.ts'
+import { adviseOnHash, impacts } from '../outcomes.ts'
 import { nameServers } from '../places.ts'
 import {
   type DrainProgress,
@@ -52,9 +52,9 @@ export function* judgeLeading({ host, leading }: DrainProgress): Generator<Conce
   const services = leading.flatMap(each => (each.isCertain ? each.services : []))
   if (services.length === 0) return
   yield {
-    rule: harms['no server'].rule,
+    rule: impacts['no server'].rule,
     state: 'CRITICAL',
-    text: harms['no server'].tell(nameServices(services)),
+    text: impacts['no server'].tell(nameServices(services)),
     because: `${host.name} is the leader, and a drain does not promote another server`,
     actions: [elsewhere(fix('Make another server the leader of the database first'))],
     about: aboutServices(services, undefined, host.addresses),
@@ -217,7 +217,7 @@ export function* judgeOrder(progress: DrainProgress): Generator<Concern> {
     }
     if (outcome === 'sorry server' || outcome === 'no server')
       yield {
-        rule: harms[outcome].rule,
+        rule: impacts[outcome].rule,
         state: 'CRITICAL',
         text: `clients of ${services} keep getting ${outcome === 'no server' ? 'no answer' : 'the sorry server'}`,
         because: `too few real servers have remained on ${directors} since ${host.name} has weight 0`,
