@@ -55,8 +55,8 @@ export function logOf(host: Host): string {
 export function holderOf(address: string, ...directors: readonly Host[]): Promise<Host> {
   return until(`one holder of ${address}`, async () => {
     const bound = await Promise.all(directors.map(host => isBound(host, address)))
-    const holders = directors.filter((_, index) => bound[index])
-    return holders.length === 1 ? holders[0] : undefined
+    const vipOwners = directors.filter((_, index) => bound[index])
+    return vipOwners.length === 1 ? vipOwners[0] : undefined
   })
 }
 

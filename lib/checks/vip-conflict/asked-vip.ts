@@ -59,8 +59,8 @@ export function toProbedVip(
 }
 
 /** The number of hosts that hold the VIP. Two MASTERs with the same virtual MAC are two. */
-export function countHolders({ round, owners, place, facts }: ProbedVip): number {
-  const holders = mergeRouters(owners, facts)
-  const doubled = holders.filter(({ kind, mac }) => kind === 'virtual' && isAnsweredTwice(round, mac))
-  return holders.length + doubled.length + (place.held ? 1 : 0)
+export function countVipOwners({ round, owners, place, facts }: ProbedVip): number {
+  const vipOwners = mergeRouters(owners, facts)
+  const doubled = vipOwners.filter(({ kind, mac }) => kind === 'virtual' && isAnsweredTwice(round, mac))
+  return vipOwners.length + doubled.length + (place.held ? 1 : 0)
 }

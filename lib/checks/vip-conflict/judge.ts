@@ -8,7 +8,7 @@ import { checkRealServer } from './actions.ts'
 import { judgeAdverts, judgeOtherClusters } from './adverts/judge.ts'
 import { judgeAnswers } from './answers/judge/answers.ts'
 import { judgeOwner, nameOfThisHost, showThisHost } from './answers/judge/directors.ts'
-import { countHolders, nameVips, type ProbedVip, toProbedVip } from './asked-vip.ts'
+import { countVipOwners, nameVips, type ProbedVip, toProbedVip } from './asked-vip.ts'
 import type { ConflictFacts, RoutedVip, VipFacts } from './facts.ts'
 import type { ConflictOptions } from './options.ts'
 import { findReason, judgeUnprobedVip } from './requests/judge.ts'
@@ -16,7 +16,7 @@ import { reportFailure } from './rules.ts'
 
 /** Decides whether one director, and no other host, holds each VIP. */
 export function judgeConflict(facts: ConflictFacts, options: ConflictOptions): Finding {
-  return { ...judgeHolders(facts, options), unchecked: listOwnArpGaps(facts) }
+  return { ...judgeVipOwners(facts, options), unchecked: listOwnArpGaps(facts) }
 }
 
 /**
@@ -34,7 +34,7 @@ function listOwnArpGaps(facts: ConflictFacts): Gap[] | undefined {
   ]
 }
 
-function judgeHolders(facts: ConflictFacts, options: ConflictOptions): Finding {
+function judgeVipOwners(facts: ConflictFacts, options: ConflictOptions): Finding {
   const { problem, peerProblem, vips, routed = [], withoutVips, withoutVrrp } = facts
   if (problem !== undefined) return reportFailure('nothing-to-ask', '', problem)
   if (withoutVips !== undefined)
@@ -42,7 +42,7 @@ function judgeHolders(facts: ConflictFacts, options: ConflictOptions): Finding {
   const asked = vips.flatMap(vip => toProbedVip(vip, facts, options) ?? [])
   const findings = [
     ...judgeVips(facts, options),
-    ...asked.filter(each => judgeAnswers(each).length === 0).map(describeHolder),
+    ...asked.filter(each => judgeAnswers(each).length === 0).map(describeVipOwner),
     ...describeRouted(routed),
     ...(withoutVrrp && (withoutVrrp.length > 0 || vips.length === 0)
       ? [describeWithoutVrrp(withoutVrrp)]
@@ -60,7 +60,7 @@ function judgeHolders(facts: ConflictFacts, options: ConflictOptions): Finding {
   if (first !== undefined && findings.length === 1) return { ...first, metrics }
   const isFine = findings.every(each => each.state === 'OK')
   const subject = total === 1 ? `${(vips[0] ?? routed[0])?.vip}` : `${total} VIPs`
-  return group(isFine && asked.length === total ? describeHolders(asked) : subject, findings, { metrics })
+  return group(isFine && asked.length === total ? describeVipOwners(asked) : subject, findings, { metrics })
 }
 
 /**
@@ -120,7 +120,7 @@ function describeWithoutVrrp(vips: readonly string[]): Finding {
 }
 
 /** Builds the OK result for a VIP without problems. */
-function describeHolder({ vip, place, round, owners, facts }: ProbedVip): Finding {
+function describeVipOwner({ vip, place, round, owners, facts }: ProbedVip): Finding {
   const [owner, ...others] = owners
   const requests = round.sent === undefined ? '' : ` to ${count(round.sent, 'request')}`
   const now = macsOf(round)
@@ -140,12 +140,12 @@ function describeHolder({ vip, place, round, owners, facts }: ProbedVip): Findin
 }
 
 /** Summarizes all VIPs, if none has a problem. */
-function describeHolders(asked: readonly ProbedVip[]): Phrase {
+function describeVipOwners(asked: readonly ProbedVip[]): Phrase {
   const [only] = asked
-  if (only !== undefined && asked.length === 1) return describeHolder(only).text
+  if (only !== undefined && asked.length === 1) return describeVipOwner(only).text
   const names = new Set(asked.map(({ place, owners }) => (place.held ? 'this host' : `${owners[0]?.name}`)))
-  const holders = names.size > 3 ? '' : ` (${[...names].join(', ')})`
-  return `${asked.length} VIPs, each held by only one host${holders}`
+  const vipOwners = names.size > 3 ? '' : ` (${[...names].join(', ')})`
+  return `${asked.length} VIPs, each held by only one host${vipOwners}`
 }
 
 function metricsFor(vip: VipFacts, all: readonly ProbedVip[], prefix: string): Metric[] {
@@ -153,7 +153,7 @@ function metricsFor(vip: VipFacts, all: readonly ProbedVip[], prefix: string): M
   const round = vip.rounds?.at(-1)
   const time = round?.answers[0]?.time
   return [
-    countMetric(`${prefix}holders`, asked && countHolders(asked)),
+    countMetric(`${prefix}holders`, asked && countVipOwners(asked)),
     countMetric(`${prefix}replies`, round?.replies),
     ...(time === undefined ? [] : [{ label: `${prefix}time`, value: time, unit: 'ms' as const, min: 0 }]),
   ]

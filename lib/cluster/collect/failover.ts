@@ -21,13 +21,13 @@ export type RepeatChecks = (
  * Their agents may have run one after the other, with a failover in between.
  */
 export function matchUnconfirmed(heard: readonly AgentResults[]): (result: AgentResults) => boolean {
-  const holders = heard.flatMap(({ view, reports }) => {
+  const vipOwners = heard.flatMap(({ view, reports }) => {
     const isContent = reports.every(({ check, state }) => check !== 'check_vip_conflict' || state === 'OK')
     const vips = new Set(view?.instances?.flatMap(({ held }) => held))
     return view === undefined || vips.size === 0 ? [] : [{ view, vips, isContent }]
   })
-  const doubtful = holders.filter(
-    one => one.isContent && holders.some(other => other !== one && !one.vips.isDisjointFrom(other.vips)),
+  const doubtful = vipOwners.filter(
+    one => one.isContent && vipOwners.some(other => other !== one && !one.vips.isDisjointFrom(other.vips)),
   )
   return ({ view }) => doubtful.some(each => each.view === view)
 }

@@ -34,15 +34,17 @@ export async function watchNeighbours(
   const first = await Promise.all(directors.map(({ heard }) => waitAtMost(neighbourWaitMs.directors, heard)))
   const before: HostView[] = first.flatMap(each => each?.view ?? [])
   const entries: VipNeighbour[] | undefined = await readVipNeighbours(layout, before, asking)
-  const stale = new Set(entries?.flatMap(each => (findMissedHolder(each, before) ? each.vip : [])))
+  const stale = new Set(entries?.flatMap(each => (findMissedVipOwner(each, before) ? each.vip : [])))
   onStale(stale)
   if (stale.size === 0) return entries
   // The VIP may have moved between the responses of the directors and the reading of the table.
   const second = await Promise.all(directors.map((each, at) => first[at]?.view && each.askAgain()))
   const after: HostView[] = second.flatMap(each => each?.view ?? [])
   return entries?.map(each => {
-    const holder: string | undefined = findMissedHolder(each, before)
-    return holder !== undefined && holder === findMissedHolder(each, after) ? { ...each, holder } : each
+    const vipOwner: string | undefined = findMissedVipOwner(each, before)
+    return vipOwner !== undefined && vipOwner === findMissedVipOwner(each, after)
+      ? { ...each, holder: vipOwner }
+      : each
   })
 }
 
@@ -69,7 +71,7 @@ async function readVipNeighbours(
 }
 
 /** Returns the director that holds the VIP, if the entry points to another one. */
-function findMissedHolder({ vip, director }: VipNeighbour, views: readonly HostView[]): string | undefined {
+function findMissedVipOwner({ vip, director }: VipNeighbour, views: readonly HostView[]): string | undefined {
   const [holder, second] = views.filter(
     ({ instances, addresses }) =>
       instances?.some(({ held }) => held.includes(vip)) || addresses?.includes(vip),

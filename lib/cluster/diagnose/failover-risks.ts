@@ -288,7 +288,7 @@ function* listUnsettledVips(cluster: Cluster): Generator<UnsettledVips> {
         }
     }
   }
-  const holders = Map.groupBy(
+  const vipOwners = Map.groupBy(
     directors.flatMap(({ instances }) => instances.or([]).flatMap(({ held }) => held)),
     vip => vip,
   )
@@ -300,7 +300,7 @@ function* listUnsettledVips(cluster: Cluster): Generator<UnsettledVips> {
         yield { vips, reason: `${name} is in FAULT state on ${host}` }
       if (isJustTaken) yield { vips, reason: `${host} has just become MASTER of ${name}` }
       for (const vip of vips) {
-        const { length } = holders.get(vip) ?? []
+        const { length } = vipOwners.get(vip) ?? []
         if (length > 1) yield { vips: [vip], reason: `several directors have ${vip}` }
         if (length === 0 && cluster.findVip(vip).isCertain)
           yield { vips: [vip], reason: `no director has ${vip}` }

@@ -46,19 +46,19 @@ function readCandidate(director: Director, script: string): LeaderCandidate | un
     ?.filter(each => named.has(each.name) || findTracker(each))
   if (instances?.length === 0) return undefined
   const { state = 'unknown', weight } = instances?.map(findTracker).find(Boolean) ?? {}
-  const isHolder: boolean = instances?.some(({ role }) => role === 'MASTER') === true
+  const isVipOwner: boolean = instances?.some(({ role }) => role === 'MASTER') === true
   const findRole = (): LeaderCandidate['role'] => {
     if (instances === undefined || instances.some(({ role }) => role === 'stopped') || state === 'not run')
       return 'unknown'
     if (state === 'fails' || failures.length > 0) return 'follower'
     // Without a weight, only a director that passes can be MASTER.
-    return state !== 'unknown' || (isHolder && weight === 0) ? 'leader' : 'unknown'
+    return state !== 'unknown' || (isVipOwner && weight === 0) ? 'leader' : 'unknown'
   }
   return {
     host: director.name,
     instances: instances?.map(({ name }) => name) ?? [],
     vips: instances?.flatMap(listInstanceVips) ?? [],
-    isHolder,
+    isHolder: isVipOwner,
     role: findRole(),
   }
 }

@@ -73,11 +73,11 @@ function listClaims({ floating = [] }: Layout, ordered: readonly HostView[]): Ma
 }
 
 /** True if no director that has responded has this VIP, but another one may. */
-export function hasUnseenHolder({ holders, isCertain }: Vip): boolean {
+export function hasUnseenVipOwner({ holders, isCertain }: Vip): boolean {
   return holders.length === 0 && !isCertain
 }
 
 /** The directors that have one of the VIPs. */
-export function listHolders({ directors, vips }: ClusterParts): string[] {
+export function listVipOwners({ directors, vips }: ClusterParts): string[] {
   return namesOf(directors).filter(name => vips.some(({ holders }) => holders.includes(name)))
 }

@@ -22,7 +22,7 @@ import {
   listNames,
   listVariants,
   makeIdleEvent,
-  nameHolders,
+  nameVipOwners,
   simulateEvents,
 } from './moves.ts'
 import { describeDifferences, judgeGateway } from './path/differences.ts'
@@ -125,7 +125,7 @@ function keepDistinct<Item>(items: readonly Item[]): Item[] {
 /** Describes the moves, such as `192.0.2.10 moves to lvs2, and clients get no answer for up to 3.6 s`. */
 function describeMoves(courses: readonly VipFailoverResult[]): string {
   const moved = courses.filter(each => hasMoved(each) && each.after.length > 0)
-  const parts = [...Map.groupBy(moved, each => nameHolders(each) ?? 'an unknown director')].map(
+  const parts = [...Map.groupBy(moved, each => nameVipOwners(each) ?? 'an unknown director')].map(
     ([holder, own]) => `${withVerb(own.flatMap(listNames), 'moves', 'move', 3)} to ${holder}`,
   )
   const gap = formatLongestOutage(courses)

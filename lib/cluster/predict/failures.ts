@@ -32,7 +32,7 @@ import { predictServerFailure } from './services/server.ts'
 import { listSubjects } from './services/subjects.ts'
 import { judgeUnknownPools } from './services/takeover.ts'
 import { explainStay } from './stay.ts'
-import { cannotPredict, describeUnknownHolder, joinServices, unpredictable } from './words.ts'
+import { cannotPredict, describeUnknownVipOwner, joinServices, unpredictable } from './words.ts'
 
 /** A failure to simulate: a director dies, or one of its trackers fails. */
 export interface Failure {
@@ -302,7 +302,7 @@ function doubtStay(concern: Concern, script: string): Concern {
   return {
     ...concern,
     ...unpredictable,
-    text: describeUnknownHolder(joinWords(concern.about.vips ?? [], 3) || 'the role MASTER'),
+    text: describeUnknownVipOwner(joinWords(concern.about.vips ?? [], 3) || 'the role MASTER'),
     because: `${script} tries to stop keepalived, but that may fail or leave the VIPs there`,
     actions: [elsewhere(fix('Use exit 1 instead, and track the script without weight'))],
     isByDesign: true,

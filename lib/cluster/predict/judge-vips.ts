@@ -21,7 +21,7 @@ import { explainStandby } from './leaders.ts'
 import { findOutageSeconds, findSimulated, hasMoved, listNames, type Move } from './moves.ts'
 import { explainStay } from './stay.ts'
 import {
-  describeUnknownHolder,
+  describeUnknownVipOwner,
   findCause,
   fitToHost,
   formatPlace,
@@ -68,7 +68,7 @@ function findSharedVipConcern(move: Move, cluster: Cluster): SharedVipConcern | 
   if (doubt !== undefined)
     return {
       ...unpredictable,
-      describe: names => describeUnknownHolder(joinWords(names, 3)),
+      describe: names => describeUnknownVipOwner(joinWords(names, 3)),
       values: { reason: doubt.kind, director: doubt.director },
       ...explainDoubt(doubt, cluster),
     }
@@ -79,12 +79,12 @@ function findSharedVipConcern(move: Move, cluster: Cluster): SharedVipConcern | 
     describe,
     ...explain(move, cluster),
   })
-  const holders = joinWords(after)
+  const vipOwners = joinWords(after)
   if (isRestless)
-    return split('CRITICAL', names => `${withVerb(names, 'keeps', 'keep', 3)} moving between ${holders}`)
+    return split('CRITICAL', names => `${withVerb(names, 'keeps', 'keep', 3)} moving between ${vipOwners}`)
   if (after.length > 1) {
     const verb = `${hasMoved(move) ? '' : 'still '}${after.length === 2 ? 'both' : 'all'} have`
-    return split('CRITICAL', names => `${holders} ${verb} ${joinWords(names, 3)}: a split brain`)
+    return split('CRITICAL', names => `${vipOwners} ${verb} ${joinWords(names, 3)}: a split brain`)
   }
   const stay = judgeStay(move, cluster)
   if (stay !== undefined) return stay

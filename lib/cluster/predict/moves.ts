@@ -146,7 +146,7 @@ export function listVariants(moves: readonly Move[]): (readonly Move[])[] {
 }
 
 /** Names the VIP owners after the events: `lvs2`, `lvs2 or lvs3`, `lvs1 and lvs2`. Returns undefined if they are unknown. */
-export function nameHolders(course: VipFailoverResult): string | undefined {
+export function nameVipOwners(course: VipFailoverResult): string | undefined {
   if (course.doubt !== undefined) return listRivals(course)?.join(' or ')
   return joinWords(course.after) || 'no director'
 }

@@ -115,7 +115,7 @@ export function checkLogAccess(director: string): Action {
   return inspect(`Find out on ${director} why the agent has no log`, 'lvs-checks permissions')
 }
 
-export function describeUnknownHolder(names: string): string {
+export function describeUnknownVipOwner(names: string): string {
   return `the next owner of ${names} is unknown`
 }
 

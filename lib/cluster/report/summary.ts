@@ -13,7 +13,7 @@ import { isUnexplained } from '#model/group/group-faults.ts'
 import { isDoubt } from '#model/group/harms.ts'
 import type { Service } from '#model/parts.ts'
 import { listTestedServices } from '#model/services.ts'
-import { listHolders } from '#model/vips.ts'
+import { listVipOwners } from '#model/vips.ts'
 import { findClaim, type HealthClaim } from '#model/weigh/claim.ts'
 import { followClients } from '#predict/path/follow.ts'
 import { explainFault, type FaultExplanation, findDetails } from './explanation.ts'
@@ -163,7 +163,7 @@ function describeAgreement({ directors, vips, services }: Cluster): string {
 function describeRunning(cluster: Cluster): string {
   const { directors, vips, services, isOneHost, results } = cluster
   const claim: HealthClaim = findClaim(cluster)
-  const active = listHolders(cluster)
+  const active = listVipOwners(cluster)
   const isStandby =
     isOneHost && active.length === 0 && directors.some(({ instances }) => instances.or([]).length > 0)
   const held = count(vips.filter(({ holders }) => holders.length > 0).length, 'VIP')

@@ -37,8 +37,8 @@ export function listFloatingStates(
 /** True unless exactly one director is MASTER, and holds the address. */
 export function isUnsettled(floating: FloatingAddress, views: readonly HostView[]): boolean {
   const known = listFloatingStates(floating, views).filter(({ isHeld }) => isHeld !== undefined)
-  const holders = known.filter(({ isHeld }) => isHeld)
+  const vipOwners = known.filter(({ isHeld }) => isHeld)
   const isWrong = ({ instance: { role }, isHeld }: FloatingAddressState) =>
     role !== 'unknown' && (role === 'MASTER') !== isHeld
-  return known.length > 0 && (holders.length !== 1 || known.some(isWrong))
+  return known.length > 0 && (vipOwners.length !== 1 || known.some(isWrong))
 }

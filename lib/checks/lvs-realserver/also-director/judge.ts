@@ -11,7 +11,7 @@ import { addressesOf, familyOf } from '#core/address.ts'
 import { hostAt, placeholder } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import type { ForwardedService, LocalFacts, OwnTableFacts } from '../facts.ts'
-import { isHolder } from '../interfaces/director-links.ts'
+import { isVipOwner } from '../interfaces/director-links.ts'
 import { reportUnreadableSetting } from '../settings/rules.ts'
 import { aboutVips, isInUse, type Vip } from '../vips/vip-state.ts'
 import { report } from './rules.ts'
@@ -64,7 +64,7 @@ export function judgeDirectorLoop(vips: readonly Vip[], { director, redirects = 
   // A redirected request has another address when it reaches IPVS.
   if ((backupOnly !== 0 && !lacksBackupDaemon) || Object.keys(redirects).length > 0) return []
   const balanced = vips.filter(
-    vip => director.shared.includes(vip.address) && isInUse(vip) && !isHolder(vip.holdings),
+    vip => director.shared.includes(vip.address) && isInUse(vip) && !isVipOwner(vip.holdings),
   )
   if (balanced.length === 0) return []
   const cause =

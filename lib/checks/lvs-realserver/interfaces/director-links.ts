@@ -64,6 +64,6 @@ export function findDirectorFacingLinks(
  * True if this host has the VIP as the active director does: on an interface that clients reach.
  * A real server has it on lo, a dummy interface or a tunnel.
  */
-export function isHolder(holdings: readonly AddressAssignment[]): boolean {
+export function isVipOwner(holdings: readonly AddressAssignment[]): boolean {
   return holdings.some(({ interface: own }) => !isLoopback(own) && own.kind !== 'dummy' && !isTunnel(own))
 }

@@ -56,7 +56,7 @@ export function judgeOnDirector(facts: LocalFacts, options: RealServerOptions): 
     options.state.findLast(each => each.rule === rule)?.state === 'OK'
   const circumstances = { held: new Set(held.map(({ key }) => key)), unused: new Set(options['unused-pool']) }
   const problems = [
-    ...judgeServices(held, facts, options).map(reportAsHolder),
+    ...judgeServices(held, facts, options).map(reportAsVipOwner),
     ...judgeServices(standing, asStandby, options)
       .filter(each => !isExcused(each))
       .map(reportAsStandby),
@@ -176,7 +176,7 @@ function listProvenPaths({ ways, rises }: PathFacts): PathFacts['ways'] {
  * Adapts a finding to the director that holds the VIP.
  * A closed or blocked port affects all clients there: no health check sends them to another server.
  */
-function reportAsHolder(finding: Finding): Finding {
+function reportAsVipOwner(finding: Finding): Finding {
   const { checksPass: _, blocks, ...values } = finding.values ?? {}
   const isTotal =
     blocks !== undefined || finding.rule === 'service-down' || finding.rule === 'service-not-on-vip'

@@ -48,9 +48,18 @@ export function toObstacle(
   tracker?: Tracker,
   failing: readonly TrackerRef[] = [],
 ): FailoverObstacle {
-  const { kind, instance, master: holderPriority, backup: priority } = defeat
+  const { kind, instance, master: vipOwnerPriority, backup: priority } = defeat
   const [weight, neededWeight] = tracker ? [tracker.weight, suggestWeight(tracker, defeat)] : [0, 0]
-  return { kind, ...directors, instance, holderPriority, priority, weight, neededWeight, failing }
+  return {
+    kind,
+    ...directors,
+    instance,
+    holderPriority: vipOwnerPriority,
+    priority,
+    weight,
+    neededWeight,
+    failing,
+  }
 }
 
 /** A round weight with which the BACKUP wins, if all directors use it. 0 if none is enough. */

@@ -21,7 +21,7 @@ import { isAccepted, isLive, type SimulatedInstance, type VrrpMachine } from './
 import { findEffect } from './priority.ts'
 import { type EventPlan, initialStateOf, makePlan, nodeOf, type SimulationEvent } from './steps.ts'
 import { findTrackers, isSameTracker, keyOf, listUses, listWatches } from './trackers.ts'
-import { findTrials, listHolders, type Trial, type VipTrialOutcome } from './trial.ts'
+import { findTrials, listVipOwners, type Trial, type VipTrialOutcome } from './trial.ts'
 import { type AssumedState, stateOf } from './world.ts'
 
 export interface ElectionResult {
@@ -73,7 +73,7 @@ export function resolveElection(
     return {
       vips: lot.vips,
       instance: nameInstanceOfVips(lot, event.director),
-      before: listHolders(lot, best),
+      before: listVipOwners(lot, best),
       after: fate.after,
       ...joinTimes(alike),
       ...(fate.isRestless && { isRestless: true }),
@@ -103,7 +103,7 @@ export function resolveUntouchedElection(
   const machine = assembleMachine(before, zeroTimerPhases)
   const ending: FinalState = { before, plan: makePlan(before, event), machine, event, uses: new Map() }
   return arena.lots.map(lot => {
-    const after = listHolders(lot, before)
+    const after = listVipOwners(lot, before)
     const obstacles = listObstacles(lot, { after, isRestless: false }, ending)
     return { vips: lot.vips, instance: nameInstanceOfVips(lot, director), before: after, after, obstacles }
   })
@@ -204,9 +204,9 @@ function listObstacles(
   const isReplaced = (seat: DirectorInstance): boolean =>
     event.kind === 'reloads' && seat.director === event.director && !seat.isNext
   const nodes = lot.claims.flatMap(({ seat }) => (isReplaced(seat) ? [] : nodeOf(before, machine, seat)))
-  const holders = nodes.filter(({ seat }) => after.includes(seat.director))
-  if (holders.length > 1 || isRestless) return explainSplit(holders, ending)
-  const [holder] = holders
+  const vipOwners = nodes.filter(({ seat }) => after.includes(seat.director))
+  if (vipOwners.length > 1 || isRestless) return explainSplit(vipOwners, ending)
+  const [holder] = vipOwners
   if (holder !== undefined && (event.kind !== 'fails' || !uses.has(holder.seat.unit)))
     return explainLateness(holder, nodes, ending)
   const others = [...before.world.reports.keys()].filter(
@@ -223,8 +223,8 @@ function at({ director }: DirectorInstance, mark: LineMark | undefined): Pick<Fa
 }
 
 /** Explains why several directors have the same VIPs. Each VIP owner but the best one should have yielded. */
-function explainSplit(holders: readonly SimulatedInstance[], { before }: FinalState): FailoverObstacle[] {
-  const ranked = holders.toSorted((one, other) => other.condition.priority - one.condition.priority)
+function explainSplit(vipOwners: readonly SimulatedInstance[], { before }: FinalState): FailoverObstacle[] {
+  const ranked = vipOwners.toSorted((one, other) => other.condition.priority - one.condition.priority)
   const explain = (sender: SimulatedInstance, receiver: SimulatedInstance): FailoverObstacle | undefined => {
     const link = receiver.incoming.find(({ from }) => from === sender)
     const refusal =
@@ -266,17 +266,17 @@ function explainSplit(holders: readonly SimulatedInstance[], { before }: FinalSt
 
 /** Explains why a director with the better priority takes over late, or why a new priority does not move the VIPs. */
 function explainLateness(
-  holder: SimulatedInstance,
+  vipOwner: SimulatedInstance,
   nodes: readonly SimulatedInstance[],
   { before, event }: FinalState,
 ): FailoverObstacle[] {
-  const { seat, changes } = holder
+  const { seat, changes } = vipOwner
   const hasPreempted =
     changes.length > 0 &&
     nodes.some(each => each.role === 'BACKUP' && initialStateOf(before, each.seat).role === 'MASTER')
-  const slowest = (hasPreempted ? holder.unit : []).reduce(
+  const slowest = (hasPreempted ? vipOwner.unit : []).reduce(
     (one, other) => (other.settings.preemptDelay > one.settings.preemptDelay ? other : one),
-    holder,
+    vipOwner,
   )
   const seconds = slowest.settings.preemptDelay
   if (hasPreempted && seconds > 0 && (changes.at(-1) ?? 0) >= seconds) {
@@ -287,11 +287,11 @@ function explainLateness(
   return nodes
     .filter(
       ({ role, settings, condition }) =>
-        role === 'BACKUP' && settings.nopreempt && condition.priority > holder.condition.priority,
+        role === 'BACKUP' && settings.nopreempt && condition.priority > vipOwner.condition.priority,
     )
     .map(({ seat: { director, instance }, seat: own, condition: { priority: backup } }) => ({
       ...toObstacle(
-        { kind: 'nopreempt', instance: instance.name, master: holder.condition.priority, backup },
+        { kind: 'nopreempt', instance: instance.name, master: vipOwner.condition.priority, backup },
         { director, holder: seat.director },
       ),
       ...at(own, instance.nopreempt),
@@ -326,7 +326,7 @@ function listPriorityComparisons(member: SimulatedInstance): MemberComparison[] 
 function explainStandby(
   director: string,
   node: SimulatedInstance | undefined,
-  holder: SimulatedInstance | undefined,
+  vipOwner: SimulatedInstance | undefined,
   ending: FinalState,
 ): FailoverObstacle | undefined {
   const { keepalived, model } = ending.before.world.reports.get(director)?.director ?? {}
@@ -334,9 +334,9 @@ function explainStandby(
   if (keepalived === 'host down' && model?.instances.length === 0) return { kind: keepalived, director }
   if (node === undefined) return { kind: 'no such instance', director }
   if (node.role === 'off') return { kind: keepalived === 'host down' ? keepalived : 'stopped', director }
-  const use = holder && ending.uses.get(holder.seat.unit)
-  if (holder !== undefined && use?.ignoredFor !== undefined)
-    return { kind: 'tracker ignored', director, reason: use.ignoredFor, ...at(holder.seat, use.mark) }
+  const use = vipOwner && ending.uses.get(vipOwner.seat.unit)
+  if (vipOwner !== undefined && use?.ignoredFor !== undefined)
+    return { kind: 'tracker ignored', director, reason: use.ignoredFor, ...at(vipOwner.seat, use.mark) }
   const setback = setbacks
     .getOrInsertComputed(ending, () => new Map())
     .getOrInsertComputed(node.unit, unit => ({
@@ -350,17 +350,17 @@ function explainStandby(
   ])
   if (defeat === undefined) return undefined
   const { instance, member, from } = defeat
-  if (holder === undefined || use === undefined || from.unit !== holder.unit)
+  if (vipOwner === undefined || use === undefined || from.unit !== vipOwner.unit)
     return member === node
       ? undefined
       : { kind: 'sync group', director, instance, ...at(member.seat, member.seat.instance.mark) }
   const own = listWatches(from.seat.instance).find(each => isSameTracker(each, use) && !each.ignoredFor)
   const failing: TrackerRef[] = listFailing([member], ending, false)
   return {
-    ...toObstacle(defeat, { director, holder: holder.seat.director }, own, failing),
+    ...toObstacle(defeat, { director, holder: vipOwner.seat.director }, own, failing),
     ...(defeat.kind === 'nopreempt'
       ? at(member.seat, member.seat.instance.nopreempt)
-      : at(holder.seat, (own ?? use).mark)),
+      : at(vipOwner.seat, (own ?? use).mark)),
   }
 }
 

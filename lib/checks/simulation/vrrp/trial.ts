@@ -118,13 +118,13 @@ function isUsable(
   return device === undefined || readIn(seat, keyOf({ kind: 'interface', name: device })) === 0
 }
 
-const knownHolders = new WeakMap<PreEventState, Map<ClaimedVips, readonly string[]>>()
+const knownVipOwners = new WeakMap<PreEventState, Map<ClaimedVips, readonly string[]>>()
 
-export function listHolders(lot: ClaimedVips, before: PreEventState): readonly string[] {
+export function listVipOwners(lot: ClaimedVips, before: PreEventState): readonly string[] {
   const holds = (claim: VipClaim): boolean =>
     initialStateOf(before, claim.seat).role === 'MASTER' &&
     isUsable(claim, (seat, key) => readTrackerValue(before.world, seat, key))
-  return knownHolders
+  return knownVipOwners
     .getOrInsertComputed(before, () => new Map())
     .getOrInsertComputed(lot, () => listNames(before, lot.claims.filter(holds)))
 }
@@ -142,7 +142,7 @@ function findTrialOutcome(
   machine: VrrpMachine,
   restlessFrom: number,
 ): VipTrialOutcome {
-  const first = listHolders(lot, before)
+  const first = listVipOwners(lot, before)
   const isStill = ({ seat }: VipClaim): boolean => nodeOf(before, machine, seat).changes.length === 0
   // Only a plan without a key can change an interface.
   if (plan.key !== undefined && lot.claims.every(isStill))
@@ -166,11 +166,11 @@ function findTrialOutcome(
   }
   let [after, since, changed, vacant, shared] = [first, 0, false, 0, 0]
   for (const time of moments) {
-    const holders = listNames(before, listClaimsAt(time))
-    if (holders.length === after.length && holders.every((name, at) => name === after[at])) continue
+    const vipOwners = listNames(before, listClaimsAt(time))
+    if (vipOwners.length === after.length && vipOwners.every((name, at) => name === after[at])) continue
     if (after.length === 0) vacant += time - since
     if (after.length > 1) shared += time - since
-    after = holders
+    after = vipOwners
     since = time
     changed = true
   }

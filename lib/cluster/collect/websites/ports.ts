@@ -67,10 +67,10 @@ export function listWebPorts(gathered: UntimedSnapshot, plan: Plan, site: Site):
     const { host: vip = '', port } = parseEndpoint(service.replace(/^TCP /, '')) ?? {}
     // An agent must not choose the target of a request.
     if (!service.startsWith('TCP ') || port === undefined || !index.isVip(vip)) return []
-    const isHolder = ({ services = [] }: HostView): boolean =>
+    const isVipOwner = ({ services = [] }: HostView): boolean =>
       services.some(each => each.key === service && each.isHeld)
     const { holders = [], others = [] } = Object.groupBy(views, each =>
-      isHolder(each) ? 'holders' : 'others',
+      isVipOwner(each) ? 'holders' : 'others',
     )
     const [holder] = holders
     const proxy = [...holders, ...others].map(each => findProxy(each, service)).find(Boolean)
@@ -83,10 +83,10 @@ export function listWebPorts(gathered: UntimedSnapshot, plan: Plan, site: Site):
       )
     const isSilent = ({ rule, values }: SentProblem): boolean =>
       hasTrait(values?.reason ?? rule, 'no connection') && values?.isConnected !== true
-    const isOfHolder = ({ state, about, values }: SentProblem): boolean =>
+    const isOfVipOwner = ({ state, about, values }: SentProblem): boolean =>
       state === 'CRITICAL' && values?.role === 'holder' && about?.services?.includes(service) === true
     const isBroken: boolean = reports.some(
-      each => each.host === holder?.host && each.problems.some(isOfHolder),
+      each => each.host === holder?.host && each.problems.some(isOfVipOwner),
     )
     const empty = (proxy ? readTree(proxy).pools : []).filter(each => hasServer(each) === 'no')
     const asksStandbys: boolean =

@@ -35,12 +35,17 @@ export async function planReplacement(path: string, probes: Probes): Promise<Key
     ])
   const hasBegun: boolean = existsSync(pendingHosts)
   const addresses: string[] = hasBegun ? (readText(pendingHosts).match(/\S+/g) ?? []) : [...sites.keys()]
-  const holders: KeyHolder[] = addresses.map(address => describeHolder(address, sites.get(address) ?? own))
+  const vipOwners: KeyHolder[] = addresses.map(address =>
+    describeVipOwner(address, sites.get(address) ?? own),
+  )
   // One host may have two addresses. It must get the new key before it loses the old one.
-  return { hasBegun, holders: holders.toSorted((one, other) => Number(other.isSetUp) - Number(one.isSetUp)) }
+  return {
+    hasBegun,
+    holders: vipOwners.toSorted((one, other) => Number(other.isSetUp) - Number(one.isSetUp)),
+  }
 }
 
-function describeHolder(address: string, written: Site): KeyHolder {
+function describeVipOwner(address: string, written: Site): KeyHolder {
   const site: Site = addTransport(
     written,
     addSiteOptions({ ...defaultsOf(directorsOptions), ssh: true }, written),

@@ -91,7 +91,7 @@ async function writeScript(
     return renderReplacement(
       await planReplacement(given.site, probes),
       await chooseOwner(given.owner ?? (await findKeyOwner(probes, deadline)), probes, deadline),
-      holder => listLoginWords(holder.site, given.login),
+      vipOwner => listLoginWords(vipOwner.site, given.login),
     )
   const owner = given.undo ? undefined : await chooseOwner(given.owner, probes, deadline)
   const ask = (path: string) => queryClusterHosts(path, given.login, { ...program, probes }, deadline)

@@ -29,7 +29,7 @@ export type NoFailoverReason =
 type InstanceWithElectionState = Instance & { readonly standing: InstanceElectionState }
 
 /** The director that has a VIP. */
-export interface Holder {
+export interface VipOwner {
   readonly name: string
   readonly instance: InstanceWithElectionState
   /** The instance, then the others of its sync group. */
@@ -57,7 +57,7 @@ export function findInstanceOfVip(
 }
 
 /** Returns the one director that has a VIP. Returns undefined unless its instance is MASTER, and has not just taken over. */
-export function findHolder(vip: string, cluster: Cluster): Holder | undefined {
+export function findVipOwner(vip: string, cluster: Cluster): VipOwner | undefined {
   const { findVip, findDirector, problems } = cluster
   const [name, ...others] = findVip(vip).holders
   const instances = findDirector(name)?.instances.or([]) ?? []
@@ -73,10 +73,10 @@ export function findHolder(vip: string, cluster: Cluster): Holder | undefined {
 }
 
 /** Finds why the VIP stays, by following a failure from the trackers of its owner to the election. */
-export function findNoFailoverReason(holder: Holder, cluster: Cluster): NoFailoverReason | undefined {
-  const listed = holder.members.flatMap(({ standing }) => standing.trackers)
+export function findNoFailoverReason(vipOwner: VipOwner, cluster: Cluster): NoFailoverReason | undefined {
+  const listed = vipOwner.members.flatMap(({ standing }) => standing.trackers)
   const all = groupAlike(listed, ({ kind, name }) => `${kind} ${name}`).map(([each]) =>
-    addMistake(each, holder),
+    addMistake(each, vipOwner),
   )
   const watching = all.filter(mayTestService)
   const having = (state: TrackerState['state']) => some(watching.filter(each => each.state === state))
@@ -85,15 +85,16 @@ export function findNoFailoverReason(holder: Holder, cluster: Cluster): NoFailov
   if (failing?.some(({ weight }) => weight === 0)) return undefined
   // The other directors, except those that are known not to have the instance.
   const standbys = cluster.directors.filter(
-    each => each.name !== holder.name && (!each.instances.or(undefined) || findRival(holder.instance, each)),
+    each =>
+      each.name !== vipOwner.name && (!each.instances.or(undefined) || findRival(vipOwner.instance, each)),
   )
   if (failing !== undefined)
-    return combineStandbyReasons(standbys.map(each => explainStandby(holder, each, failing)))
-  const stoppers = cluster.findDirector(holder.name)?.stoppers
+    return combineStandbyReasons(standbys.map(each => explainStandby(vipOwner, each, failing)))
+  const stoppers = cluster.findDirector(vipOwner.name)?.stoppers
   const mayStop: boolean = watching.some(({ name }) => (stoppers?.get(name) ?? 'no') !== 'no')
   const foreseen = mayStop
     ? undefined
-    : combineStandbyReasons(standbys.map(each => predictStandbyObstacle(holder, each, watching)))
+    : combineStandbyReasons(standbys.map(each => predictStandbyObstacle(vipOwner, each, watching)))
   const beginning = having('begins to fail')
   if (beginning !== undefined) return foreseen ?? { kind: 'not-yet', trackers: beginning }
   const hanging = having('hangs')
@@ -102,10 +103,11 @@ export function findNoFailoverReason(holder: Holder, cluster: Cluster): NoFailov
   if (notRun !== undefined) return { kind: 'not-run', trackers: notRun }
   const ignored = some(all.filter(({ ignoredFor }) => ignoredFor !== undefined))
   const reason = ignored?.[0].ignoredFor
-  if (ignored && reason) return { kind: 'tracker ignored', director: holder.name, reason, trackers: ignored }
-  const left = findMissingSyncGroup(holder, cluster)
+  if (ignored && reason)
+    return { kind: 'tracker ignored', director: vipOwner.name, reason, trackers: ignored }
+  const left = findMissingSyncGroup(vipOwner, cluster)
   if (left !== undefined) return left
-  if (watching.length === 0) return explainUntracked(holder)
+  if (watching.length === 0) return explainUntracked(vipOwner)
   const trackers = some(watching.filter(({ isReversed }) => !isReversed))
   if (trackers === undefined) return undefined
   if (trackers.every(({ state }) => state === 'succeeds')) return { kind: 'succeeds', trackers }
@@ -130,9 +132,13 @@ function findRival({ name, held: [vip] }: Instance, { instances }: Director): In
 }
 
 /** Returns what keeps a standby from taking over while these trackers fail on the VIP owner. */
-function explainStandby(holder: Holder, standby: Director, trackers: Trackers): NoFailoverReason | undefined {
+function explainStandby(
+  vipOwner: VipOwner,
+  standby: Director,
+  trackers: Trackers,
+): NoFailoverReason | undefined {
   const about = { director: standby.name, trackers }
-  const rival = findRival(holder.instance, standby)
+  const rival = findRival(vipOwner.instance, standby)
   if (rival === undefined) return standby.isUp.or(true) ? undefined : { kind: 'host down', ...about }
   if (rival.role === 'stopped') return { kind: 'stopped', ...about }
   const fails = ({ state, ignoredFor }: TrackerState) => state === 'fails' && ignoredFor === undefined
@@ -140,7 +146,7 @@ function explainStandby(holder: Holder, standby: Director, trackers: Trackers): 
   // If a script has failed since the start, the log does not mention the FAULT state.
   if (rival.role === 'FAULT' || failing.length > 0) return { kind: 'FAULT', failing, ...about }
   const findCurrent = (each: InstanceElectionState) => each.effectivePriority ?? findPriority(each, fails)
-  return elect(holder, standby, trackers, [findCurrent, findCurrent], fails)
+  return elect(vipOwner, standby, trackers, [findCurrent, findCurrent], fails)
 }
 
 /**
@@ -148,15 +154,18 @@ function explainStandby(holder: Holder, standby: Director, trackers: Trackers): 
  * If one of them can move the VIP, a small weight is only a preference.
  */
 function predictStandbyObstacle(
-  holder: Holder,
+  vipOwner: VipOwner,
   standby: Director,
   watching: readonly TrackerState[],
 ): NoFailoverReason | undefined {
   const trackers = some(watching)
   // The content of a file can cause the FAULT state.
   const mayFault = (each: TrackerState) => mayTestService(each) && (each.weight === 0 || each.kind === 'file')
-  if (!trackers || holder.members.some(({ standing }) => standing.trackers.some(mayFault))) return undefined
-  const reason = elect(holder, standby, trackers, [each => findPriority(each, mayTestService), findPriority])
+  if (!trackers || vipOwner.members.some(({ standing }) => standing.trackers.some(mayFault))) return undefined
+  const reason = elect(vipOwner, standby, trackers, [
+    each => findPriority(each, mayTestService),
+    findPriority,
+  ])
   return reason && 'holder' in reason ? { ...reason, isForeseen: true } : undefined
 }
 
@@ -165,7 +174,7 @@ function predictStandbyObstacle(
  * Unlike the simulation, it needs no description of the directors.
  */
 function elect(
-  { name: holder, members }: Holder,
+  { name: vipOwner, members }: VipOwner,
   standby: Director,
   trackers: Trackers,
   [ofHolder, ofStandby]: readonly [
@@ -200,14 +209,17 @@ function elect(
     ),
   )
   const failing = defeat.rival.trackers.filter(failsThere)
-  return { ...toObstacle(defeat, { director, holder }, own?.[0], failing), trackers: own ?? trackers }
+  return {
+    ...toObstacle(defeat, { director, holder: vipOwner }, own?.[0], failing),
+    trackers: own ?? trackers,
+  }
 }
 
 /**
  * Marks a tracked script as not run if check_keepalived_config shows that it cannot run.
  * Without a log, nothing else shows that.
  */
-function addMistake(tracker: TrackerState, { mistakes }: Holder): TrackerState {
+function addMistake(tracker: TrackerState, { mistakes }: VipOwner): TrackerState {
   if (tracker.state !== 'unknown' || tracker.program === undefined) return tracker
   const [refusal] = mistakes.flatMap(({ rule, values }) =>
     values.script === tracker.program ? (findConfigRule(rule)?.refusal ?? []) : [],
@@ -215,7 +227,7 @@ function addMistake(tracker: TrackerState, { mistakes }: Holder): TrackerState {
   return refusal === undefined ? tracker : { ...tracker, state: 'not run', refusal }
 }
 
-function explainUntracked({ instance, mistakes }: Holder): NoFailoverReason {
+function explainUntracked({ instance, mistakes }: VipOwner): NoFailoverReason {
   if (
     mistakes.some(({ rule, about }) => rule === 'track-unknown' && about?.instances?.includes(instance.name))
   )
@@ -237,7 +249,7 @@ function combineStandbyReasons(
 
 /** Finds another instance that has left the VIP owner because of a failure there. No sync group has moved this VIP along. */
 function findMissingSyncGroup(
-  { name, members, instances }: Holder,
+  { name, members, instances }: VipOwner,
   { findVip }: Cluster,
 ): NoFailoverReason | undefined {
   for (const other of instances) {

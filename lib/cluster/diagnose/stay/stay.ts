@@ -6,7 +6,7 @@ import type { Service } from '#model/parts.ts'
 import { isOfWebsite, type Problem, problemsOf } from '#model/problem.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import type { MissedFailover } from '../details.ts'
-import { findHolder, findInstanceOfVip, findNoFailoverReason, type Holder } from './reason.ts'
+import { findInstanceOfVip, findNoFailoverReason, findVipOwner, type VipOwner } from './reason.ts'
 
 /** For this many seconds after a change of role, a service that does not run has probably never started. */
 const afterChange = 3_600
@@ -21,22 +21,29 @@ export function findMissedFailover(fault: Fault, cluster: Cluster): MissedFailov
   const outage = all.find(isLocalOutage)
   const stuck = all.find(({ rule, values }) => rule === 'no-takeover' && values.holder === 'this host')
   const [vip] = (outage ?? stuck)?.vips ?? []
-  const holder = vip === undefined ? undefined : findHolder(vip, cluster)
-  if (vip === undefined || holder === undefined) return undefined
+  const vipOwner = vip === undefined ? undefined : findVipOwner(vip, cluster)
+  if (vip === undefined || vipOwner === undefined) return undefined
   const [service] = outage?.services ?? []
   const own = all.filter(
-    ({ host, values, state }) => host === holder.name && values.role === 'holder' && state !== 'UNKNOWN',
+    ({ host, values, state }) => host === vipOwner.name && values.role === 'holder' && state !== 'UNKNOWN',
   )
   // Otherwise the fault may lie before the director or behind it, where a failover does not help.
-  if (own.length === 0 && stuck?.host !== holder.name && !isWorseThanStandby(holder, service))
+  if (own.length === 0 && stuck?.host !== vipOwner.name && !isWorseThanStandby(vipOwner, service))
     return undefined
   const notify = own.some(({ rule }) => rule === 'service-down')
-    ? findNotify(holder, service, cluster)
+    ? findNotify(vipOwner, service, cluster)
     : undefined
-  const reason = findNoFailoverReason(holder, cluster)
+  const reason = findNoFailoverReason(vipOwner, cluster)
   const caveat = findCaveat(own, service, cluster)
   return (
-    (notify ?? reason) && { vip, holder: holder.name, instance: holder.instance.name, notify, reason, caveat }
+    (notify ?? reason) && {
+      vip,
+      holder: vipOwner.name,
+      instance: vipOwner.instance.name,
+      notify,
+      reason,
+      caveat,
+    }
   )
 }
 
@@ -75,7 +82,7 @@ function isLocalOutage({ place, state, services = new Set() }: Problem): boolean
 }
 
 /** True if the VIP owner fails a direct request too, but a standby responds to it. */
-function isWorseThanStandby({ name }: Holder, service: Service | undefined): boolean {
+function isWorseThanStandby({ name }: VipOwner, service: Service | undefined): boolean {
   const { direct = [] } = service ?? {}
   return (
     direct.some(({ host, problem }) => host === name && problem !== undefined) &&
@@ -88,7 +95,7 @@ function isWorseThanStandby({ name }: Holder, service: Service | undefined): boo
  * A service that also runs on a standby does not wait for a change of role.
  */
 function findNotify(
-  { instance }: Holder,
+  { instance }: VipOwner,
   service: Service | undefined,
   { directors }: Cluster,
 ): MissedFailover['notify'] {

@@ -35,32 +35,32 @@ export function judgeAnnouncements(facts: Facts): Problem[] {
   const { snapshot } = facts
   const { neighbours, views } = snapshot
   if (neighbours === undefined) return []
-  const findHolder = ({ holders, isCertain }: Vip): string | undefined =>
+  const findVipOwner = ({ holders, isCertain }: Vip): string | undefined =>
     isCertain && holders.length === 1 ? holders[0] : undefined
   const stale = neighbours.filter(
-    ({ vip, holder }) => holder !== undefined && holder === findHolder(facts.findVip(vip)),
+    ({ vip, holder }) => holder !== undefined && holder === findVipOwner(facts.findVip(vip)),
   )
   // No ARP entry leads to a routed VIP.
   const seen = new Set([...neighbours.map(({ vip }) => vip), ...views.flatMap(({ routed = [] }) => routed)])
   const unseen = facts.vips.filter(
-    each => !seen.has(each.address) && findHolder(each) && isVipSilent(each.address, snapshot),
+    each => !seen.has(each.address) && findVipOwner(each) && isVipSilent(each.address, snapshot),
   )
-  return facts.directors.flatMap(holder =>
+  return facts.directors.flatMap(vipOwner =>
     [
       ...reportStale(
-        stale.filter(each => each.holder === holder.name),
-        holder,
+        stale.filter(each => each.holder === vipOwner.name),
+        vipOwner,
       ),
       ...guessSplit(
-        unseen.filter(each => findHolder(each) === holder.name),
-        holder,
+        unseen.filter(each => findVipOwner(each) === vipOwner.name),
+        vipOwner,
         snapshot,
       ),
-    ].map(each => toProblem(holder.name, each, facts)),
+    ].map(each => toProblem(vipOwner.name, each, facts)),
   )
 }
 
-function reportStale(entries: readonly VipNeighbour[], holder: Director): Finding[] {
+function reportStale(entries: readonly VipNeighbour[], vipOwner: Director): Finding[] {
   if (entries.length === 0) return []
   const vips: string[] = unique(entries.map(({ vip }) => vip))
   const formers: string = joinWords(unique(entries.flatMap(({ director }) => director ?? [])))
@@ -69,7 +69,7 @@ function reportStale(entries: readonly VipNeighbour[], holder: Director): Findin
   const finding = report('vip-not-announced', text, {
     about: { vips },
     values: { former: formers, oldMac: entries[0]?.mac },
-    actions: adviseAnnouncement(vips, holder),
+    actions: adviseAnnouncement(vips, vipOwner),
   })
   return [finding]
 }
@@ -78,12 +78,12 @@ function reportStale(entries: readonly VipNeighbour[], holder: Director): Findin
  * Reports a past split brain: another director has left the MASTER role long after the VIP owner has taken it, so both were
  * MASTER.
  */
-function guessSplit(vips: readonly Vip[], holder: Director, { began }: Snapshot): Finding[] {
+function guessSplit(vips: readonly Vip[], vipOwner: Director, { began }: Snapshot): Finding[] {
   const splits = vips.flatMap(({ address, instances }) => {
-    const since: number | undefined = instances.get(holder.name)?.past?.master?.since
-    const age: number = since === undefined ? 0 : (began + holder.clock.ahead - since) / 1000
+    const since: number | undefined = instances.get(vipOwner.name)?.past?.master?.since
+    const age: number = since === undefined ? 0 : (began + vipOwner.clock.ahead - since) / 1000
     return [...instances].flatMap(([other, { past }]) =>
-      other !== holder.name &&
+      other !== vipOwner.name &&
       past?.idle?.isExact &&
       past.idle.seconds < Math.min(age - handOver, maxEntrySeconds)
         ? { address, other, seconds: past.idle.seconds }
@@ -97,7 +97,7 @@ function guessSplit(vips: readonly Vip[], holder: Director, { began }: Snapshot)
   const finding = report('short-split-brain', text, {
     about: { vips: addresses },
     values: { former: first.other, seconds: first.seconds },
-    actions: adviseAnnouncement(addresses, holder),
+    actions: adviseAnnouncement(addresses, vipOwner),
   })
   return [finding]
 }

@@ -18,7 +18,7 @@ import { findTrafficThresholds } from '../traffic.ts'
 import { findFloatingRole, interpretForRole } from './floating-roles.ts'
 import { isAnswerToDirector } from './gateways.ts'
 import { isOfFollower } from './leaders.ts'
-import { interpretSecondHolder, interpretUnanswered, isAboutHolder } from './vip-ownership.ts'
+import { interpretSecondVipOwner, interpretUnanswered, isAboutVipOwner } from './vip-ownership.ts'
 
 /** Returns what a finding means for the cluster; undefined if it is the usual state of this cluster. */
 export function interpretFinding(finding: Problem, facts: Facts): Problem | undefined {
@@ -36,14 +36,14 @@ export function interpretFinding(finding: Problem, facts: Facts): Problem | unde
     case 'gateway':
       return unless(isAnswerToDirector(finding, facts))
     case 'address-conflict':
-      return unless(isAboutHolder(finding, facts))
+      return unless(isAboutVipOwner(finding, facts))
     case 'listen-overflows':
       return unless(
         findTrafficThresholds(facts.snapshot.trafficSettings, finding.about.services ?? []) === undefined,
       )
     case 'split-brain':
     case 'duplicate-on-holder':
-      return interpretSecondHolder(finding, facts)
+      return interpretSecondVipOwner(finding, facts)
     case 'vip-unanswered':
       return interpretUnanswered(finding, facts)
     case 'stale-neighbour':

@@ -53,8 +53,8 @@ function listUnproven({ source, sighting: { alarms = [] } }: FailingSource, fact
   const isServer: boolean = facts.findDirector(source.host) === undefined
   if (!host?.isUp.or(true) || (isServer && host.isPlanned)) return []
   const hasMoved = ({ vip }: Service): boolean => {
-    const holders: readonly string[] = vip === undefined ? [] : facts.findVip(vip).holders
-    return holders.length > 0 && !holders.includes(source.host)
+    const vipOwners: readonly string[] = vip === undefined ? [] : facts.findVip(vip).holders
+    return vipOwners.length > 0 && !vipOwners.includes(source.host)
   }
   return alarms.flatMap(key => facts.index.findServices(key)).filter(each => isServer || !hasMoved(each))
 }

@@ -22,7 +22,7 @@ import type { ClusterParts, DirectorTree } from '../parts.ts'
 import type { Problem } from '../problem.ts'
 import { listActiveServices, listHeldSockets } from '../traffic.ts'
 import { groupByService } from '../trees.ts'
-import { hasUnseenHolder } from '../vips.ts'
+import { hasUnseenVipOwner } from '../vips.ts'
 import { judgeLostEntries } from './other-servers.ts'
 
 export function judgeTrees(facts: Facts): Problem[] {
@@ -89,7 +89,7 @@ function findCircumstances(
     }),
   )
   const isUnseen = (key: string): boolean =>
-    index.findServices(key).some(({ vip }) => hasUnseenHolder(findVip(vip)))
+    index.findServices(key).some(({ vip }) => hasUnseenVipOwner(findVip(vip)))
   const asked = new Set(
     [...groupByService(tree.websites)].flatMap(([key, websites]) =>
       listPoolsReachedBy(websites, index.findServices(key)[0]?.request),

@@ -45,7 +45,7 @@ export function isDoubled({ instances, holders }: Vip): boolean {
  * Turns a reported split brain into an address conflict if only one director has the VIP. check_vip_conflict cannot tell the
  * other director from a foreign host.
  */
-export function interpretSecondHolder(finding: Problem, { findVip }: ClusterParts): Problem {
+export function interpretSecondVipOwner(finding: Problem, { findVip }: ClusterParts): Problem {
   const { rule: reportedRule, servers, values, actions } = finding
   const vips: Vip[] = [...(finding.vips ?? [])].map(findVip)
   if (vips.some(isDoubled) || !vips[0]?.isCertain || vips[0].holders.length === 0) return finding
@@ -83,7 +83,7 @@ function adviseStatus(parts: ClusterParts): Hint {
  * True if the unknown host in an address conflict is the VIP owner. A BACKUP may not know the MASTER on a second network.
  * If the MASTER sees no other host, it is the unknown one itself.
  */
-export function isAboutHolder({ host, vips = new Set() }: Problem, { findings, findVip }: Facts): boolean {
+export function isAboutVipOwner({ host, vips = new Set() }: Problem, { findings, findVip }: Facts): boolean {
   const isContent = (name: string) =>
     name !== host && !findings.some(other => other.host === name && other.check === check)
   return vips.size > 0 && [...vips].every(vip => findVip(vip).holders.some(isContent))

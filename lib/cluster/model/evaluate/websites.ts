@@ -253,7 +253,7 @@ function reportExpiry(own: Group, onStandby: readonly WebsiteRequest[], parts: F
   const renewed: string[] = onStandby.flatMap(each =>
     each.service === service && each.name === name && isRenewed(each) ? (each.standby ?? []) : [],
   )
-  const holders: string = joinWords(parts.findVip(vip).holders, 3)
+  const vipOwners: string = joinWords(parts.findVip(vip).holders, 3)
   const renew: string = certificate.issuer
     ? 'Get a new chain from the issuer, install it'
     : 'Renew the certificate'
@@ -262,7 +262,7 @@ function reportExpiry(own: Group, onStandby: readonly WebsiteRequest[], parts: F
     rule: 'certificate-expires',
     variant: `${certificate.end}`,
     state: days < findLimits(certificate).critical ? 'CRITICAL' : 'WARNING',
-    text: describeExpiry(own, renewed.length > 0 ? ` on ${holders}` : ''),
+    text: describeExpiry(own, renewed.length > 0 ? ` on ${vipOwners}` : ''),
     clients: days < 0 ? 'all fail' : 'nothing yet',
     values: { reason: 'certificate-expires', witnesses: renewed.join(' ') || undefined },
     actions: [fix(`${renew}, and reload the service`)],

@@ -47,7 +47,7 @@ import { indexFailovers } from './failovers.ts'
 export function collectEvidence(snapshot: Snapshot, parts: ClusterParts): Evidence {
   const reports = groupRequests(snapshot, parts.index)
   const time: number = snapshot.ended
-  const findHolder = (vip: string | undefined): string | undefined => findOnlyHolder(parts.findVip(vip))
+  const findVipOwner = (vip: string | undefined): string | undefined => findOnlyVipOwner(parts.findVip(vip))
   const sources: HostSource[] = listHostSources(snapshot, parts)
   const listFailures = indexFailures(sources, parts)
   const active: readonly DirectorTree[] = listActiveTrees(parts)
@@ -59,7 +59,7 @@ export function collectEvidence(snapshot: Snapshot, parts: ClusterParts): Eviden
   const hasStopped: boolean = measureSilence(parts.trees.flatMap(listSeen).map(each => each.traffic)) > 0
   const readService = (service: Service): KeyedEntry[] => {
     const { key, vip } = service
-    const place = { director: findHolder(vip), time }
+    const place = { director: findVipOwner(vip), time }
     const isOff: boolean = findTrafficThresholds(snapshot.trafficSettings, [key]) === undefined
     return [
       ...listRequests(service, reports.get(key) ?? [], parts, time),
@@ -76,7 +76,7 @@ export function collectEvidence(snapshot: Snapshot, parts: ClusterParts): Eviden
     ...readTrees(active, listPoolEntries),
   ])
   const websites: EntriesByName = toRecords([
-    ...listVisitEntries(snapshot, findHolder),
+    ...listVisitEntries(snapshot, findVipOwner),
     ...readTrees(active, listWebsiteTraffic),
   ])
   const byKey = new Map(parts.services.map(each => [each.key, each]))
@@ -109,12 +109,12 @@ function makeContext(tree: DirectorTree, { websites, ended }: Snapshot, parts: C
   }
 }
 
-function findOnlyHolder({ holders }: Vip): string | undefined {
+function findOnlyVipOwner({ holders }: Vip): string | undefined {
   return holders.length === 1 ? holders[0] : undefined
 }
 
 function readPing(vip: Vip, time: number): EvidenceEntry {
-  const covers: Coverage = { path: 'VIP', director: findOnlyHolder(vip), layer: 'ping' }
+  const covers: Coverage = { path: 'VIP', director: findOnlyVipOwner(vip), layer: 'ping' }
   return { source: 'our request', time, covers, ...toResult(vip.answersPing.or(undefined), 'no result') }
 }
 
@@ -131,7 +131,7 @@ function listRequests(
   parts: ClusterParts,
   time: number,
 ): EvidenceEntry[] {
-  const director: string | undefined = findOnlyHolder(parts.findVip(service.vip))
+  const director: string | undefined = findOnlyVipOwner(parts.findVip(service.vip))
   const answers: boolean | undefined = service.answers.or(undefined)
   const connects: boolean = reports.every(({ check, problems }) =>
     problems.every(each => findLinks(check, each).shows !== 'service'),
@@ -286,7 +286,7 @@ function readChecks(name: string, isReadable: boolean, reports: readonly Report[
 /** Turns the test requests to websites into entries. Most responses come from earlier snapshots. */
 function listVisitEntries(
   { websites, ended }: Snapshot,
-  findHolder: (vip: string) => string | undefined,
+  findVipOwner: (vip: string) => string | undefined,
 ): KeyedEntry[] {
   const { visits = [], skipped = [], unreached = [] } = websites ?? {}
   const failures = new Map(unreached.map(each => [`${each.service} ${each.standby}`, each.reason]))
@@ -295,7 +295,7 @@ function listVisitEntries(
     const { service, vip, standby, answer, isPaused } = visit
     const covers: Coverage = {
       path: standby ? 'direct' : 'VIP',
-      director: standby ?? findHolder(vip),
+      director: standby ?? findVipOwner(vip),
       layer,
       page: visit.path,
     }

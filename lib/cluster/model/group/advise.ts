@@ -120,11 +120,11 @@ function describeProgram(
   parts: ClusterParts,
 ): string {
   if (hasTrait(values.reason ?? rule, 'certificate')) return ''
-  const holder = parts.findDirector(parts.findVip(vip).holders[0])
-  const program = findProgram(holder, key)
+  const vipOwner = parts.findDirector(parts.findVip(vip).holders[0])
+  const program = findProgram(vipOwner, key)
   if (program?.error !== undefined && !values.namesCause)
-    return `. ${program.name} on ${holder?.name} has logged: ${program.error.text}`
-  const [pool, other] = branches.find(({ director }) => director === holder?.name)?.pools ?? []
+    return `. ${program.name} on ${vipOwner?.name} has logged: ${program.error.text}`
+  const [pool, other] = branches.find(({ director }) => director === vipOwner?.name)?.pools ?? []
   const names: string[] = pool === undefined ? [] : namesOf(listServing(pool))
   return names.length === 0 || other ? '' : `. ${program?.name} sends the clients to ${joinWords(names, 3)}`
 }

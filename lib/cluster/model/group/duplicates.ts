@@ -14,7 +14,7 @@ export function isDuplicate(problem: Problem, all: readonly Problem[], parts: Cl
   switch (reportedRule) {
     case 'split-brain':
     case 'duplicate-on-holder':
-      return isSecondHolderKnown(problem, all, parts)
+      return isSecondVipOwnerKnown(problem, all, parts)
     case 'flapping':
       return isFlappingTraced(problem, all)
     case 'back-end-down':
@@ -46,7 +46,11 @@ export function isDuplicate(problem: Problem, all: readonly Problem[], parts: Cl
  * True if another problem shows the second owner of a VIP better. The agents show two directors best.
  * The VIP owner shows a foreign host best: to the others, that is one of two unknown hosts.
  */
-function isSecondHolderKnown(problem: Problem, all: readonly Problem[], { findVip }: ClusterParts): boolean {
+function isSecondVipOwnerKnown(
+  problem: Problem,
+  all: readonly Problem[],
+  { findVip }: ClusterParts,
+): boolean {
   const { report, reportedRule, host, vips = new Set() } = problem
   if (reportedRule === undefined) return report !== undefined && vips.values().map(findVip).some(isDoubled)
   const [vip = ''] = vips

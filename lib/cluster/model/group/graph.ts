@@ -7,7 +7,7 @@ import type { Subjects } from '#site/plan/address-index.ts'
 import type { ConfiguredInstance } from '#wire/layout.ts'
 import { listInstanceVips } from '../filtered-adverts.ts'
 import type { ClusterParts, Service, Vip } from '../parts.ts'
-import { hasUnseenHolder } from '../vips.ts'
+import { hasUnseenVipOwner } from '../vips.ts'
 
 /** A node of the graph: one part of a cluster on some hosts, as far as some subjects need it. */
 export interface DependencyNode {
@@ -111,7 +111,7 @@ export class DependencyGraph {
           ? subjects
           : undefined
       case 'owner is unseen':
-        return this.#listVips(subjects).some(vip => hasUnseenHolder(this.#parts.findVip(vip)))
+        return this.#listVips(subjects).some(vip => hasUnseenVipOwner(this.#parts.findVip(vip)))
           ? subjects
           : undefined
       case 'behind NAT':

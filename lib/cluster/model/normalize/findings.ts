@@ -127,11 +127,11 @@ function completeVips(
   text: string,
   { vips, findVip }: ClusterParts,
 ): readonly string[] {
-  const holdersOf = (vip: string) => {
+  const vipOwnersOf = (vip: string) => {
     const { instances, holders } = findVip(vip)
     return instances.size > 0 && holders.length !== 1 ? holders.join() : undefined
   }
-  const [wrong, ...others] = new Set(named.map(holdersOf))
+  const [wrong, ...others] = new Set(named.map(vipOwnersOf))
   if (wrong === undefined || others.length > 0 || !/ and \d+ more/.test(text)) return named
-  return addressesOf(vips).filter(vip => holdersOf(vip) === wrong)
+  return addressesOf(vips).filter(vip => vipOwnersOf(vip) === wrong)
 }

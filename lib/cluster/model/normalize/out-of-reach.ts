@@ -171,13 +171,13 @@ function listReached({ directors, services, index }: Reachability, { reports }: 
  */
 function isInternalVip({ address, holders }: Vip, reach: Reachability): boolean {
   const { services, directors, findVip } = reach
-  const holder = directors.find(({ name }) => name === holders[0])
+  const vipOwner = directors.find(({ name }) => name === holders[0])
   if (services.some(({ vip }) => vip === address)) return false
   // judgeGateways() reports a gateway that no director has.
   if ([...listGateways(reach).values()].some(each => each.includes(address))) return true
-  if (holder === undefined) return false
-  const all = holder.model.instances.flatMap(instance => {
-    const group = holder.model.syncGroups.find(({ members }) =>
+  if (vipOwner === undefined) return false
+  const all = vipOwner.model.instances.flatMap(instance => {
+    const group = vipOwner.model.syncGroups.find(({ members }) =>
       members.some(({ value }) => value === instance.name),
     )
     return instance.vips.map(({ address: vip, device = instance.interface }) => ({

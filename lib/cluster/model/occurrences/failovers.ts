@@ -22,11 +22,11 @@ export function continueFailovers(snapshot: Snapshot, cluster: Cluster): Failove
   const { began, directors, vips } = cluster
   const saved: Failovers | undefined = snapshot.sightings?.failovers
   if (directors.length < 2) return saved
-  const holders = directors.map(({ name: host }) => ({
+  const vipOwners = directors.map(({ name: host }) => ({
     host,
-    vips: vips.flatMap(({ address }) => (findHolder(address, cluster) === host ? address : [])),
+    vips: vips.flatMap(({ address }) => (findVipOwner(address, cluster) === host ? address : [])),
   }))
-  const present: Failovers['last'] = { time: began, holders, hosts: checksumHosts(snapshot) }
+  const present: Failovers['last'] = { time: began, holders: vipOwners, hosts: checksumHosts(snapshot) }
   if (saved === undefined) return { last: present, list: [] }
   if (isClockSetBack(snapshot))
     return {
@@ -37,12 +37,12 @@ export function continueFailovers(snapshot: Snapshot, cluster: Cluster): Failove
   // Two runs may end in the wrong order.
   if (began < last.time) return saved
   const known: Failover[] = saved.list.map(each => updateFailover(correctEvent(each, cluster), cluster, true))
-  const isMoving: boolean = last.holders.some(each => each.vips.some(vip => !findHolder(vip, cluster)))
+  const isMoving: boolean = last.holders.some(each => each.vips.some(vip => !findVipOwner(vip, cluster)))
   if (isMoving && began - last.time < maxDelayMs) return { last, list: known }
   return { last: present, list: dropOutdated([...listNew(last, present, cluster), ...known]) }
 }
 
-function findHolder(vip: string, { findVip }: Cluster): string | undefined {
+function findVipOwner(vip: string, { findVip }: Cluster): string | undefined {
   const { holders, instances } = findVip(vip)
   return holders.length === 1 && instances.size > 0 ? holders[0] : undefined
 }
@@ -103,7 +103,7 @@ function hasLoggedStop({ from, vips, time }: Failover, { findVip, began, ended }
 function updateFailover(failover: Failover, cluster: Cluster, isSettled: boolean): Failover {
   const { to, time, isOpen } = failover
   if (!isOpen) return failover
-  if (failover.vips.some(vip => findHolder(vip, cluster) !== to)) return { ...failover, isOpen: undefined }
+  if (failover.vips.some(vip => findVipOwner(vip, cluster) !== to)) return { ...failover, isOpen: undefined }
   const vips = new Set<string | undefined>(failover.vips)
   const services: Service[] = cluster.services.filter(({ vip }) => vips.has(vip))
   const hurting: Problem[] = cluster.faults.flatMap(each => [

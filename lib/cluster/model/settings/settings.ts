@@ -278,13 +278,14 @@ export class ClusterSettings {
   /** Returns a section with the certificates of a host that the test requests of the monitoring host have seen. */
   #describeCertificates(host: string): SettingsSection[] {
     const { index, findVip } = this.#parts
-    const findHolder = (key: string): string | undefined => {
+    const findVipOwner = (key: string): string | undefined => {
       const [service] = index.findServices(key)
       return service?.scheduler === undefined ? findVip(service?.vip).holders[0] : undefined
     }
     const ends = new Map(
-      this.#certificates.flatMap(({ service, website = service, host: own = findHolder(service), chain }) =>
-        own === host && chain !== undefined ? [[website, chain.end]] : [],
+      this.#certificates.flatMap(
+        ({ service, website = service, host: own = findVipOwner(service), chain }) =>
+          own === host && chain !== undefined ? [[website, chain.end]] : [],
       ),
     )
     const settings = [...ends].map(([name, end]) => ({

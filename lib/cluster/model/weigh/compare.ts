@@ -130,10 +130,10 @@ export function hasLoadedFile(director: Director | undefined): boolean {
  * For a director, that needs that no other one has the VIP.
  */
 function isOnPath({ place, host, vips }: Problem, facts: Facts): boolean {
-  const isHolder = ({ holders }: Vip): boolean => holders.includes(host)
-  const own: Vip[] = vips?.size ? [...vips].map(facts.findVip) : facts.vips.filter(isHolder)
-  const hasOneHolder: boolean = own.length > 0 && own.every(({ holders }) => holders.length === 1)
-  return hasOneHolder && (place === 'VIP' || own.every(isHolder))
+  const isVipOwner = ({ holders }: Vip): boolean => holders.includes(host)
+  const own: Vip[] = vips?.size ? [...vips].map(facts.findVip) : facts.vips.filter(isVipOwner)
+  const hasOneVipOwner: boolean = own.length > 0 && own.every(({ holders }) => holders.length === 1)
+  return hasOneVipOwner && (place === 'VIP' || own.every(isVipOwner))
 }
 
 /**
@@ -204,7 +204,7 @@ function isDisprovedOnStandby({ host, services, values }: Problem, facts: Facts)
   const { role, reason, filterRule } = values
   if (role !== 'standby' || !services?.size) return false
   const lacksSocket: boolean = hasTrait(reason, 'no socket')
-  const ofHolder: Problem[] = facts.findings.filter(
+  const ofVipOwner: Problem[] = facts.findings.filter(
     each => each.rule === reason && each.values.role === 'holder' && each.values.filterRule === filterRule,
   )
   const isHarmless = (same: Problem, service: Service): boolean => {
@@ -216,7 +216,7 @@ function isDisprovedOnStandby({ host, services, values }: Problem, facts: Facts)
   const isHidden = ({ key }: Service): boolean =>
     facts.directors.some(({ sockets }) => sockets.some(each => each.key === key && each.socket === 'hidden'))
   const works = (service: Service): boolean =>
-    ofHolder.some(each => each.services?.has(service) && isHarmless(each, service)) ||
+    ofVipOwner.some(each => each.services?.has(service) && isHarmless(each, service)) ||
     (lacksSocket && isHidden(service)) ||
     (lacksSocket && hasTrait(reason, 'absence') && facts.evidence.ofService(service.key).some(isOwnAnswer))
   return services.values().every(works)

@@ -8,7 +8,7 @@ import type { Cluster } from '#model/cluster.ts'
 import type { Concern } from '#model/problem.ts'
 import { chooseServerNoun } from '#model/trees.ts'
 import { predictFailures } from '../failures.ts'
-import { formatLongestOutage, hasMoved, nameHolders } from '../moves.ts'
+import { formatLongestOutage, hasMoved, nameVipOwners } from '../moves.ts'
 import { type Prediction, stateOf } from '../prediction.ts'
 
 const maxNames = 3
@@ -84,10 +84,10 @@ function describeServers(same: readonly Prediction[], kind: string): string {
 function describeDirectorResult(prediction: Prediction): string {
   const { vips, concerns } = prediction
   if (stateOf(prediction) !== 'OK') return concerns[0]?.text ?? ''
-  const holders = new Set(vips.filter(hasMoved).flatMap(each => nameHolders(each) ?? []))
-  if (holders.size === 0) return prediction.outcome
+  const vipOwners = new Set(vips.filter(hasMoved).flatMap(each => nameVipOwners(each) ?? []))
+  if (vipOwners.size === 0) return prediction.outcome
   const gap = formatLongestOutage(vips)
-  return `${withVerb([...holders], 'takes', 'take', maxNames)} over${gap === undefined ? '' : ` within ${gap}`}`
+  return `${withVerb([...vipOwners], 'takes', 'take', maxNames)} over${gap === undefined ? '' : ` within ${gap}`}`
 }
 
 function describeServerResult(first: Prediction, same: readonly Prediction[], kind: string): string {

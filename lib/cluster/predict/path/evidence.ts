@@ -19,7 +19,7 @@ import { findBrokenCheck } from '../broken.ts'
 import { describeSilence } from '../doubts.ts'
 import { findProxyGap } from '../gaps.ts'
 import { findSimulated } from '../moves.ts'
-import { adviseUpgrade, checkDrift, describeUnknownHolder, fitToHost } from '../words.ts'
+import { adviseUpgrade, checkDrift, describeUnknownVipOwner, fitToHost } from '../words.ts'
 import { type Hop, type HopContext, type HopReason, yes } from './hop.ts'
 
 /** Returns a hop whose result is unknown, with its reason. */
@@ -39,7 +39,7 @@ function cannotTest(host: string, id: ReasonId, because: string, ...actions: rea
 
 /** Checks that the loaded configuration of each running keepalived is known, because each takes part in the election. */
 export function checkFiles(cluster: Cluster, after: SimulatedCluster): Hop {
-  const ofVip = { describe: describeUnknownHolder, isOfVip: true } as const
+  const ofVip = { describe: describeUnknownVipOwner, isOfVip: true } as const
   for (const { name, model, silence, copy, description, keepalived } of cluster.directors) {
     if (!keepalived.or(true)) continue
     if (silence !== undefined && keepalived.or(false)) {

@@ -14,7 +14,7 @@ import { findSimulated, hasMoved, type Move } from '../moves.ts'
 import { listClientProblems } from '../present.ts'
 import { judgeServices } from '../services/judge.ts'
 import { judgeTakeover } from '../services/takeover.ts'
-import { cannotPredict, describeUnknownHolder, formatPlace } from '../words.ts'
+import { cannotPredict, describeUnknownVipOwner, formatPlace } from '../words.ts'
 import { checkFiles, checkFilter, checkServer, checkService, checkSources } from './evidence.ts'
 import { type Hop, type HopContext, type HopName, hopNames, yes } from './hop.ts'
 import { applyPastFailover, indexHandovers } from './past-failovers.ts'
@@ -68,7 +68,7 @@ export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): S
   const courseOf = new Map(services.map(each => [each.key, each]))
   const files: Hop = afterEvent ? checkFiles(cluster, situation) : yes
   const unmanaged: Hop = afterEvent ? checkUnmanaged(cluster, afterEvent) : yes
-  const usual: readonly string[] = findUsualHolder(cluster, afterEvent)
+  const usual: readonly string[] = findUsualVipOwner(cluster, afterEvent)
   const handovers = indexHandovers(afterEvent?.events, moves)
 
   const follow = (service: Service | undefined, vip: string | undefined): ServicePath['hops'] => {
@@ -79,18 +79,21 @@ export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): S
       return open
     const course = service && courseOf.get(service.key)
     const isManaged: boolean = afterEvent ? move !== undefined : seen.instances.size > 0
-    const holders = move?.after ?? (course ? [course.director] : isManaged ? seen.holders : usual)
-    const [director, after] = [cluster.findDirector(holders[0]), findSimulated(situation, holders[0] ?? '')]
+    const vipOwners = move?.after ?? (course ? [course.director] : isManaged ? seen.holders : usual)
+    const [director, after] = [
+      cluster.findDirector(vipOwners[0]),
+      findSimulated(situation, vipOwners[0] ?? ''),
+    ]
     const objected = (hop: HopName): Hop | undefined => findObjection(hop, service, vip)
     const address: Hop = isManaged || vip === undefined ? yes : vouch(unmanaged, cluster, service, vip)
-    if (move?.doubt || holders.length !== 1 || director === undefined || after === undefined) {
+    if (move?.doubt || vipOwners.length !== 1 || director === undefined || after === undefined) {
       const isKnown: boolean = afterEvent ? !move?.doubt : seen.isCertain
       return {
         ...blind,
         holder: objected('holder') ?? (address.is !== 'yes' ? address : isKnown ? no : unknown),
       }
     }
-    const from = move?.before ?? (course?.from ? [course.from] : holders)
+    const from = move?.before ?? (course?.from ? [course.from] : vipOwners)
     const isPresent: boolean =
       seen.instances.size > 0 ? seen.holders.includes(director.name) : director.isActive
     const visit: HopContext = {
@@ -170,7 +173,7 @@ function indexObjections(objections: Objections) {
 }
 
 /** Returns the director that gets the clients of a firewall mark, or of an address that no instance moves. */
-function findUsualHolder({ directors }: Cluster, afterEvent: StateAfterEvent | undefined): string[] {
+function findUsualVipOwner({ directors }: Cluster, afterEvent: StateAfterEvent | undefined): string[] {
   const candidates =
     afterEvent === undefined
       ? directors.filter(({ isActive }) => isActive)
@@ -212,7 +215,7 @@ function checkUnmanaged({ situation }: Cluster, { events, vips }: StateAfterEven
   const because: string = 'the VRRP instances only move other addresses'
   return {
     is: 'unknown',
-    reason: { ...unmanaged, because, actions: [declare], describe: describeUnknownHolder },
+    reason: { ...unmanaged, because, actions: [declare], describe: describeUnknownVipOwner },
   }
 }
 

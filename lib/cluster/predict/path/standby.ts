@@ -27,14 +27,14 @@ const known = new WeakMap<ClusterSettings, Map<string, readonly SectionDifferenc
 
 export function compareNetworks(
   { settings }: Cluster,
-  holder: string,
+  vipOwner: string,
   host: string,
 ): readonly SectionDifference[] {
   return known
     .getOrInsertComputed(settings, () => new Map())
     .getOrInsertComputed(
-      `${holder} ${host}`,
-      () => settings.compare(settings.of(holder, ofNetwork), settings.of(host, ofNetwork)).differences,
+      `${vipOwner} ${host}`,
+      () => settings.compare(settings.of(vipOwner, ofNetwork), settings.of(host, ofNetwork)).differences,
     )
 }
 
@@ -85,14 +85,14 @@ export function checkNetwork(visit: HopContext): Hop {
  */
 export function checkMethod({ cluster, service, director, after, from, isProven }: HopContext): Hop {
   const { name: host } = director
-  const holder = findSimulated(cluster.situation, from[0] ?? '')
+  const vipOwner = findSimulated(cluster.situation, from[0] ?? '')
   // The prediction of a reload queries the real servers about a new method.
   const hasNewFile: boolean =
-    after.model !== director.model || holder?.model !== cluster.findDirector(from[0])?.model
-  if (service === undefined || holder === undefined || from.includes(host) || isProven || hasNewFile)
+    after.model !== director.model || vipOwner?.model !== cluster.findDirector(from[0])?.model
+  if (service === undefined || vipOwner === undefined || from.includes(host) || isProven || hasNewFile)
     return yes
   const proven = new Map(
-    poolsOf(holder)
+    poolsOf(vipOwner)
       .get(service.key)
       ?.members.map(({ address, real }) => [address, real?.method]),
   )
@@ -101,7 +101,7 @@ export function checkMethod({ cluster, service, director, after, from, isProven 
     ?.members.filter(isServing)
     .find(({ address, real }) => real && real.method !== (proven.get(address) ?? real.method))
   if (other === undefined) return yes
-  const because: string = `${host} forwards to ${other.address} with ${other.real?.method}, but ${holder.name} with ${proven.get(other.address)}. No health check tests that`
+  const because: string = `${host} forwards to ${other.address} with ${other.real?.method}, but ${vipOwner.name} with ${proven.get(other.address)}. No health check tests that`
   return makeUnknownHop(host, 'method differs', because, {
     actions: [fix('Use the same lb_kind on all directors')],
   })

@@ -15,7 +15,7 @@ import type { Cluster } from '#model/cluster.ts'
 import type { DirectorTree, RealServer } from '#model/parts.ts'
 import { listProxyTrees } from '#model/trees.ts'
 import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
-import { indexHolders } from '#simulation/ipvs/holders.ts'
+import { indexVipOwners } from '#simulation/ipvs/holders.ts'
 import { findLeaders } from '../moves.ts'
 
 /** A host with all servers on it, or one server by its name. Only a real server has addresses and an agent. */
@@ -42,7 +42,7 @@ type Entry = Pick<Membership, 'tree' | 'pool'> & { readonly server: Server }
 /** Caches the result of `indexEntries`, because each simulated failure needs it. */
 const knownEntries = new WeakMap<Cluster['trees'], ReadonlyMap<string | undefined, readonly Entry[]>>()
 const knownWebsites = new WeakMap<Tree['websites'], ReadonlyMap<string, readonly Website[]>>()
-const knownHolders = new WeakMap<SimulatedCluster, ReturnType<typeof indexHolders>>()
+const knownVipOwners = new WeakMap<SimulatedCluster, ReturnType<typeof indexVipOwners>>()
 
 /** Indexes the servers of all pools by their names, and by those of their hosts. */
 function indexEntries({ trees }: Cluster): ReadonlyMap<string | undefined, readonly Entry[]> {
@@ -85,7 +85,7 @@ export function isPartOf({ name, host = name }: ServerOrHost): (server: Server) 
 
 /** Returns the directors that have the clients of a service in the situation of the cluster. Empty if that is unknown. */
 export function listActive(cluster: Cluster, key: string): string[] {
-  const { find } = knownHolders.getOrInsertComputed(cluster.situation, indexHolders)
+  const { find } = knownVipOwners.getOrInsertComputed(cluster.situation, indexVipOwners)
   const leader = findLeaders(cluster).get(key) ?? cluster.index.findServices(key)[0]?.vip
   return find(leader ?? '').map(({ name }) => name)
 }
@@ -97,20 +97,20 @@ export function listMemberships(
   isSelected: (entry: Entry) => boolean = () => true,
 ): Membership[] {
   const entries = indexEntries(cluster)
-  const { alive } = knownHolders.getOrInsertComputed(cluster.situation, indexHolders)
+  const { alive } = knownVipOwners.getOrInsertComputed(cluster.situation, indexVipOwners)
   const isRunning = (director: string): boolean => alive.some(({ name }) => name === director)
   const all = unique([subject.name, subject.host ?? subject.name]).flatMap(name => entries.get(name) ?? [])
   const isOwn = isPartOf(subject)
   return groupAlike(all.filter(isSelected), ({ pool }) => pool).flatMap(
     ([{ tree, pool }]): Membership | [] => {
       const findRole = (key: string): 'active' | 'unseen' | 'idle' => {
-        const holders: string[] = listActive(cluster, key)
+        const vipOwners: string[] = listActive(cluster, key)
         const shown: string[] = cluster.index
           .findServices(key)[0]
           ?.branches.map(({ director }) => director) ?? [tree.director]
-        if (holders.length === 0) return shown.find(isRunning) === tree.director ? 'active' : 'idle'
-        if (holders[0] === tree.director) return 'active'
-        return !shown.includes(holders[0] ?? '') && shown[0] === tree.director ? 'unseen' : 'idle'
+        if (vipOwners.length === 0) return shown.find(isRunning) === tree.director ? 'active' : 'idle'
+        if (vipOwners[0] === tree.director) return 'active'
+        return !shown.includes(vipOwners[0] ?? '') && shown[0] === tree.director ? 'unseen' : 'idle'
       }
       const { active = [], unseen = [] } = Object.groupBy(pool.services, findRole)
       const own: Server[] = pool.servers.filter(isOwn)

@@ -10,7 +10,7 @@ import { nameService } from '#model/names.ts'
 import type { Service } from '#model/parts.ts'
 import type { Problem } from '#model/problem.ts'
 import { isLeftOver } from '#model/services.ts'
-import { listHolders } from '#model/vips.ts'
+import { listVipOwners } from '#model/vips.ts'
 import { findClaim } from '#model/weigh/claim.ts'
 import { hasTrait } from '#rules/rule-index.ts'
 import { keyForClients } from '#site/plan/address-index.ts'
@@ -178,7 +178,7 @@ export function describeServed(cluster: Cluster, isSurprising = false): string {
   const still: string = isSurprising ? 'still ' : ''
   const { strength, inDowntime } = findClaim(cluster)
   if (strength === 'not tested') return 'No check shows a problem for clients'
-  const active = listHolders(cluster)
+  const active = listVipOwners(cluster)
   if (strength === 'connections')
     return active.length === 0
       ? `The VIPs ${still}accept connections`

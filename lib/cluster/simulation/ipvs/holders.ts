@@ -22,15 +22,15 @@ export function placeServers(
   situation: SimulatedCluster,
   leaders: ServiceAnchors,
 ): ReadonlyMap<string, readonly PlacedPool[]> {
-  const { alive, held } = indexHolders(situation)
+  const { alive, held } = indexVipOwners(situation)
   const all = alive.flatMap(director => [...poolsOf(director).values()].map(pool => ({ director, pool })))
   const placed = new Map<string, PlacedPool[]>()
   for (const [key, sides] of Map.groupBy(all, ({ pool, director }) =>
     translateKey(pool.key, alive[0] ?? director, situation),
   )) {
     const leader = leaders.get(key) ?? sides[0]?.pool.vip ?? ''
-    const holders = sides.filter(({ director }) => held.get(director)?.has(leader))
-    const active = holders.length > 0 ? holders : guessActive(sides, held)
+    const vipOwners = sides.filter(({ director }) => held.get(director)?.has(leader))
+    const active = vipOwners.length > 0 ? vipOwners : guessActive(sides, held)
     for (const side of sides) {
       const place = { ...side, isActive: active.includes(side) }
       for (const address of new Set(side.pool.members.map(member => member.address)))
@@ -40,7 +40,7 @@ export function placeServers(
   return placed
 }
 
-interface Holders {
+interface VipOwners {
   /** The directors whose keepalived may run. */
   readonly alive: readonly Director[]
   readonly held: ReadonlyMap<Director, ReadonlySet<string>>
@@ -48,7 +48,7 @@ interface Holders {
   find(leader: string): readonly Director[]
 }
 
-export function indexHolders({ directors }: SimulatedCluster): Holders {
+export function indexVipOwners({ directors }: SimulatedCluster): VipOwners {
   const alive = directors.filter(({ keepalived }) => keepalived === 'running' || keepalived === 'unknown')
   const held = new Map(alive.map(each => [each, listHeld(each)]))
   return { alive, held, find: leader => alive.filter(each => held.get(each)?.has(leader)) }
@@ -63,7 +63,7 @@ function listHeld({ model, instances }: Director): ReadonlySet<string> {
 }
 
 /** Guesses who has the clients if no instance shows it: any MASTER, or else any director. The busiest one comes first. */
-function guessActive(sides: DirectorPool[], held: Holders['held']): DirectorPool[] {
+function guessActive(sides: DirectorPool[], held: VipOwners['held']): DirectorPool[] {
   // An unread table may have clients, but an idle one has none.
   const isUnread = ({ director }: DirectorPool): number => Number(director.table === undefined)
   sides.sort(

@@ -32,8 +32,8 @@ export function judgeLeftoverVips({ instances }: DirectorView): Finding[] {
   const left = heldVipsOf(locations)
   if (left.length === 0) return []
   const text = say`keepalived is not running, but ${thisHost} still answers for ${nameAddresses(left)}`
-  const holders = instances.filter(each => heldVipsOf(each.locations).length > 0)
-  const about = { instances: namesOf(holders), vips: addressesOf(left) }
+  const vipOwners = instances.filter(each => heldVipsOf(each.locations).length > 0)
+  const about = { instances: namesOf(vipOwners), vips: addressesOf(left) }
   const actions = [
     runCommand(daemon.start, 'Start keepalived'),
     orElse(fix('Remove the VIPs', removalCommand(left))),

@@ -19,7 +19,7 @@ import { singlePing } from '#probe/net/single-ping.ts'
 import { failure } from '#probe/outcome.ts'
 import type { Probes } from '#probe/probes.ts'
 import type { ForwardingLoop, OwnTableFacts } from '../../facts.ts'
-import { isHolder } from '../../interfaces/director-links.ts'
+import { isVipOwner } from '../../interfaces/director-links.ts'
 
 const socketLimit = 64 * 1024 * 1024
 /** Minimum number of half-open connections that show a loop. A failover may leave one or two connections that have just begun. */
@@ -59,7 +59,7 @@ export async function readOwnTable(
   // With a hash, both directors choose the same real server for a client.
   const mayChooseOther = ({ scheduler, servers }: TableService): boolean =>
     findScheduler(scheduler).hashes === undefined && servers.some(({ address }) => !isOwn(address))
-  const isHeld = (vip: string): boolean => isHolder(findAddressAssignments(vip, interfaces))
+  const isHeld = (vip: string): boolean => isVipOwner(findAddressAssignments(vip, interfaces))
   const waiting = (marks ? vips : balanced).filter(vip => own.has(vip) && !isHeld(vip))
   const backupOnly = await readSysctl(['net', 'ipv4', 'vs', 'backup_only'], probes)
   const loop = waiting.length > 0 ? await findLoop(waiting, isOwn, probes, deadline) : undefined
@@ -160,11 +160,11 @@ export function isHeldByUnlistedHost(
   servers: readonly string[],
   neighbours: readonly Pick<Neighbour, 'address' | 'device' | 'mac'>[],
 ): boolean {
-  const holder = neighbours.find(({ address, mac }) => address === vip && mac !== undefined)
-  if (holder?.mac === undefined || virtualMac.test(holder.mac)) return false
+  const vipOwner = neighbours.find(({ address, mac }) => address === vip && mac !== undefined)
+  if (vipOwner?.mac === undefined || virtualMac.test(vipOwner.mac)) return false
   return servers.every(server =>
     neighbours.some(
-      ({ address, device, mac }) => address === server && device === holder.device && mac !== holder.mac,
+      ({ address, device, mac }) => address === server && device === vipOwner.device && mac !== vipOwner.mac,
     ),
   )
 }

@@ -37,10 +37,10 @@ export async function findBannedDirectors(
   if (!arping.ok) return []
   // This host has the VIP too: it must not announce it.
   const request = { address: vip, interface: link.name, count: 1, quiet: true }
-  const holders = await probeArp(arping.value, request, probes, deadline)
+  const vipOwners = await probeArp(arping.value, request, probes, deadline)
   const neighbours = await readNeighbours(probes, deadline)
-  if (!holders.ok || !neighbours.ok) return []
-  const macs = new Set(holders.value.answers.map(({ mac }) => mac))
+  if (!vipOwners.ok || !neighbours.ok) return []
+  const macs = new Set(vipOwners.value.answers.map(({ mac }) => mac))
   return banned.filter(source =>
     neighbours.value.some(({ address, mac }) => address === source && mac !== undefined && macs.has(mac)),
   )

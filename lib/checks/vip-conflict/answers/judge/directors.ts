@@ -37,23 +37,28 @@ export function judgeDirectors(asked: ProbedVip): Finding[] {
   return [report('split-brain', text, { values, actions: adviseSplitBrain(place.interface) })]
 }
 
-function judgeExpected(holder: MacOwner, { facts, options, names }: ProbedVip): Finding[] {
+function judgeExpected(vipOwner: MacOwner, { facts, options, names }: ProbedVip): Finding[] {
   const { owner } = options
   if (owner === undefined || !facts.hosts.some(({ name }) => name === owner)) return []
-  const name = holder.kind === 'director' ? holder.name : senderOf(holder.mac, facts)
+  const name = vipOwner.kind === 'director' ? vipOwner.name : senderOf(vipOwner.mac, facts)
   if (name === owner) return []
   if (name !== undefined) return [explainUnexpected(names, name, owner)]
-  const text = say`the owner of ${names} is unknown, expected ${owner}: all directors use the MAC of ${holder.shown}`
+  const text = say`the owner of ${names} is unknown, expected ${owner}: all directors use the MAC of ${vipOwner.shown}`
   const actions = [
     inspect('Use --listen 4: adverts show their sender'),
     orElse(elsewhere(inspect(`Run on ${owner}`, 'check_lvs_director --role master'))),
   ]
-  return [report('director-unknown', text, { values: { macs: holder.mac, expected: owner }, actions })]
+  return [report('director-unknown', text, { values: { macs: vipOwner.mac, expected: owner }, actions })]
 }
 
-function explainUnexpected(names: string, holder: string, owner: string, shown: Phrase = holder): Finding {
+function explainUnexpected(
+  names: string,
+  vipOwner: string,
+  owner: string,
+  shown: Phrase = vipOwner,
+): Finding {
   return report('unexpected-owner', say`${shown} holds ${names}, expected ${owner}`, {
-    values: { holder, expected: owner },
+    values: { holder: vipOwner, expected: owner },
     actions: [elsewhere(inspect(`Run on ${owner}`, 'check_lvs_director; journalctl -u keepalived -n 50'))],
   })
 }

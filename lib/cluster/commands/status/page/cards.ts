@@ -129,15 +129,15 @@ function listLocalHosts(service: Service | undefined, { status: { cluster } }: C
   if (service === undefined || service.scheduler !== undefined) return []
   const own = cluster.problems.filter(({ services }) => services?.has(service))
   return cluster.directors.map(({ name }) => {
-    const isHolder = cluster.findVip(service.vip).holders.includes(name)
+    const isVipOwner = cluster.findVip(service.vip).holders.includes(name)
     const problem = own.find(({ host, clients, place, values }) =>
-      isHolder
+      isVipOwner
         ? place === 'service' && !service.answers.or(true) && clients.endsWith('fail')
         : host === name && values.role === 'standby',
     )
     if (problem !== undefined)
-      return html`<li class="${problem.state} effect"><b>${drawIcon(problem.state)}${name}</b> <span>${isHolder ? 'fails' : 'not ready'}</span></li>`
-    if (isHolder)
+      return html`<li class="${problem.state} effect"><b>${drawIcon(problem.state)}${name}</b> <span>${isVipOwner ? 'fails' : 'not ready'}</span></li>`
+    if (isVipOwner)
       return html`<li style="--share:100%"><b>${name}</b> <span>${service.test === 'asked' ? 'gets the clients' : 'has the VIP'}</span></li>`
     const answers = service.answersOn(name).or(undefined)
     if (answers === false)

@@ -2,7 +2,7 @@ import { version } from '@lvs/checks/runtime'
 import type { VipFailoverResult } from '@lvs/checks/simulation'
 import { exitCodes, type State } from '@lvs/plugin'
 import { renderFacts } from '@lvs/plugin/runner'
-import { findOutageSeconds, hasMoved, listRivals, nameHolders } from '#predict/moves.ts'
+import { findOutageSeconds, hasMoved, listRivals, nameVipOwners } from '#predict/moves.ts'
 import { listPastFailovers, listUnseen, type Prediction, stateOf } from '#predict/prediction.ts'
 import type { UserError } from '#site/options/refusal.ts'
 import type { WhatIfResult } from '#what-if.ts'
@@ -58,7 +58,7 @@ function describePrediction(prediction: Prediction, isBrief: boolean): object {
       before: each.before,
       after: each.doubt === undefined ? each.after : undefined,
       oneOf: listRivals(each),
-      secondsWithoutAnswer: nameHolders(each) === undefined ? undefined : findOutageSeconds(each),
+      secondsWithoutAnswer: nameVipOwners(each) === undefined ? undefined : findOutageSeconds(each),
       secondsWithTwoHolders: each.doubt === undefined ? each.shared : undefined,
     })),
     services: services.map(

@@ -8,7 +8,7 @@ import { paint } from '@lvs/plugin/runner'
 import { clean, count, joinWords, listSome } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import { nameService } from '#model/names.ts'
-import { findOutageSeconds, hasMoved, listNames, nameHolders } from '#predict/moves.ts'
+import { findOutageSeconds, hasMoved, listNames, nameVipOwners } from '#predict/moves.ts'
 import { findMax, listPastFailovers, type Prediction, stateOf } from '#predict/prediction.ts'
 import { formatSeconds } from '#predict/words.ts'
 import type { PredictedServiceImpact } from '#simulation/ipvs/course.ts'
@@ -35,17 +35,17 @@ function summarize(prediction: Prediction): string[] {
     each =>
       hasMoved(each) || each.after.length !== 1 || (each.isTracked && each.after.includes(question.host)),
   )
-  const holders = [...Map.groupBy(concerned, describeHolders)].map(
+  const vipOwners = [...Map.groupBy(concerned, describeVipOwners)].map(
     ([holder, own]) => `${nameSome(own.flatMap(listNames), 'VIP')} on ${holder}`,
   )
   const left = services.map(({ after }) => after.length)
-  const pools = holders.length > 0 || left.length === 0 ? [] : [describePools(services, left)]
+  const pools = vipOwners.length > 0 || left.length === 0 ? [] : [describePools(services, left)]
   const gap = findMax(vips, each => findOutageSeconds(each)?.most)
   // A replica with old data does answer.
   const worst = concerns.find(({ values }) => values?.reason !== 'replica-outdated')
   const isLasting = worst?.state === 'CRITICAL' && worst.rule !== 'failover-slow'
   return [
-    [...holders, ...pools].join('; ') || 'no change',
+    [...vipOwners, ...pools].join('; ') || 'no change',
     isLasting ? 'until a fix' : describeSilence(gap, services),
     broken ? `${broken} break` : '',
   ]
@@ -86,17 +86,17 @@ function nameSome(names: readonly string[], noun: string): string {
   return names.length > 2 ? count(names.length, noun) : joinWords(names)
 }
 
-function describeHolders(course: VipFailoverResult): string {
-  return nameHolders(course) ?? 'unknown'
+function describeVipOwners(course: VipFailoverResult): string {
+  return nameVipOwners(course) ?? 'unknown'
 }
 
 /** Renders the owner of each VIP, before and afterwards. VIPs with the same outcome share a line. */
 export function renderVips({ vips }: Prediction, style: WhatIfStyle): string[] {
   const describe = (each: VipFailoverResult) => {
-    const gap = nameHolders(each) === undefined ? undefined : findOutageSeconds(each)
+    const gap = nameVipOwners(each) === undefined ? undefined : findOutageSeconds(each)
     return [
       joinWords(each.before) || 'no director',
-      describeHolders(each),
+      describeVipOwners(each),
       gap ? `up to ${formatSeconds(gap.most)}` : '',
     ]
   }
