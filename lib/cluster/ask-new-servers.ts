@@ -113,27 +113,28 @@ async function gatherEvidence(
   servers: readonly NewServer[],
   isTooMany: boolean,
   cluster: Cluster,
-  { asking, look, confirmed = [] }: EvidenceSources,
+  { asking: context, look, confirmed = [] }: EvidenceSources,
 ): Promise<NewServerEvidence> {
   const names: string[] = [name, ...addresses, ...servers.map(({ address }) => address)]
   const isConfirmed: boolean = confirmed.some(each => names.includes(parseAddress(each)?.text ?? each))
   const host = { name, held: listHeld(cluster, name), isConfirmed }
-  const useLook = (silence: string): NewServerEvidence => ({
+  const useSnapshot = (silence: string): NewServerEvidence => ({
     ...host,
     results: listResults(name, look),
     tunnelEnds: look?.views.find(each => each.host === name)?.tunnelEnds,
     silence,
   })
-  if (asking === undefined) return useLook('the saved snapshot does not contain such a check')
-  if (isUnreachable) return useLook('the site file lists it under unreachable-hosts')
-  if (isTooMany) return useLook('there are more new servers than --max-hosts allows')
+  if (context === undefined) return useSnapshot('the saved snapshot does not contain such a check')
+  if (isUnreachable) return useSnapshot('the site file lists it under unreachable-hosts')
+  if (isTooMany) return useSnapshot('there are more new servers than --max-hosts allows')
   const calls = listServerCalls(servers).map(each => ({ ...each }))
-  if (calls.length === 0) return useLook('its ports are unknown')
-  const answer = await askNewServer({ name, address: addresses[0] ?? name }, calls, asking)
-  if (!answer.ok) return useLook(`its agent gives no result by ${nameTransport(asking.site)}: ${answer.text}`)
+  if (calls.length === 0) return useSnapshot('its ports are unknown')
+  const answer = await askNewServer({ name, address: addresses[0] ?? name }, calls, context)
+  if (!answer.ok)
+    return useSnapshot(`its agent gives no result by ${nameTransport(context.site)}: ${answer.text}`)
   const { reports, ...rest } = answer.value
   // The calls that an agent chooses itself lack the states of the site file.
-  const states = listStates(asking.site, 'check_lvs_realserver')
+  const states = listStates(context.site, 'check_lvs_realserver')
   const results: CheckResult[] = reports.map(({ observed, problems }) => ({
     observed,
     problems: problems.map(each => ({ ...each, state: states.get(each.rule) ?? each.state })),

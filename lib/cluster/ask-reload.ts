@@ -135,7 +135,7 @@ function refuseProxyFile(path: string, { sources }: ConfigFiles): void {
 async function runHealthChecks(
   pending: PendingReload,
   cluster: Cluster,
-  asking: AgentContext | undefined,
+  context: AgentContext | undefined,
 ): Promise<NewCheckResults> {
   const trials: HealthCheckTrial[] = listTrials(pending)
   const alike = groupAlike(trials, ({ checker: { type, address, port, question, source, edition } }) =>
@@ -145,7 +145,7 @@ async function runHealthChecks(
   const queue = alike.slice(0, limits.checks).values()
   const work = async (): Promise<void> => {
     for (const same of queue) {
-      const result = await tryCheck(same[0].checker, pending, cluster, asking)
+      const result = await tryCheck(same[0].checker, pending, cluster, context)
       for (const each of same) results.set(each, result)
     }
   }
@@ -161,26 +161,26 @@ async function tryCheck(
   checker: KnownChecker,
   pending: PendingReload,
   cluster: Cluster,
-  asking: AgentContext | undefined,
+  context: AgentContext | undefined,
 ): Promise<TrialResult> {
   const { type, address, question } = checker
   const unknown = (text: string): TrialResult => ({ kind: 'unknown', text })
-  if (asking === undefined) return unknown('no host was asked')
+  if (context === undefined) return unknown('no host was asked')
   // Never run a script from a file that is not loaded yet: it may do anything.
   if (address === undefined || question?.kind === 'script')
     return unknown(`a prediction does not run a ${type}`)
   const seconds = Math.min(checker.timeout ?? limits.seconds, limits.seconds)
-  if (remaining(asking.deadline) < (2 * seconds + 2) * 1000)
+  if (remaining(context.deadline) < (2 * seconds + 2) * 1000)
     return unknown('no time was left: use a larger -t')
   const there =
-    (await runHealthCheckOnDirector(checker, seconds, pending.source, asking)) ??
+    (await runHealthCheckOnDirector(checker, seconds, pending.source, context)) ??
     findOwnResult(address, pending, cluster)
   if (there !== undefined) return there
   const isWhole = question !== undefined || type === 'TCP_CHECK' || type === 'PING_CHECK'
   if (!isWhole && !/_GET$|^SMTP/.test(type))
     return unknown(`the description lacks the request of its ${type}`)
   const fromHere: KnownChecker = { ...checker, source: undefined }
-  const verdict = await repeatCheck(fromHere, seconds, asking.probes, asking.deadline)
+  const verdict = await repeatCheck(fromHere, seconds, context.probes, context.deadline)
   if (verdict.result === 'unknown') return unknown(verdict.text)
   if (verdict.result === 'passed')
     return isWhole

@@ -4,7 +4,7 @@ import { basename } from 'node:path'
 import { crc32 } from 'node:zlib'
 import { failure, noteGap, openStored, type Probes } from '@lvs/checks/probe'
 import { worst } from '@lvs/plugin'
-import { storeGap } from '@lvs/plugin/runner'
+import { stateDirectoryGap } from '@lvs/plugin/runner'
 import { nameInCache } from './collect/last-known.ts'
 import { belongsToEarlierIncident } from './diagnose/earlier-incident.ts'
 import { makeCluster } from './model/cluster.ts'
@@ -70,7 +70,7 @@ export async function recordSnapshot(
     for (const name of listNeedless(listPeriods(files)))
       await openStored(clusterFiles.history, name, probes).remove()
   } catch (error) {
-    noteGap(storeGap, failure('malformed', `the history lacks this run: ${error}`), probes)
+    noteGap(stateDirectoryGap, failure('malformed', `the history lacks this run: ${error}`), probes)
   }
 }
 

@@ -21,7 +21,7 @@ function makeKey(receipt: string, options: ClusterOptions): string {
 }
 
 /** Loads the state line that the previous run has saved instead of printing it. */
-export async function loadMemory(options: ClusterOptions, probes: Probes): Promise<string | undefined> {
+export async function loadAlarmState(options: ClusterOptions, probes: Probes): Promise<string | undefined> {
   const receipt: string | undefined = options.previous?.receipt
   if (receipt === undefined) return undefined
   return openStored(clusterFiles.pager, makeKey(receipt, options), probes).load()
@@ -31,7 +31,7 @@ export async function loadMemory(options: ClusterOptions, probes: Probes): Promi
  * Saves the state line of a finding and replaces it with a receipt.
  * If saving fails, the output keeps the line: an ugly notification is better than a lost one.
  */
-export async function storeMemory(
+export async function saveAlarmState(
   finding: Finding,
   options: ClusterOptions,
   probes: Probes,

@@ -107,8 +107,8 @@ async function takeAndStoreSnapshot(
   options: ClusterOptions,
   context: Context,
 ): Promise<Snapshot> {
-  const { watchStore } = await import('./collect/unstored.ts')
-  return watchStore(context.probes, isService(options), probes =>
+  const { watchStateDirectory } = await import('./collect/unstored.ts')
+  return watchStateDirectory(context.probes, isService(options), probes =>
     retakeSnapshot(place, options, { ...context, probes }),
   )
 }

@@ -12,7 +12,7 @@ import { commonOptions } from '../../lib/plugin/options/common.ts'
 import { defaultsOf } from '../../lib/plugin/options/parse.ts'
 import { startDeadline } from '../../lib/plugin/run/clock.ts'
 import { openSnapshot } from '../lab/runner/snapshot-files.ts'
-import { makeTimedStore } from '../support/probes.ts'
+import { makeTimedStateDirectory } from '../support/probes.ts'
 import { simulateClock } from '../support/simulated-clock.ts'
 import { bySweep } from '../support/sweep.ts'
 import { listAllWords } from './agreement/decisions.ts'
@@ -40,7 +40,7 @@ function makeMonitor(directors: readonly Director[]) {
   const stored = new Map<string, { text: string; time: number }>()
   const probes: Probes = {
     ...probesOf(directors),
-    store: makeTimedStore(stored),
+    store: makeTimedStateDirectory(stored),
   }
   const run = async (): Promise<Snapshot> => {
     const options = { ...defaultsOf({ ...commonOptions, ...clusterOptions }), site: siteFile, timeout: 600 }

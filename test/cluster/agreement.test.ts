@@ -8,8 +8,8 @@ import { listRecorded, recorded } from '../lab/runner/recorded.ts'
 import { openSnapshot } from '../lab/runner/snapshot-files.ts'
 import { readWallScene } from '../lab/wall/wall.ts'
 import { bySweep, takeSample } from '../support/sweep.ts'
-import { listAllDecisions, listAllWords, listWeaknesses } from './agreement/decisions.ts'
-import { isHurting, listMismatches, readProxyTile } from './agreement/mismatches.ts'
+import { listAllDecisions, listAllWords, listFailoverRisks } from './agreement/decisions.ts'
+import { isAffecting, listMismatches, readProxyTile } from './agreement/mismatches.ts'
 import { Views } from './agreement/views.ts'
 import {
   anyOutline,
@@ -22,7 +22,7 @@ import {
   smallest,
 } from './generated/cluster.ts'
 import { garble, listDecisions } from './generated/distort.ts'
-import { askProxy, isCured, isHurt } from './generated/effects.ts'
+import { askProxy, isAffected, isCured } from './generated/effects.ts'
 import { areIndependent, faultNames, faults, proxyFaults } from './generated/faults.ts'
 import { runChecks } from './generated/run-checks.ts'
 
@@ -81,7 +81,8 @@ function isSafeInTruth({ question }: Prediction, truth: Cluster): boolean {
   const tracker = question.kind === 'fail' ? question.tracker?.name : undefined
   return truth.applications.every(
     each =>
-      !isHurt(truth, each) || (question.kind !== 'reload' && isCured(truth, each, question.host, tracker)),
+      !isAffected(truth, each) ||
+      (question.kind !== 'reload' && isCured(truth, each, question.host, tracker)),
   )
 }
 
@@ -90,11 +91,11 @@ function hasReasonToBeSafe(
   { question: { kind, host }, vips: moves }: Prediction,
   { status, cluster }: Views,
 ): boolean {
-  const hurting = status.causes.filter(({ hurtsUsers }) => hurtsUsers)
+  const affecting = status.causes.filter(({ hurtsUsers }) => hurtsUsers)
   return (
     kind !== 'reload' &&
-    hurting.length > 0 &&
-    hurting.every(({ alike, hurting: felt }) => {
+    affecting.length > 0 &&
+    affecting.every(({ alike, hurting: felt }) => {
       const isOfHost = alike.every(
         each => each.host === host || (each.servers?.size === 1 && each.servers.has(host)),
       )
@@ -110,10 +111,12 @@ function listConditions(predictions: readonly Prediction[]): string[] {
 }
 
 async function expectNoFalseSafety(views: Views, truth: Cluster | undefined): Promise<void> {
-  const isFelt = isHurting(views.check('clients').state)
+  const isFelt = isAffecting(views.check('clients').state)
   if (truth !== undefined) {
-    expect.soft(isFelt, 'the alarm about clients').toBe(truth.applications.some(each => isHurt(truth, each)))
-    const isStill = ({ state, values }: Concern) => values?.isPresent && isHurting(state)
+    expect
+      .soft(isFelt, 'the alarm about clients')
+      .toBe(truth.applications.some(each => isAffected(truth, each)))
+    const isStill = ({ state, values }: Concern) => values?.isPresent && isAffecting(state)
     const cured = views.failures.filter(each => isSafeInTruth(each, truth) && each.concerns.some(isStill))
     expect.soft(listConditions(cured), 'still fails, although that cures it').toEqual([])
   }
@@ -132,10 +135,10 @@ async function expectNoSentenceIsRead(views: Views, isDeep: boolean): Promise<vo
   let turn = 0
   expect
     .soft(
-      listWeaknesses(views, () => `blah ${turn++}`),
+      listFailoverRisks(views, () => `blah ${turn++}`),
       'with nonsense in the predictions',
     )
-    .toEqual(listWeaknesses(views, String))
+    .toEqual(listFailoverRisks(views, String))
 }
 
 /** These get the properties that compute all views again. A recorded scene costs much more than a generated one. */

@@ -7,7 +7,7 @@ import { makePlan } from '../../lib/cluster/site/plan/make-plan.ts'
 import { readSavedSnapshot, writeSavedSnapshot } from '../../lib/cluster/wire/saved-snapshot.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { checks, pair, siteOf } from '../support/plan.ts'
-import { makeStore } from '../support/probes.ts'
+import { makeStateDirectory } from '../support/probes.ts'
 import { withCertificates } from './certificates.ts'
 import { renderMetrics, unreadable } from './metrics/scenes.ts'
 import { ask } from './pager/support.ts'
@@ -83,7 +83,7 @@ describe('--certificates only', () => {
 
   test('an outage neither begins nor ends the alarm, until the last sight is three days old', async () => {
     const files = new Map<string, string>()
-    const probes = { store: makeStore(files) } as Probes
+    const probes = { store: makeStateDirectory(files) } as Probes
     const options = { site: '/etc/shop.yaml', config: [], 'ssh-option': [] } as unknown as ClusterOptions
     const run = async (snapshot: Snapshot) => tell(await addSavedCertificates(snapshot, options, probes))
     const later = (days: number, snapshot = healthy): Snapshot => ({

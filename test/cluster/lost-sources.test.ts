@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { writeSavedSnapshot } from '../../lib/cluster/wire/saved-snapshot.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { openSnapshot } from '../lab/runner/snapshot-files.ts'
-import { deafProbes, makeStore } from '../support/probes.ts'
+import { deafProbes, makeStateDirectory } from '../support/probes.ts'
 import { playRun } from './next-run.ts'
 import { Monitor } from './pager/monitor.ts'
 import { withPorts } from './pager/support.ts'
@@ -22,7 +22,7 @@ import {
 /** Both services of a monitoring host, with one run in each minute. */
 class Watch {
   readonly #monitors = { Clients: new Monitor('clients'), Redundancy: new Monitor('redundancy') }
-  readonly #probes = { ...deafProbes, store: makeStore() }
+  readonly #probes = { ...deafProbes, store: makeStateDirectory() }
   now: number = pair.ended
 
   /** Returns the new mails. */

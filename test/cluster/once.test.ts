@@ -17,7 +17,7 @@ import { addAnswers } from '../../lib/cluster/wire/write-answer.ts'
 import { commonOptions } from '../../lib/plugin/options/common.ts'
 import { defaultsOf } from '../../lib/plugin/options/parse.ts'
 import { makeManualDeadline } from '../support/deadline.ts'
-import { makeStore, probesThatAnswer } from '../support/probes.ts'
+import { makeStateDirectory, probesThatAnswer } from '../support/probes.ts'
 import { makeFolder } from '../support/temporary.ts'
 import { balancing, type Director, instance, pair, probesOf, siteFile } from './lvs-failover/cluster.ts'
 
@@ -166,7 +166,7 @@ class Monitor {
         this.asked.push(`${request.target.host}:${request.target.port}`)
         return probes.tcp(request, deadline)
       },
-      store: makeStore(this.#cache),
+      store: makeStateDirectory(this.#cache),
     })
   }
 

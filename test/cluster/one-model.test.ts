@@ -4,7 +4,7 @@ import type { Probes } from '../../lib/checks/probe/probes.ts'
 import { buildAndCacheCluster, makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { normalize } from '../../lib/cluster/model/normalize/normalize.ts'
 import { runCheck } from '../../lib/cluster/registry.ts'
-import { makeStore } from '../support/probes.ts'
+import { makeStateDirectory } from '../support/probes.ts'
 import { balancing, pair, probesOf, siteFile } from './lvs-failover/cluster.ts'
 import { withPorts } from './pager/support.ts'
 import { healthy } from './support.ts'
@@ -22,7 +22,7 @@ test.each([
   const files = new Map<string, string>()
   const probes: Probes = {
     ...plain,
-    store: makeStore(files),
+    store: makeStateDirectory(files),
     readFile: async (path, limit) =>
       kernel[path] ? success(Buffer.from(kernel[path])) : plain.readFile(path, limit),
   }

@@ -20,7 +20,7 @@ import { titles } from '../checks/ipvs-drift/situations.ts'
 import { readRecording } from '../lab/runner/recordings.ts'
 import { openSnapshot } from '../lab/runner/snapshot-files.ts'
 import { makeManualDeadline } from '../support/deadline.ts'
-import { makeStore } from '../support/probes.ts'
+import { makeStateDirectory } from '../support/probes.ts'
 import { Views } from './agreement/views.ts'
 import { makeFileHost } from './boot/file-host.ts'
 import { instance } from './description/support.ts'
@@ -59,7 +59,11 @@ function makeDirector(files: Texts = { [conf]: instance() }, programs: Texts = {
       },
       programs,
     })
-    const probes: Probes = { ...host.probes, store: makeStore(store), noteGap: gap => gaps.push(gap.reason) }
+    const probes: Probes = {
+      ...host.probes,
+      store: makeStateDirectory(store),
+      noteGap: gap => gaps.push(gap.reason),
+    }
     return await work(probes, { ...makeManualDeadline(), today: () => 1e12 + hours * hour })
   }
   return {

@@ -18,7 +18,7 @@ import { examine } from '../../lib/plugin/run/run.ts'
 import { askWhatIf } from '../lab/runner/answers.ts'
 import { readSnapshot } from '../lab/runner/recorded.ts'
 import { openSnapshot } from '../lab/runner/snapshot-files.ts'
-import { makeStore } from '../support/probes.ts'
+import { makeStateDirectory } from '../support/probes.ts'
 import { diagnose } from './diagnose.ts'
 import { balancing, type Director, instance, pair, probesOf, siteFile, vip } from './lvs-failover/cluster.ts'
 import { ask as askPager } from './pager/support.ts'
@@ -57,7 +57,7 @@ async function takeSnapshot(
         connection: { address: host, port, connectMs: 1 },
         standing: answers[host] ?? primary(),
       }),
-    store: makeStore(store),
+    store: makeStateDirectory(store),
   }
   return (await examine(call, new AbortController().signal, { probes, colour: false })).facts as Snapshot
 }

@@ -23,7 +23,7 @@ import { formatHint } from '../../lib/plugin/result/action.ts'
 import { state } from '../../lib/plugin/result/finding.ts'
 import { formatPhrase } from '../../lib/plugin/result/phrase.ts'
 import { makeManualDeadline } from '../support/deadline.ts'
-import { makeTimedStore, probesThatAnswer } from '../support/probes.ts'
+import { makeTimedStateDirectory, probesThatAnswer } from '../support/probes.ts'
 import { ask } from './pager/support.ts'
 import { healthy, reportOf, show, withReports } from './support.ts'
 
@@ -46,7 +46,7 @@ function makeHost(texts: Record<string, string>, space?: DiskSpace) {
       }),
     describeFile: async () => success({ inode: 1 } as FileFacts),
     describeSpace: async () => (space ? success(space) : missing),
-    store: makeTimedStore(memory, () => clock.time),
+    store: makeTimedStateDirectory(memory, () => clock.time),
   }
   return {
     clock,

@@ -5,7 +5,7 @@ import { check as cluster } from '../../lib/cluster/checks/lvs-cluster.ts'
 import { check as failover } from '../../lib/cluster/checks/lvs-failover.ts'
 import { addAnswers } from '../../lib/cluster/wire/write-answer.ts'
 import { run } from '../../lib/plugin/run/run.ts'
-import { makeStore } from '../support/probes.ts'
+import { makeStateDirectory } from '../support/probes.ts'
 import { bySweep } from '../support/sweep.ts'
 import {
   balancing,
@@ -46,7 +46,7 @@ function makeMonitor(first: readonly Director[] = healthy) {
     }
     const probes: Probes = {
       ...plain,
-      store: makeStore(host.files),
+      store: makeStateDirectory(host.files),
       readFile: async (path, limit) =>
         kernel[path] ? success(Buffer.from(kernel[path])) : plain.readFile(path, limit),
       command: async (program, argv, deadline) => {
@@ -166,7 +166,10 @@ describe.each([follow, director])('%s asks for itself', words => {
       async ({ lead, wait, host }) => {
         wait(60)
         await lead({
-          store: { ...makeStore(host.files), write: async () => failure('denied', 'the disk is full') },
+          store: {
+            ...makeStateDirectory(host.files),
+            write: async () => failure('denied', 'the disk is full'),
+          },
         })
         wait(11)
       },

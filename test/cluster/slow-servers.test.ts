@@ -13,7 +13,7 @@ import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { loadCall } from '../../lib/plugin/run/call.ts'
 import { examine } from '../../lib/plugin/run/run.ts'
 import { AbortableSignal } from '../../lib/plugin/run/signal.ts'
-import { makeStore } from '../support/probes.ts'
+import { makeStateDirectory } from '../support/probes.ts'
 
 const writeConfig = (port: number): string => `virtual_server 127.0.0.10 ${port} {
   lb_algo rr
@@ -44,7 +44,7 @@ services: { "127.0.0.10:${port}": { check: http } }
   )
   const probes = {
     ...realProbes,
-    store: makeStore(new Map()),
+    store: makeStateDirectory(new Map()),
     command: async () => failure('missing', 'no program'),
   }
   const call = await loadCall(check, ['--site', site, '-t', '60'], probes)

@@ -52,11 +52,11 @@ async function run(directors: readonly Director[]) {
 /** The service is dead on lvs1, and its script fails there. */
 async function askStatus(config: Config, standby: Partial<Director>) {
   const snapshot = (await run(pair(config, { failing: [tracker.name] }, standby))).facts as Snapshot
-  const hurt = { about: { vips: [vip], services: [`TCP ${vip}:80`] }, clients: 'all fail' } as const
+  const affected = { about: { vips: [vip], services: [`TCP ${vip}:80`] }, clients: 'all fail' } as const
   const dead = [
-    reportOf({ host: vip, check: 'check_vip_service', port: 80 }, 'refused', 'refused', hurt),
+    reportOf({ host: vip, check: 'check_vip_service', port: 80 }, 'refused', 'refused', affected),
     reportOf({ host: 'lvs1', check: 'check_lvs_realserver' }, 'service-down', 'nothing listens', {
-      ...hurt,
+      ...affected,
       values: { role: 'holder' },
     }),
   ]

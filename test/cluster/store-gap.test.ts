@@ -5,10 +5,10 @@ import { judgeFailover } from '../../lib/cluster/report/failover-check.ts'
 import { describeUnchecked } from '../../lib/cluster/report/words/gaps.ts'
 import { renderText } from '../../lib/plugin/output/render.ts'
 import { state } from '../../lib/plugin/result/finding.ts'
-import { type Gap, storeGap } from '../../lib/plugin/result/gap.ts'
+import { type Gap, stateDirectoryGap } from '../../lib/plugin/result/gap.ts'
 import { healthy } from './support.ts'
 
-const gap: Gap = { ...storeGap, reason: 'the file system is read-only', actions: [] }
+const gap: Gap = { ...stateDirectoryGap, reason: 'the file system is read-only', actions: [] }
 
 test('a single check only shows it with -v', () => {
   const render = (verbosity: number): string =>
@@ -27,8 +27,8 @@ test('the cluster shows it, but does not doubt the failover', () => {
     })
   const listReasons = (topic: Partial<Gap>): string[] =>
     (judgeFailover(withGap(topic)).unchecked ?? []).map(({ reason }) => reason)
-  expect(describeUnchecked(withGap(storeGap)).join()).toContain(gap.reason)
-  expect(listReasons(storeGap)).not.toContain(gap.reason)
+  expect(describeUnchecked(withGap(stateDirectoryGap)).join()).toContain(gap.reason)
+  expect(listReasons(stateDirectoryGap)).not.toContain(gap.reason)
   expect(listReasons({ kind: undefined }), 'from an older agent').not.toContain(gap.reason)
   expect(listReasons({ subject: 'other words' })).not.toContain(gap.reason)
   expect(listReasons({ kind: 'other', subject: 'the routes' })).toContain(gap.reason)

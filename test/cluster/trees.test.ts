@@ -12,7 +12,7 @@ import { runWhatIf } from '../../lib/cluster/commands/what-if/command.ts'
 import { handoverLine } from '../../lib/cluster/wire/handover.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { dead, follower, leader, makePool, paused } from '../checks/balancers/trees.ts'
-import { makeStore } from '../support/probes.ts'
+import { makeStateDirectory } from '../support/probes.ts'
 import { makeFolder } from '../support/temporary.ts'
 import { ask, findHandover } from './pager/support.ts'
 
@@ -126,7 +126,7 @@ describe('a website without a usable server', () => {
   test('stays known as used after a reload has cleared the counters', async () => {
     const store = new Map<string, string>()
     const probes = {
-      store: makeStore(store),
+      store: makeStateDirectory(store),
     }
     const recall = (...pools: Pool[]) => loadUsedPools(lookWith(tree(...pools)), {} as never, probes as never)
     await recall(www, pool('shop', [up]), pool('old', [dead()], never))
@@ -143,7 +143,9 @@ describe('a website without a usable server', () => {
     const look = lookWith(own, own, { usedPools: ['shop'], sightings: { list: [], terms: { clients: 1 } } })
     const { output } = ask(look, '--about', 'clients', '--previous', 'HARD,0,OK,OK,OK,', '--handover', 'none')
     const options = { handover: handoverLine.parse(findHandover(output)) }
-    expect(await loadUsedPools(look, options as never, { store: makeStore() } as never)).toEqual(['shop'])
+    expect(await loadUsedPools(look, options as never, { store: makeStateDirectory() } as never)).toEqual([
+      'shop',
+    ])
   })
 })
 

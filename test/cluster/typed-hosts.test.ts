@@ -9,7 +9,7 @@ import { registry, runCheck } from '../../lib/cluster/registry.ts'
 import { directorsOptions } from '../../lib/cluster/site/options/directors-options.ts'
 import { expandWords } from '../../lib/cluster/site/options/typed-words.ts'
 import { defaultsOf } from '../../lib/plugin/options/parse.ts'
-import { makeStore } from '../support/probes.ts'
+import { makeStateDirectory } from '../support/probes.ts'
 import { makeFolder } from '../support/temporary.ts'
 
 const folder = makeFolder()
@@ -37,7 +37,7 @@ async function ask(
       calls.push([program, ...argv].join(' '))
       return realProbes.command('sh', ['-c', 'echo "$0" >&2; exit 255', message], deadline)
     },
-    store: makeStore(),
+    store: makeStateDirectory(),
   }
   const { stdout } = await runCheck(['check_lvs_cluster', '--configuration', ...words], signal, {
     probes,

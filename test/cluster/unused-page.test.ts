@@ -4,7 +4,7 @@ import { publishPool } from '../../lib/checks/balancers/program.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { makePool } from '../checks/balancers/trees.ts'
 import { openSnapshot } from '../lab/runner/snapshot-files.ts'
-import { deafProbes, makeStore } from '../support/probes.ts'
+import { deafProbes, makeStateDirectory } from '../support/probes.ts'
 import { Views } from './agreement/views.ts'
 import { playRun } from './next-run.ts'
 
@@ -69,7 +69,7 @@ test.each([
   ['another status', { requests: 0, status: 502 }],
   ['a few failing clients', { requests: 6, failed: 6 }],
 ])('a night without visitors keeps the WARNING, until %s', async (_, last) => {
-  const probes = { ...deafProbes, store: makeStore() }
+  const probes = { ...deafProbes, store: makeStateDirectory() }
   const states = []
   for (const [at, api] of [{}, { requests: 0 }, { requests: 0 }, last].entries()) {
     const ended = pair.ended + at * 60_000

@@ -9,7 +9,7 @@ import { type LvsCluster, lvsNeeds, makeLvsCluster } from './lvs-cluster.ts'
 import { checkOnce, nagios } from './monitoring-system.ts'
 
 /** The cluster needs time to settle, and a guest on a busy machine may answer too late. */
-const patienceMs: number = 1000 * stepSeconds
+const maxWaitMs: number = 1000 * stepSeconds
 
 /** The administrator types these lines once. */
 async function type(monitor: BootedHost, lines: string): Promise<void> {
@@ -24,7 +24,7 @@ async function untilAnswer(
   words: RegExp,
   exitCodes: readonly number[] = [0],
 ): Promise<string> {
-  for (const end = Date.now() + patienceMs; ; await sleep(2_000)) {
+  for (const end = Date.now() + maxWaitMs; ; await sleep(2_000)) {
     const { exitCode, screen } = await typeAsAdmin(monitor, lines)
     if (words.test(screen) && exitCodes.includes(exitCode ?? -1)) return screen
     if (Date.now() > end) expect.fail(`${lines}\nexpected ${words}, but got exit ${exitCode}:\n${screen}`)

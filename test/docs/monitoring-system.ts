@@ -91,7 +91,7 @@ export async function readServices(
 /** More checks at once would only make each other slow. */
 const atOnce: number = 4
 /** A forced check is lost if the system reloads. But one that only is slow must not get a twin: its time limit is 30 s. */
-const patienceMs: number = 35_000
+const maxWaitMs: number = 35_000
 
 /** Forces checks until these hosts and services have these states. A result from before `since` does not count. */
 export async function expectStates(
@@ -113,7 +113,7 @@ export async function expectStates(
     }
     const isRunning = (name: string): boolean => {
       const { at = 0, lastCheck = -1 } = forced.get(name) ?? {}
-      return all.get(name)?.lastCheck === lastCheck && Date.now() - at < patienceMs
+      return all.get(name)?.lastCheck === lastCheck && Date.now() - at < maxWaitMs
     }
     const idle: string[] = wrong
       .filter(name => all.has(name) && !isRunning(name))

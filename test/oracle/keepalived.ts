@@ -58,7 +58,7 @@ const interfaces = [
 ] as const
 
 /** keepalived never ends if a definition contains itself. */
-const patienceMs = 2_000
+const maxWaitMs = 2_000
 
 /** @param program any keepalived */
 export async function startOracle(program = 'keepalived'): Promise<Oracle> {
@@ -101,7 +101,7 @@ async function run(program: string, host: Host, folder: string, main: string): P
   const { promise, resolve, reject } = Promise.withResolvers<Omit<Judgement, 'messages'>>()
   const output: Buffer[] = []
   child.stderr?.on('data', (part: Buffer) => output.push(part))
-  const timer = setTimeout(() => child.kill('SIGKILL'), patienceMs)
+  const timer = setTimeout(() => child.kill('SIGKILL'), maxWaitMs)
   child.once('error', reject)
   child.once('close', (exitCode, signal) => resolve({ exitCode, signal }))
   const end = await promise.finally(() => clearTimeout(timer))

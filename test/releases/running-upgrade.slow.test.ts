@@ -69,12 +69,12 @@ async function readHistory(
 }
 
 /** Real clients must be hurt for a while before a mail, and served for a while before a RECOVERY. */
-async function waitForClients(pair: WatchedPair, isHurt: boolean): Promise<void> {
+async function waitForClients(pair: WatchedPair, isAffected: boolean): Promise<void> {
   const hasChanged = async (): Promise<true | undefined> => {
     const { state } = await pair.checkService('Clients')
-    return state === (isHurt ? 2 : 0) || sleep(5_000, undefined)
+    return state === (isAffected ? 2 : 0) || sleep(5_000, undefined)
   }
-  await until(isHurt ? 'the alarm about real clients' : 'the proof of the repair', hasChanged, 600)
+  await until(isAffected ? 'the alarm about real clients' : 'the proof of the repair', hasChanged, 600)
 }
 
 /** In a container, the door needs a line of keepalived in the journal. The reload writes some. */

@@ -6,7 +6,7 @@ import { makeStatus } from '../../lib/cluster/commands/status/output/status.ts'
 import type { Snapshot } from '../../lib/cluster/wire/snapshot.ts'
 import { playRun } from '../cluster/next-run.ts'
 import { openSnapshot } from '../lab/runner/snapshot-files.ts'
-import { deafProbes, makeStore } from '../support/probes.ts'
+import { deafProbes, makeStateDirectory } from '../support/probes.ts'
 import { listReleasesSince } from './fixtures.ts'
 import { listKeys } from './keys.ts'
 import { locateStored, stages } from './stored/scene.ts'
@@ -25,7 +25,7 @@ test.each(listReleasesSince('0.11.0'))('status prints each key of the snapshots 
 })
 
 test('spells, outages and onsets follow an incident as in 0.12.0', async () => {
-  const probes = { ...deafProbes, store: makeStore() }
+  const probes = { ...deafProbes, store: makeStateDirectory() }
   // 0.12.0 had more runs between these snapshots, so only the times of the onsets can be equal.
   const select = ({ spells, past }: Snapshot) => ({
     spells: spells?.map(({ kind, subject, after }) => [kind, subject, after === undefined]),

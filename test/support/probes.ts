@@ -1,4 +1,4 @@
-import type { Store, StoredText } from '../../lib/checks/probe/files/store.ts'
+import type { StateDirectory, StoredText } from '../../lib/checks/probe/files/store.ts'
 import { type Outcome, success } from '../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../lib/checks/probe/probes.ts'
 
@@ -52,7 +52,10 @@ export const deafProbes: Probes = {
 }
 
 /** A store in memory. */
-export function makeStore(files: Map<string, string> = new Map(), savedAt: number = 0): Store {
+export function makeStateDirectory(
+  files: Map<string, string> = new Map(),
+  savedAt: number = 0,
+): StateDirectory {
   return {
     write: async (name, text) => {
       files.set(name, text)
@@ -75,7 +78,10 @@ export function makeStore(files: Map<string, string> = new Map(), savedAt: numbe
 }
 
 /** A store in memory that knows when each file was saved. */
-export function makeTimedStore(files: Map<string, StoredText>, now: () => number = Date.now): Store {
+export function makeTimedStateDirectory(
+  files: Map<string, StoredText>,
+  now: () => number = Date.now,
+): StateDirectory {
   return {
     write: async (name, text) => {
       files.set(name, { text, time: now() })

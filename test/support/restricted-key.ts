@@ -1,5 +1,5 @@
 import { failure } from '../../lib/checks/probe/outcome.ts'
-import { type AgentCall, admitCall } from '../../lib/cluster/commands/ssh/allowed.ts'
+import { type AgentCall, authorizeCall } from '../../lib/cluster/commands/ssh/allowed.ts'
 import { splitCommand } from '../../lib/cluster/commands/ssh/forward.ts'
 import { registry } from '../../lib/cluster/registry.ts'
 import { probesThatAnswer } from './probes.ts'
@@ -7,5 +7,5 @@ import { probesThatAnswer } from './probes.ts'
 /** What the restricted key makes of a command, on a host without keepalived. */
 export function askKey(line: string, ...allowed: readonly string[]): Promise<AgentCall> {
   const probes = probesThatAnswer(failure('missing', 'no such file'))
-  return admitCall(splitCommand(line), allowed, 'this key', registry, probes)
+  return authorizeCall(splitCommand(line), allowed, 'this key', registry, probes)
 }

@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
 /** A temporary folder. `using` removes it. */
-export interface TemporaryFolder extends Disposable {
+export interface TemporaryDirectory extends Disposable {
   readonly path: string
   /** Writes a file and returns its path. */
   write(name: string, content: string | Buffer, mode?: number): string
 }
 
-export function makeFolder(): TemporaryFolder {
+export function makeFolder(): TemporaryDirectory {
   const path = mkdtempSync(join(tmpdir(), 'lvs-test-'))
   return {
     path,

@@ -47,8 +47,8 @@ export async function ask(
   if (stderr !== '') throw new Error(`unexpected output on stderr: ${printed}`)
   const { state, text, finding, facts } = readJson(stdout, printed)
   const verdict = readVerdict(finding)
-  const told = verdict.state === state ? { exitCode, text } : { exitCode: 0, text: finding.text }
-  return { ...verdict, ...told, stdout: printed, finding, facts }
+  const notified = verdict.state === state ? { exitCode, text } : { exitCode: 0, text: finding.text }
+  return { ...verdict, ...notified, stdout: printed, finding, facts }
 }
 
 /** Other tests may stall keepalived: while the kernel removes thousands of interfaces, each call of netlink waits. That does not count. */

@@ -63,13 +63,13 @@ export function explainObstacle(
         say`${useWeight(0)}, or lower preempt_delay on ${standby}`,
       ]
     case 'tracker ignored': {
-      const [where, way] =
+      const [where, path] =
         obstacle.reason === 'sync group'
           ? ['in a sync group', 'move it to the vrrp_sync_group']
           : ['with priority 255', 'a priority below 255']
       return [
         `keepalived ignores ${nameTrackers(trackers.slice(0, 1))}: a weight has no effect ${where}`,
-        `${useWeight(0, trackers[0]?.name)}, or ${way}`,
+        `${useWeight(0, trackers[0]?.name)}, or ${path}`,
       ]
     }
     case 'sync group':

@@ -101,12 +101,12 @@ function control(
   { isContainer, unit, engine, id, pid, words, unstarted }: KeepalivedManager,
 ): string | undefined {
   if (step === 'reload' && pid !== undefined && (isContainer || unit === undefined)) return `kill -HUP ${pid}`
-  const isLook = step === 'status' || step === 'cat'
+  const isInspection = step === 'status' || step === 'cat'
   if (unit !== undefined && step === 'start') return commandToStart(unit.replace(/\.service$/, ''), unstarted)
   if (unit !== undefined) return `systemctl ${step} ${nameUnit(unit)}`
   if (words !== undefined) {
     const start = words.map(quoteWord).join(' ')
-    if (isLook) return 'ps -C keepalived -o pid,args'
+    if (isInspection) return 'ps -C keepalived -o pid,args'
     if (step === 'stop') return pid === undefined ? undefined : `kill ${pid}`
     // It refuses to start while the old one has its pid files.
     return step === 'start' || pid === undefined
@@ -117,7 +117,7 @@ function control(
     return step === 'restart' && id !== undefined ? `crictl stop ${shorten(id)}` : listContainers
   if (engine === undefined || id === undefined) return undefined
   if (step === 'status') return `${engine} ps -a --filter id=${shorten(id)}`
-  return `${engine} ${isLook ? 'inspect' : step} ${shorten(id)}`
+  return `${engine} ${isInspection ? 'inspect' : step} ${shorten(id)}`
 }
 
 function showLog({ options }: DaemonStep & { wants: 'log' }, manager: KeepalivedManager): string | undefined {

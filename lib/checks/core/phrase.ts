@@ -13,7 +13,7 @@ export function placeholder(of: Exclude<Placeholder['of'], 'address'>, text: str
 
 export const thisHost = placeholder('host', 'this host')
 export const thisDirector = placeholder('host', 'this director')
-export const askingHost = placeholder('asker', 'this host')
+export const requestingHost = placeholder('asker', 'this host')
 
 /**
  * Returns a placeholder for an address, which `lvs-checks status` replaces if it knows the name.

@@ -43,7 +43,7 @@ export const replicationGraceSeconds = { interrupted: 30, starting: 3_600, behin
 /** Seconds after its start in which a replica may still catch up. */
 export const catchUpSeconds: number = 900
 /** The minimum size of a lag. After an idle time, the last transaction is old although nothing is missing. */
-export const leastLagBytes: number = 16 * 2 ** 20
+export const minLagBytes: number = 16 * 2 ** 20
 export const maxReplicas: number = 50
 
 export function isReplicationBroken({ state, seconds = 0 }: Replication): boolean {

@@ -45,8 +45,8 @@ export {
   evidenceForThreshold,
   findImpact,
   findPeak,
-  type Harm,
   hasReached,
+  type TrafficImpact,
 } from '../balancers/traffic/harm.ts'
 export { joinTraffic } from '../balancers/traffic/join.ts'
 export { continueTraffic, keyOfServer, loadTraffic } from '../balancers/traffic/memory.ts'

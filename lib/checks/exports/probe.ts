@@ -10,7 +10,7 @@ export { describeFile, type FileFacts } from '../probe/files/file-facts.ts'
 export { listParents } from '../probe/files/folder.ts'
 export { matches } from '../probe/files/glob.ts'
 export { nameOnHost } from '../probe/files/process-root.ts'
-export { findOwnId, type ListedFile, type Store } from '../probe/files/store.ts'
+export { findOwnId, type ListedFile, type StateDirectory } from '../probe/files/store.ts'
 export {
   makeReadOnly,
   nameFile,

@@ -32,10 +32,12 @@ export function fitToOrigin(
 
 function adviseTable({ about }: Finding): Action[] {
   const [server] = about?.realServers ?? []
-  const askKeeper: Action = inspect('Read the log of the program that fills the table, such as ldirectord')
+  const adviseOnTableOwner: Action = inspect(
+    'Read the log of the program that fills the table, such as ldirectord',
+  )
   return server === undefined
-    ? [askKeeper]
-    : [elsewhere(inspect(`Check the service on ${server}`)), askKeeper]
+    ? [adviseOnTableOwner]
+    : [elsewhere(inspect(`Check the service on ${server}`)), adviseOnTableOwner]
 }
 
 /**

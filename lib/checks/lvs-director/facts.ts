@@ -10,7 +10,7 @@ import type { KernelLosses } from '#shared/kernel/facts.ts'
 import type { RemoteFacts } from './from-outside/facts.ts'
 import type { IpvsFacts, SettingsFacts } from './ipvs/facts.ts'
 import type { LogFacts } from './log/facts.ts'
-import type { BalancedService, PacketFilterFacts } from './packet-filter/facts.ts'
+import type { BalancedService, DirectorFirewallFacts } from './packet-filter/facts.ts'
 import type { Ipv6Loss, ListedServer, MisplacedVip, OffLink, PathFacts, VmacSettings } from './path/facts.ts'
 import type { OwnVips, SenderFacts, StoppedProgram, StuckInstance, VipElsewhere } from './roles/facts.ts'
 import type { RunningFacts } from './running/facts.ts'
@@ -54,7 +54,7 @@ export interface LocalFacts {
   readonly syncDaemons?: Outcome<readonly SyncRole[]>
   readonly settings: SettingsFacts
   /** The firewall rules. undefined if IPVS is in another network namespace; without virtual servers, if VRRP is. */
-  readonly packetFilter?: PacketFilterFacts
+  readonly packetFilter?: DirectorFirewallFacts
   /**
    * The path to the real servers. undefined without a table in this network namespace.
    * Without virtual servers, it only has the settings for ARP.

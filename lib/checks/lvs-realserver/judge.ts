@@ -85,21 +85,21 @@ function judgeLocal(facts: LocalFacts, options: RealServerOptions): Finding {
       target.method === 'NAT' || target.redirect !== undefined || inUse.includes(target.vip ?? ''),
   )
   const closed = sockets === undefined ? [] : judgeClosedPorts(reachable, sockets, facts)
-  const way = judgePath(path, targets)
-  const serving = [...way.serving, ...judgeBacklog(path?.rises)]
+  const route = judgePath(path, targets)
+  const serving = [...route.serving, ...judgeBacklog(path?.rises)]
   const isOwnGateway = targets.every(each => isBalancedHere(each, facts))
   const gateway = isOwnGateway ? noGateway : judgeGateways(targets, gateways, facts)
   const load = loadMetrics(facts, options)
   const problems = [
     ...judgeInterfaces(targets, vips, facts),
     ...judgeMissingVips(possible.filter(isNeeded), ports, facts),
-    ...way.arriving,
+    ...route.arriving,
     ...closed.map(each => clearImpactOnStandby(each, awaited)),
     ...serving,
     // Without file descriptors the service cannot accept connections: that is one problem.
     ...(sockets === undefined || serving.length > 0 ? [] : judgeQueues(targets, sockets, path?.rises)),
-    ...way.leaving,
-    ...judgeLosses(facts.losses, way.arriving),
+    ...route.leaving,
+    ...judgeLosses(facts.losses, route.arriving),
     ...judgeUnreadableAddresses(facts),
     ...judgeUnreadableSockets(facts),
     ...judgeArp(vips, facts),

@@ -5,7 +5,7 @@ import type { ConfigFileOrigin } from './files/copied-include.ts'
 import type { DiskSpace } from './files/disk-space.ts'
 import type { FileEnd } from './files/file-end.ts'
 import type { FileFacts } from './files/file-facts.ts'
-import type { Store } from './files/store.ts'
+import type { StateDirectory } from './files/store.ts'
 import type { FirewallSnapshot } from './host/firewall-reading.ts'
 import type { HttpReply } from './http/http.ts'
 import type { HttpRequest } from './http/request.ts'
@@ -72,9 +72,9 @@ export interface Probes {
   /** Tests a regular expression, with a time limit of `ms` milliseconds. */
   match(pattern: RegExp, text: string, ms: number): Promise<Outcome<boolean>>
   /** The state directory. Use it through `openStored`. */
-  readonly store: Store
+  readonly store: StateDirectory
   /** The state directories of the monitoring systems, for root to read. Their users can write anything there. */
-  storesOfMonitoring(): Promise<readonly Store[]>
+  storesOfMonitoring(): Promise<readonly StateDirectory[]>
   /** The distribution of this host, and the user of its agent. Only hints need it. */
   thisHost(): Promise<ThisHost>
   /** An environment variable of this process; `missing` if it is not set. */

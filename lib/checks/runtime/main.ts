@@ -57,12 +57,12 @@ export function ownProcess(): CheckEnvironment {
 function runGuarded(
   controller: { abort(): void },
   start: () => Promise<Result> | Result,
-  patience?: number,
+  maxWait?: number,
 ): Promise<never> {
   const work = async (): Promise<Result> => {
     const result: Result = await withGuard(start)
     await waitForClosing()
     return result
   }
-  return runProcess(programService, controller, work, patience)
+  return runProcess(programService, controller, work, maxWait)
 }

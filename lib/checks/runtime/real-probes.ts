@@ -1,4 +1,4 @@
-import { diskStore } from '#probe/files/disk-store.ts'
+import { diskStateDirectory } from '#probe/files/disk-store.ts'
 import { failure, success } from '#probe/outcome.ts'
 import { overloadRules, probeWithOverloadCheck } from '#probe/overload.ts'
 import type { Probes } from '#probe/probes.ts'
@@ -51,8 +51,9 @@ export const realProbes: Probes = {
   hasReader: async (...asked) => (await import('#probe/files/syslog-socket.ts')).hasReader(...asked),
   statistics: async (...asked) => (await import('#probe/net/statistics.ts')).queryHaproxyStats(...asked),
   match: async (...asked) => (await import('#probe/http/pattern.ts')).matchWithin(...asked),
-  store: diskStore,
-  storesOfMonitoring: async () => (await import('#probe/files/store-users.ts')).listStoresOfMonitoring(),
+  store: diskStateDirectory,
+  storesOfMonitoring: async () =>
+    (await import('#probe/files/store-users.ts')).listMonitoringStateDirectories(),
   thisHost: async () => (await import('#probe/this-host.ts')).describeThisHost(),
   environment: name => {
     const value = process.env[name]

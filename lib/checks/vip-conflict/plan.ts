@@ -19,8 +19,8 @@ export function secondsOf(count: number): number {
 /** Returns whether a timeout is long enough to probe all VIPs once, and the shortest one that is. All times are in seconds. */
 export function planRound(vips: number, count: number, timeout: number): { enough: boolean; needed: number } {
   const waves = Math.max(1, Math.ceil(vips / maxParallelVips))
-  const least = waves * secondsOf(count)
-  return { enough: least <= timeout, needed: Math.ceil(least) }
+  const min = waves * secondsOf(count)
+  return { enough: min <= timeout, needed: Math.ceil(min) }
 }
 
 /** Works on up to `sideBySide` items at the same time. The results are in the order of the items. */

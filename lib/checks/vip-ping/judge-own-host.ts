@@ -11,7 +11,7 @@ import { type Action, elsewhere, fix, inspect } from '#core/action.ts'
 import { addressesOf } from '#core/address.ts'
 import type { ProblemSubjects } from '#core/finding.ts'
 import { groupAlike } from '#core/group-alike.ts'
-import { askingHost } from '#core/phrase.ts'
+import { requestingHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import { isPermanent, isUnanswered } from '#parsers/host/neighbour.ts'
 import type { FirstHop } from '#probe/host/first-hop.ts'
@@ -30,7 +30,7 @@ export function reportProbedItself(
 ): Finding {
   const devices = [...new Set(own.flatMap(each => each.interface ?? []))]
   const place = devices.length === 0 ? '' : ` (on ${joinWords(devices)})`
-  const text = say`${askingHost} has ${joinWords(addressesOf(own))} itself${place}, so ${effect}`
+  const text = say`${requestingHost} has ${joinWords(addressesOf(own))} itself${place}, so ${effect}`
   const actions = [
     elsewhere(fix('Run this check on the monitoring host, not on a director or a real server')),
   ]

@@ -4,7 +4,7 @@ import { count, formatNumber, type Phrase, quoteWord, say } from '@lvs/plugin/te
 import { elsewhere, fix, inspect } from '#core/action.ts'
 import { parseAddress } from '#core/address.ts'
 import { combineProblems, type ProblemSubjects } from '#core/finding.ts'
-import { askingHost, hostAt } from '#core/phrase.ts'
+import { hostAt, requestingHost } from '#core/phrase.ts'
 import type { Finding } from '#findings.ts'
 import type { FirstHop } from '#probe/host/first-hop.ts'
 import type { PingReply } from '#probe/net/ping.ts'
@@ -143,7 +143,7 @@ function judgeSilence(subject: Phrase, reply: PingReply, hop: FirstHop | undefin
       ? 'did not answer ping before the deadline'
       : `does not answer ping (${count(sent, 'packet')} sent)`
   if (movedTo !== undefined && neighbour !== undefined) {
-    const text = say`${subject} ${silence}: ${askingHost} sent them to ${neighbour.mac ?? ''}, but the address has moved to ${movedTo}`
+    const text = say`${subject} ${silence}: ${requestingHost} sent them to ${neighbour.mac ?? ''}, but the address has moved to ${movedTo}`
     const flush: string = `ip neigh flush to ${neighbour.address}`
     const actions = [elsewhere(fix('Remove the old entry on routers and other hosts', flush))]
     return report('no-reply', text, {

@@ -90,7 +90,7 @@ export const sizeOrSource: OptionValueType<number | string> = {
 }
 
 /** The value of -I of check_icmp. */
-export const longestPause: OptionValueType<string> = {
+export const maxPause: OptionValueType<string> = {
   placeholder: 'TIME',
   expected: 'a time such as 10ms',
   example: '10ms',

@@ -7,7 +7,7 @@ import {
   dataBytes,
   interval,
   limits,
-  longestPause,
+  maxPause,
   readPlainThresholds,
   sizeOrSource,
   source,
@@ -94,7 +94,7 @@ export const pingOptions = {
     section: 'Packets',
     main: true,
   }),
-  'target-interval': single(longestPause, {
+  'target-interval': single(maxPause, {
     short: 'I',
     help: 'For compatibility with check_icmp: the longest pause between two targets. The check makes none.',
     section: 'Packets',

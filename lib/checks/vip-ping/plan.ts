@@ -11,7 +11,7 @@ export const maxParallelTargets = 50
  * The seconds to wait for a router's error.
  * It sends three ARP requests, one a second, before it reports Destination Host Unreachable.
  */
-const routerPatience = 3
+const maxRouterWait = 3
 /** The time to start ping and to read its summary. */
 const overhead = 0.3
 
@@ -40,10 +40,10 @@ export function planPing(
   const waves = Math.max(1, Math.ceil(targets / maxParallelTargets))
   const sending = (packetsOf(options) - 1) * options.interval
   // Ping must wait as long as the critical round trip time, or a slow reply would count as lost.
-  const patience = options.critical.rta / 1000
-  const least = Math.ceil(sending + Math.max(1, patience))
-  const expected = Math.ceil(sending + Math.max(routerPatience, patience))
-  const room = Math.floor((options.timeout - overhead) / waves)
-  const needed = Math.ceil(least * waves + overhead)
-  return { enough: room >= least, seconds: Math.max(least, Math.min(expected, room)), needed }
+  const maxWait = options.critical.rta / 1000
+  const min = Math.ceil(sending + Math.max(1, maxWait))
+  const expected = Math.ceil(sending + Math.max(maxRouterWait, maxWait))
+  const capacity = Math.floor((options.timeout - overhead) / waves)
+  const needed = Math.ceil(min * waves + overhead)
+  return { enough: capacity >= min, seconds: Math.max(min, Math.min(expected, capacity)), needed }
 }

@@ -26,10 +26,10 @@ export function describeImpliedHttp(options: HttpGiven, argv: readonly string[])
 
 function describeImpliedCheck(options: HttpGiven): string[] {
   const option: string | undefined = findImplyingTls(options)
-  const way: string = (options.port ?? options.hostname?.port) ? 'remove it' : 'use -p 80'
+  const path: string = (options.port ?? options.hostname?.port) ? 'remove it' : 'use -p 80'
   if (option !== undefined)
     return [
-      `${option} turns on TLS, on port ${portOf(options)}. Use -S to confirm that, or ${way} for plain HTTP`,
+      `${option} turns on TLS, on port ${portOf(options)}. Use -S to confirm that, or ${path} for plain HTTP`,
     ]
   if (options.certificate === undefined || options['continue-after-certificate']) return []
   if (asksForPage(options))

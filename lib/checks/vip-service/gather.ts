@@ -105,7 +105,7 @@ async function probeServersInTurn<Attempt>(
  * Milliseconds to wait before the first hop is inspected.
  * The kernel repeats a lost packet after one second, so most healthy services have responded by then.
  */
-const patience = 2_000
+const maxWait = 2_000
 
 /** Inspects the first hop of this host if the VIP does not respond, even before the connections have used up all the time. */
 async function examineIfSilent(
@@ -114,7 +114,7 @@ async function examineIfSilent(
   probes: Probes,
   deadline: Deadline,
 ): Promise<FirstHop | undefined> {
-  const answers = await waitAtMost(patience, asked)
+  const answers = await waitAtMost(maxWait, asked)
   if (answers?.every(failedToConnect) === false) return undefined
   const addresses = await resolve(host, family, deadline)
   const [address] = addresses.ok ? addresses.value : []

@@ -122,8 +122,8 @@ function judgeService<Attempt extends ServiceAttempt, Options extends ServiceOpt
   })
   const isUdp = service.protocol === 'UDP'
   const isRefused = throughVip.every(({ trouble }) => trouble?.kind === 'refused') || isRefusedOverUdp(asked)
-  const way = { isUnheard: throughVip.every(failedToConnect), isRefused, firstHop, isUdp }
-  const counted = judgeConnections(vip, asked, options, adviseNext(endpoint, asked, way, options))
+  const path = { isUnheard: throughVip.every(failedToConnect), isRefused, firstHop, isUdp }
+  const counted = judgeConnections(vip, asked, options, adviseNext(endpoint, asked, path, options))
   const connected = isUdp ? nameCommonCause(vip, counted, asked) : counted
   const samples = certificates.map(each => judgeAttempt(each, judgeCertificate(each, options, about)))
   const answered = judgeSamples(vip, connected, asked, samples, options)
@@ -133,7 +133,7 @@ function judgeService<Attempt extends ServiceAttempt, Options extends ServiceOpt
   const whole: Finding =
     realServers.length === 0
       ? finding
-      : judgeRealServers({ ...vip, finding, verdicts: asked, ...way }, direct, options, skipped?.length)
+      : judgeRealServers({ ...vip, finding, verdicts: asked, ...path }, direct, options, skipped?.length)
   const isAskedTwice: boolean = direct.some(
     ({ name, address }) => about.vips?.includes(address) && parseEndpoint(name)?.port === service.port,
   )

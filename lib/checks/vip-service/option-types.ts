@@ -191,8 +191,8 @@ export const pageSize: OptionValueType<Range> = {
   expected: 'bytes such as 1000 (at least) or 1000:50000',
   example: '1000:50000',
   parse: text => {
-    const [, least, most = ''] = /^(\d{1,12})(?:(?<!^0):0|:(\d{1,12}))?$/.exec(text) ?? []
-    return least === undefined ? undefined : parseRange(`${least}:${most}`)
+    const [, min, max = ''] = /^(\d{1,12})(?:(?<!^0):0|:(\d{1,12}))?$/.exec(text) ?? []
+    return min === undefined ? undefined : parseRange(`${min}:${max}`)
   },
   whyNeverTriggers: value => whyRangeNeverTriggers(value),
 }

@@ -3,7 +3,7 @@
 import { type Probes, waitAtMost, waitUntilIdle } from '@lvs/checks/probe'
 import { version } from '@lvs/checks/runtime'
 import { exitCodes, type Gap } from '@lvs/plugin'
-import { renderFacts, storeGap } from '@lvs/plugin/runner'
+import { renderFacts, stateDirectoryGap } from '@lvs/plugin/runner'
 import { splitWords } from '@lvs/plugin/text'
 import { agentCommands } from '#site/options/agent-commands.ts'
 import type { ClusterOptions } from '#site/options/options.ts'
@@ -57,7 +57,7 @@ export async function answerAll(options: ClusterOptions, caller: Context): Promi
   const sections: SettingsSection[] = await watch.finish()
   await saveSentSettings(snapshot.layout.name, snapshot.began, sections, own)
   const reserved: number = isNrpe ? JSON.stringify([all, sections]).length : 0
-  const sent: string = addAnswers(writeAnswer(addStoreGap(snapshot, gaps), reserved), all, isNrpe)
+  const sent: string = addAnswers(writeAnswer(addStateDirectoryGap(snapshot, gaps), reserved), all, isNrpe)
   return { ...snapshot, description: addSettings(sent, sections, isNrpe) }
 }
 
@@ -65,11 +65,12 @@ export async function answerAll(options: ClusterOptions, caller: Context): Promi
  * Adds a gap about the state directory to the first report, unless a report has one.
  * The agent also saves files outside of its checks, but only the report of a check can carry a gap.
  */
-function addStoreGap(snapshot: Snapshot, gaps: readonly Gap[]): Snapshot {
-  const isOfStore = ({ kind }: Gap): boolean => kind === storeGap.kind
-  const gap: Gap | undefined = gaps.find(isOfStore)
+function addStateDirectoryGap(snapshot: Snapshot, gaps: readonly Gap[]): Snapshot {
+  const isOfStateDirectory = ({ kind }: Gap): boolean => kind === stateDirectoryGap.kind
+  const gap: Gap | undefined = gaps.find(isOfStateDirectory)
   const [first, ...others] = snapshot.reports
-  if (!gap || !first || snapshot.reports.some(each => each.unchecked?.some(isOfStore))) return snapshot
+  if (!gap || !first || snapshot.reports.some(each => each.unchecked?.some(isOfStateDirectory)))
+    return snapshot
   return { ...snapshot, reports: [{ ...first, unchecked: [...(first.unchecked ?? []), gap] }, ...others] }
 }
 

@@ -104,7 +104,7 @@ function note(time: number | undefined, text: string): LogEvent[] {
 }
 
 /** The maximum number of disruptions for all instances together. The response of an agent must stay short. */
-const maxUpsets = 200
+const maxDisruptions = 200
 
 /** Summarizes what the log of this director shows about an instance. Returns undefined if the check cannot rely on the log. */
 export function describePast(
@@ -116,15 +116,15 @@ export function describePast(
   const own = instances.find(({ instance }) => instance === name)
   const { steps = [], idle } = own ?? {}
   const ago = (time: number): number => Math.max(0, Math.round((now - time) / 1000))
-  const upsets = steps.flatMap(({ time, cause, isUpset }, at) => {
+  const disruptions = steps.flatMap(({ time, cause, isUpset: isDisruption }, at) => {
     const end = externalCauseKinds.includes(cause.kind) ? steps.slice(at + 1).find(({ to }) => to) : steps[at]
-    return isUpset ? { ...cause, seconds: ago(time), ended: ago(end?.time ?? now) } : []
+    return isDisruption ? { ...cause, seconds: ago(time), ended: ago(end?.time ?? now) } : []
   })
   const isStopped = keepalived.ok && keepalived.value.running === undefined
   // The log does not show when keepalived was killed.
   const isCurrent = idle !== undefined && isStopped === (idle.last.to === 'stopped')
   return {
-    upsets: upsets.slice(-Math.max(3, Math.floor(maxUpsets / Math.max(2, instances.length)))),
+    upsets: disruptions.slice(-Math.max(3, Math.floor(maxDisruptions / Math.max(2, instances.length)))),
     idle: isCurrent
       ? {
           seconds: ago(idle.since),

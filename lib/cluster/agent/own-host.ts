@@ -185,10 +185,10 @@ export const headStartMs = 100
 
 /** Runs the given checks. check_vip_conflict starts first: it mostly waits for responses, so the other checks can use this time. */
 async function runOwnChecks(calls: readonly (readonly string[])[], context: Context): Promise<CheckRun[]> {
-  const asking = calls.find(([name]) => name === 'check_vip_conflict')
-  const first = asking && runCheck(asking, context)
+  const probes = calls.find(([name]) => name === 'check_vip_conflict')
+  const first = probes && runCheck(probes, context)
   if (first !== undefined) await waitUntilIdle(headStartMs, first, context.deadline)
-  return runInTurns(calls, words => (first && words === asking ? first : runCheck(words, context)))
+  return runInTurns(calls, words => (first && words === probes ? first : runCheck(words, context)))
 }
 
 const maxAddresses = 500

@@ -26,7 +26,7 @@ const maxNeighbours: number = 4
  */
 const pingLossBounds = { fewest: 2, share: 0.6 }
 /** The milliseconds that must be left for the pings and for all that follows them. */
-const reserve: number = 5_000
+const redundancy: number = 5_000
 
 /**
  * Starts to measure retransmissions. Call it before the checks, and the returned function after them.
@@ -64,7 +64,7 @@ export async function watchSegments(
     // A lasting loss must not become the baseline.
     const traffic: Traffic = { ...own, usual: undefined }
     const isSuspicious: boolean =
-      findImpact(traffic, { limit }) !== undefined && remaining(deadline) > reserve
+      findImpact(traffic, { limit }) !== undefined && remaining(deadline) > redundancy
     return { traffic, ...(isSuspicious && (await gatherLossEvidence(realServers, context))) }
   }
 }

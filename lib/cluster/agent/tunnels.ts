@@ -28,7 +28,7 @@ export function listTunnels({ expected }: DriftFacts): SentTunnel[] | undefined 
         }))
       })
   })
-  const groups = groupAlike(all.take(max.services).toArray(), ({ way }) => JSON.stringify(way))
+  const groups = groupAlike(all.take(max.services).toArray(), ({ way: path }) => JSON.stringify(path))
   if (groups.length === 0) return undefined
   return groups.slice(0, max.groups).map(same => ({
     ...same[0].way,

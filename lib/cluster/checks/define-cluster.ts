@@ -13,7 +13,7 @@ import { judgeNumbered } from '#report/pager/numbered.ts'
 import { clusterRules } from '#rules/cluster.ts'
 import type { Finding } from '#rules/findings.ts'
 import { clusterIdle, clusterOptions, validateCluster } from '#site/options/options.ts'
-import { loadMemory, storeMemory } from '#stored-memory.ts'
+import { loadAlarmState, saveAlarmState } from '#stored-memory.ts'
 import { withMemory } from '#wire/memory.ts'
 import type { Snapshot } from '#wire/snapshot.ts'
 import { writeAnswer } from '#wire/write-answer.ts'
@@ -48,7 +48,7 @@ export const defineClusterCheck = (code: ClusterCode): Check =>
         idle: clusterIdle,
         gather: async (options, probes, deadline) => {
           const { gatherCluster } = await import('#gather.ts')
-          const memory: string | undefined = await loadMemory(options, probes)
+          const memory: string | undefined = await loadAlarmState(options, probes)
           const snapshot: Snapshot = await gatherCluster(parts, withMemory(options, memory), probes, deadline)
           return memory === undefined ? snapshot : { ...snapshot, memory }
         },
@@ -71,7 +71,7 @@ export const defineClusterCheck = (code: ClusterCode): Check =>
         },
         listLabels: listClusterLabels,
         judgeOverload,
-        store: storeMemory,
+        store: saveAlarmState,
         answer: (facts, { agent }) => (agent ? (facts.description ?? writeAnswer(facts)) : undefined),
       }),
       defineMode({

@@ -76,25 +76,25 @@ interface Reply extends AgentResults {
  * The rest then takes further requests.
  * @param turn a repeated query has another number, so that it does not reuse the first response
  */
-export async function askHost(agent: Agent, turn: number, asking: AgentContext): Promise<AgentResults> {
+export async function askHost(agent: Agent, turn: number, context: AgentContext): Promise<AgentResults> {
   const { name, address, calls, localCall } = agent
-  const isSsh = asking.site.transport === 'ssh'
-  const director = asking.survey?.find(agent)
-  const replied: Promise<Reply> = asking.once([name, address, isSsh && calls, turn], async () => {
-    const reply = await askAgent(agent, asking)
+  const isSsh = context.site.transport === 'ssh'
+  const director = context.survey?.find(agent)
+  const replied: Promise<Reply> = context.once([name, address, isSsh && calls, turn], async () => {
+    const reply = await askAgent(agent, context)
     const { describe, services, outputs } = reply.more
-    asking.onOutputs?.(address, outputs)
+    context.onOutputs?.(address, outputs)
     if (reply.view !== undefined) await director?.note(!describe || (localCall !== undefined && !services))
     director?.deliver(describe, reply.failure)
     return reply
   })
   const local =
     localCall &&
-    asking.once([name, address, 'services', isSsh && localCall, turn], async () => {
+    context.once([name, address, 'services', isSsh && localCall, turn], async () => {
       const reply = director?.isAskedApart ? undefined : await replied
       if (reply?.failure !== undefined) return undefined
       const isSameCall = !isSsh || `${reply?.localCall}` === `${localCall}`
-      return askAboutServices(agent, localCall, isSameCall ? reply?.more.services : undefined, asking)
+      return askAboutServices(agent, localCall, isSameCall ? reply?.more.services : undefined, context)
     })
   // Nobody awaits this promise if the agent does not respond.
   local?.catch(() => undefined)
@@ -103,11 +103,11 @@ export async function askHost(agent: Agent, turn: number, asking: AgentContext):
   return { reports: [...reports, ...own], view: view && { ...view, ...services }, lapse }
 }
 
-export async function askAgent(agent: Agent, asking: AgentContext): Promise<Reply> {
+export async function askAgent(agent: Agent, context: AgentContext): Promise<Reply> {
   const { name: host, description, localCall } = agent
-  const { deadline, options } = asking
+  const { deadline, options } = context
   const asked = deadline.today()
-  const since = agent.kind === 'director' ? findSince(options, asking) : undefined
+  const since = agent.kind === 'director' ? findSince(options, context) : undefined
   const added = [description?.length === 0 ? ['check_lvs_director'] : description, localCall]
   const request: AgentRequest = {
     command: since === undefined ? agentCommands.status : agentCommands.history,
@@ -120,19 +120,19 @@ export async function askAgent(agent: Agent, asking: AgentContext): Promise<Repl
     const more = splitAnswers(output)
     return { ...answer, more: hasRawOutputs(output, answer) ? { ...more, outputs: undefined } : more }
   }
-  const running = callAgent(agent, request, read, asking)
+  const running = callAgent(agent, request, read, context)
   const run =
-    (await Promise.race([running, giveUpIfSilent(running, agent, asking)])) ??
+    (await Promise.race([running, giveUpIfSilent(running, agent, context)])) ??
     failure('timeout', 'no answer in time')
   const time = deadline.today()
   // An NRPE without the command for the log must not cost the page its other results.
   if (!run.ok && run.kind === 'malformed' && since !== undefined && options.since === undefined)
-    if (secondsLeft(deadline) > connectSeconds) return askAgent(agent, { ...asking, isForPage: false })
-  if (!run.ok) return noteSilence(host, run, asking)
+    if (secondsLeft(deadline) > connectSeconds) return askAgent(agent, { ...context, isForPage: false })
+  if (!run.ok) return noteSilence(host, run, context)
   const { problem, began, ended, reports, view, more } = run.value
   if (problem !== undefined || reports.length === 0) {
     const { text = 'its answer contains no check', hint, actions = splitOlderHint(hint) } = problem ?? {}
-    return noteSilence(host, failure('missing', text, actions), asking)
+    return noteSilence(host, failure('missing', text, actions), context)
   }
   // As in NTP: the agent has worked somewhere within our own wait.
   const ahead = (began + ended - asked - time) / 2
@@ -160,16 +160,16 @@ async function askAboutServices(
   director: Remote,
   call: readonly string[],
   sent: string | undefined,
-  asking: AgentContext,
+  context: AgentContext,
 ): Promise<Pick<AgentResults, 'reports'> & Pick<HostView, 'services' | 'programs' | 'whyNoServices'>> {
   const request = { command: agentCommands.services, words: (seconds: number) => agentWords([call], seconds) }
   const known = sent && readAnswer(sent)
-  const run = known ? success(known) : await callAgent(director, request, readAnswer, asking)
+  const run = known ? success(known) : await callAgent(director, request, readAnswer, context)
   if (!run.ok) return { reports: [], whyNoServices: run.text }
   const { reports, view, problem } = run.value
-  const time = asking.deadline.today()
+  const time = context.deadline.today()
   // Agents before 0.12.0 do not send the states of their call.
-  const given = listStates(asking.site, 'check_lvs_realserver')
+  const given = listStates(context.site, 'check_lvs_realserver')
   const states = [...given].map(([rule, state]) => ({ rule, state }))
   if (view?.services !== undefined)
     return {
@@ -203,14 +203,14 @@ const silentMs = { director: 10_000, other: 6_000 }
 async function giveUpIfSilent<Answer>(
   running: Promise<Outcome<Answer>>,
   agent: Agent,
-  asking: AgentContext,
+  context: AgentContext,
 ): Promise<Outcome<Answer> | undefined> {
-  const { deadline } = asking
+  const { deadline } = context
   const until = deadline.elapsed() + (agent.kind === 'director' ? silentMs.director : silentMs.other)
   const isUp = Promise.race([running.then(() => true), agent.isSilent.then(isSilent => !isSilent)])
   if (await waitAtMost(pingMs, isUp)) return running
   const queued: number = estimateQueue()
-  const port = probeNrpePort(agent, asking)
+  const port = probeNrpePort(agent, context)
   if (!(await agent.isSilent)) return running
   if ((await port) === 'silent') return undefined
   // A broken network makes the checks of a host slow, and only they show the cause.

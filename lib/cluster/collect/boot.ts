@@ -13,9 +13,9 @@ import { callAgent } from './transport.ts'
 /** Asks a host what it would restore after a reboot. */
 export async function askAboutBoot(
   host: PlanHost,
-  { directors, plan: planned, asking }: AskedCluster,
+  { directors, plan: planned, asking: context }: AskedCluster,
 ): Promise<Outcome<ParsedBootAnswer>> {
-  const { site, options } = asking
+  const { site, options } = context
   // Without a site file, the sockets of the directors show their services.
   const plan: Plan = options.site === undefined ? addBoundServices(planned, directors, site) : planned
   const local = plan.hosts.find(({ name }) => name === host.name)?.local
@@ -28,12 +28,12 @@ export async function askAboutBoot(
     ])
   const calls: string[][] = []
   for (const call of [...own, ...(local === undefined ? [] : [local.call])]) {
-    const check = await asking.checks[call.check]?.()
+    const check = await context.checks[call.check]?.()
     if (check !== undefined) calls.push([call.check, ...wordsOf(call, check)])
   }
   const remote = { name: nameOf(host), address: host.address, family: systemOf(host.name, site) }
   const request = { command: agentCommands.boot, words: (seconds: number) => bootWords(calls, seconds) }
-  const heard = await callAgent(remote, request, readBootAnswer, asking)
+  const heard = await callAgent(remote, request, readBootAnswer, context)
   if (heard.ok) return heard.value
   // Only an agent before 0.10.0 lacks the option, and the command of NRPE.
   const upgrade = fix('Install nagios-plugins-lvs 0.10.0 or later there')

@@ -53,10 +53,10 @@ import type { AgentContext, AskedCluster } from './agents.ts'
 
 /** Compares the descriptions of the directors with each other, with their copies, and with the site file. */
 export async function checkConfiguration(
-  { directors, plan, asking }: AskedCluster,
+  { directors, plan, asking: context }: AskedCluster,
   silentPeers: readonly DirectorSource[],
 ): Promise<{ readonly reports: Report[]; readonly lapses: CollectionError[] }> {
-  const { site, options, deadline } = asking
+  const { site, options, deadline } = context
   const current = directors.filter(({ isCurrent }) => isCurrent)
   const absent = directors.flatMap(({ isCurrent, model }) => (isCurrent ? [] : model))
   // The site file accepts a difference in the same way as for a service that compares two copies.
@@ -71,10 +71,10 @@ export async function checkConfiguration(
   // If a director is unknown, what only that director has would seem to be gone.
   const isKnown = directors.every(each => each.description) || hasOnlyCopies(directors)
   const collectionErrors: (CollectionError | undefined)[] = [
-    ...directors.map(each => findUndescribed(each, asking)),
+    ...directors.map(each => findUndescribed(each, context)),
     ...silentPeers.map(each => describePeer(each, directors[0]?.name ?? '')),
     findIgnoredFile(current),
-    await findOutdatedCopies(current, asking),
+    await findOutdatedCopies(current, context),
     isKnown ? findMismatch(plan) : undefined,
     options.site === undefined ? undefined : findUnmonitored(directors, site),
   ]

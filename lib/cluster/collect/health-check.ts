@@ -28,16 +28,16 @@ export async function runHealthCheckOnDirector(
   checker: KnownChecker,
   seconds: number,
   { name, addresses: [address = name] }: NamedHost,
-  asking: TransportContext,
+  context: TransportContext,
 ): Promise<HealthResult | undefined> {
-  const words = asking.site.transport === 'ssh' ? formatCheckArguments(checker) : undefined
+  const words = context.site.transport === 'ssh' ? formatCheckArguments(checker) : undefined
   if (words === undefined) return undefined
   const request = {
     command: '',
     check: 'check_vip_service',
     words: () => [...words, '-t', `${Math.max(1, seconds)}`, '--output', 'json'],
   }
-  const run = await callAgent({ name, address }, request, readAnswer, asking)
+  const run = await callAgent({ name, address }, request, readAnswer, context)
   if (!run.ok) return undefined
   const { state, text, finding } = run.value
   if (state === 'OK') return { kind: 'passed', isFromDirector: true }

@@ -18,8 +18,8 @@ export type ClusterKey = Pick<DirectorsOptions, 'site' | 'ssh-option'>
  * Returns what identifies a cluster: its site file, or else its ssh options.
  * Two clusters may use the same addresses, for example behind different jump hosts.
  */
-export function identifyCluster({ site, 'ssh-option': way }: ClusterKey): string | readonly string[] {
-  return site === undefined ? way : resolve(site)
+export function identifyCluster({ site, 'ssh-option': path }: ClusterKey): string | readonly string[] {
+  return site === undefined ? path : resolve(site)
 }
 
 /**

@@ -27,13 +27,13 @@ export async function watchNeighbours(
   layout: Layout,
   { areVipsWell, directors }: RunningChecks,
   onStale: (vips: ReadonlySet<string>) => void,
-  asking: AgentContext,
+  context: AgentContext,
 ): Promise<VipNeighbour[] | undefined> {
-  if ((await waitUntilIdle(neighbourWaitMs.vips, areVipsWell, asking.deadline)) && (await areVipsWell))
+  if ((await waitUntilIdle(neighbourWaitMs.vips, areVipsWell, context.deadline)) && (await areVipsWell))
     return undefined
   const first = await Promise.all(directors.map(({ heard }) => waitAtMost(neighbourWaitMs.directors, heard)))
   const before: HostView[] = first.flatMap(each => each?.view ?? [])
-  const entries: VipNeighbour[] | undefined = await readVipNeighbours(layout, before, asking)
+  const entries: VipNeighbour[] | undefined = await readVipNeighbours(layout, before, context)
   const stale = new Set(entries?.flatMap(each => (findMissedVipOwner(each, before) ? each.vip : [])))
   onStale(stale)
   if (stale.size === 0) return entries

@@ -34,16 +34,16 @@ export async function askNewServer(
 ): Promise<Outcome<ServerAnswer>> {
   const seconds: number = secondsLeft(given.deadline) - reserved
   if (seconds < 2) return failure('timeout', 'no time was left: use a larger -t')
-  const asking: AgentContext = { ...given, deadline: withinSeconds(seconds, given.deadline) }
-  return asking.site.transport === 'ssh' ? askBySsh(host, calls, asking) : askByNrpe(host, asking)
+  const context: AgentContext = { ...given, deadline: withinSeconds(seconds, given.deadline) }
+  return context.site.transport === 'ssh' ? askBySsh(host, calls, context) : askByNrpe(host, context)
 }
 
 async function askBySsh(
   host: Remote,
   calls: readonly Call['options'][],
-  asking: AgentContext,
+  context: AgentContext,
 ): Promise<Outcome<ServerAnswer>> {
-  const { site, checks } = asking
+  const { site, checks } = context
   const loaded = await checks[check]?.()
   if (loaded === undefined) throw new RangeError(`unknown check ${check}`)
   // A copy of keepalived.conf on that host does not have the new services yet.
@@ -60,7 +60,7 @@ async function askBySsh(
     return [check, ...wordsOf(call, loaded)]
   })
   const request = { command: '', words: (seconds: number) => agentWords(lines, seconds) }
-  const answer = toServerAnswer(await callAgent(host, request, readAnswer, asking), false)
+  const answer = toServerAnswer(await callAgent(host, request, readAnswer, context), false)
   if (!answer.ok) return answer
   // Agents before 0.13.0 do not report what they have checked. Nor does a check that has failed.
   const reports = answer.value.reports.map((report, at) => {
@@ -78,10 +78,10 @@ function listChecked({ method, vip, port }: Call['options']): CheckedVip[] {
   return valuesOf(vip).map(each => ({ method, vip: each, ports }))
 }
 
-async function askByNrpe(host: Remote, asking: AgentContext): Promise<Outcome<ServerAnswer>> {
+async function askByNrpe(host: Remote, context: AgentContext): Promise<Outcome<ServerAnswer>> {
   // check_nrpe would wait for its whole time limit.
-  if ((await probeNrpePort(host, asking)) === 'silent') return failure('timeout', 'no answer in time')
-  const ask = (command: string) => callAgent(host, { command, words: () => [] }, readAnswer, asking)
+  if ((await probeNrpePort(host, context)) === 'silent') return failure('timeout', 'no answer in time')
+  const ask = (command: string) => callAgent(host, { command, words: () => [] }, readAnswer, context)
   const run = await ask(agentCommands.readiness)
   // Files of NRPE from before 0.13.0 lack this command.
   if (!run.ok && run.cause === 'older-agent') return toServerAnswer(await ask(agentCommands.status), false)

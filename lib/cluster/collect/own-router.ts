@@ -34,18 +34,18 @@ export async function findOwnOutage(
   const probes: Context['probes'] = { ...context.probes, noteGap: () => undefined }
   const [vip] = layout.vips
   if (vip === undefined || views.length > 0 || reports.some(hasAnswer)) return undefined
-  const [way, defaults] = await Promise.all([
+  const [path, defaults] = await Promise.all([
     matchRoute(vip, probes, deadline),
     readDefaultRoutes(familyOf(vip), probes, deadline),
   ])
-  if (!way.ok || !defaults.ok) return undefined
-  const { device } = way.value
+  if (!path.ok || !defaults.ok) return undefined
+  const { device } = path.value
   if (device === undefined) return undefined
   const links = await readInterfaces(probes, deadline)
   if (links.ok && links.value.some(each => each.name === device && !isRunning(each)))
     return describeCutOff(`${device} has no link`, device)
   const router: string | undefined =
-    way.value.gateway ?? defaults.value.find(each => each.device === device)?.gateway
+    path.value.gateway ?? defaults.value.find(each => each.device === device)?.gateway
   const ofCluster: string[] = [...layout.vips, ...layout.directors.flatMap(({ addresses }) => addresses)]
   if (
     router === undefined ||

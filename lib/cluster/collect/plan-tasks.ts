@@ -42,15 +42,15 @@ interface Tasks {
 
 const overUdp = { protocol: 'UDP' } as const
 
-export async function listTasks(plan: Plan, layout: Layout, asking: AgentContext): Promise<Tasks> {
-  const { options } = asking
-  const loading = Object.entries(asking.checks).map(async ([name, load]) => [name, await load()] as const)
+export async function listTasks(plan: Plan, layout: Layout, context: AgentContext): Promise<Tasks> {
+  const { options } = context
+  const loading = Object.entries(context.checks).map(async ([name, load]) => [name, await load()] as const)
   const checks: Checks = new Map(await Promise.all(loading))
   const runOnce = (words: readonly string[], subject?: string, look: AttemptNumber = 1) =>
-    asking.once([words, look], async (): Promise<CheckRun> => {
+    context.once([words, look], async (): Promise<CheckRun> => {
       // The facts of thousands of connections must not stay in memory.
-      const { report } = await runCheck(words, asking, subject)
-      return { report: { ...report, time: asking.deadline.today() } }
+      const { report } = await runCheck(words, context, subject)
+      return { report: { ...report, time: context.deadline.today() } }
     })
   const runCall = (call: Call, about: Scope, look?: AttemptNumber) =>
     runOnce(commandOf(call, checks), formatSiteKey({ ...about, port: about.port }), look)
@@ -69,10 +69,10 @@ export async function listTasks(plan: Plan, layout: Layout, asking: AgentContext
     const silent = pinged.then(({ report }) =>
       report.problems.some(({ rule }) => hasTrait(rule, 'silent host')),
     )
-    const family = systemOf(host.name, asking.site)
+    const family = systemOf(host.name, context.site)
     const localCall = host.local && commandOf(host.local.call, checks)
     const agent = { ...host, name, family, calls, localCall, isSilent: silent }
-    const heard = await askHost(agent, look, asking)
+    const heard = await askHost(agent, look, context)
     return { ...heard, reports: [...heard.reports, { host: name, ...(await pinged).report }] }
   }
   const planned = plan.hosts.flatMap(host =>
@@ -82,7 +82,7 @@ export async function listTasks(plan: Plan, layout: Layout, asking: AgentContext
       const about = { host: nameOf(host), peer, port, ...(protocolOf(call) === 'UDP' && overUdp) }
       const sample = async (): Promise<CheckRun['report']> => {
         const words = commandOf({ ...call, options: { ...call.options, connections: '1' } }, checks)
-        return (await runCheck(words, asking, formatSiteKey(about))).report
+        return (await runCheck(words, context, formatSiteKey(about))).report
       }
       return [
         { about, run: look => runHere(call, about, look), sample: port === undefined ? undefined : sample },

@@ -63,13 +63,13 @@ const recheckSeconds = 5
 /** Milliseconds that a notify script gets to start a service. */
 const startMs = 1_500
 
-export async function runPlan(plan: Plan, layout: Layout, asking: AgentContext): Promise<UntimedSnapshot> {
+export async function runPlan(plan: Plan, layout: Layout, context: AgentContext): Promise<UntimedSnapshot> {
   const stale = Promise.withResolvers<ReadonlySet<string>>()
   const isKnownStale = async (address: string) =>
     layout.vips.includes(address) && (await stale.promise).has(address)
-  const probes = { ...asking.probes, isKnownStale }
-  const { here, checks, lookAt } = await listTasks(plan, layout, { ...asking, probes })
-  const max = asking.options['max-hosts']
+  const probes = { ...context.probes, isKnownStale }
+  const { here, checks, lookAt } = await listTasks(plan, layout, { ...context, probes })
+  const max = context.options['max-hosts']
   const isFew = {
     director: true,
     'real server': layout.realServers.length <= max,
@@ -83,25 +83,25 @@ export async function runPlan(plan: Plan, layout: Layout, asking: AgentContext):
   // A silent VIP needs seconds, so it must not queue behind its real servers.
   const starts = { director: new Semaphore(1), 'real server': new Semaphore(1), VIP: new Semaphore(1) }
   // The answers of services are read between two hosts. Otherwise they would seem late on a busy monitoring host.
-  const lookInTurn = (host: PlanHost) => starts[host.kind].run(handleEvents).then(() => lookAt(host))
-  const lookOnce = (host: PlanHost) =>
-    looks.getOrInsertComputed(host, () => hadHeadStart.then(() => lookInTurn(host)))
+  const checkInTurn = (host: PlanHost) => starts[host.kind].run(handleEvents).then(() => lookAt(host))
+  const checkOnce = (host: PlanHost) =>
+    looks.getOrInsertComputed(host, () => hadHeadStart.then(() => checkInTurn(host)))
   // A silent host uses up the time limit of its services. So likely suspects are checked meanwhile, but only real ones count.
-  const lookEarly = (names: readonly string[]) => {
-    for (const host of select(names)) if (looks.size < max) lookOnce(host).catch(() => undefined)
+  const checkEarly = (names: readonly string[]) => {
+    for (const host of select(names)) if (looks.size < max) checkOnce(host).catch(() => undefined)
   }
   const follow = async (running: Promise<AgentResults>) => {
     const heard = await running
-    lookEarly(findSuspects([heard], index))
+    checkEarly(findSuspects([heard], index))
     return heard
   }
   // Early queries keep the order of the plan, as the real suspects do. So the limit cuts both lists at the same host.
   let guessed: Promise<unknown> = Promise.resolve()
   const followInOrder = ({ run, about }: Task) => {
     const running = run()
-    guessed = Promise.all([waitUntilIdle(healthyResponseMs, running, asking.deadline), guessed]).then(
+    guessed = Promise.all([waitUntilIdle(healthyResponseMs, running, context.deadline), guessed]).then(
       ([hasEnded]) => {
-        if (!hasEnded && about !== undefined) lookEarly(listHosts(index.serviceOf(about), index))
+        if (!hasEnded && about !== undefined) checkEarly(listHosts(index.serviceOf(about), index))
         follow(running).catch(() => undefined)
       },
       () => undefined,
@@ -110,20 +110,20 @@ export async function runPlan(plan: Plan, layout: Layout, asking: AgentContext):
   }
 
   const connecting = runInTurns(here, followInOrder)
-  const timing = connecting.then(heard => timeSlowServers(here, heard, layout, index, asking))
+  const timing = connecting.then(heard => timeSlowServers(here, heard, layout, index, context))
   timing.catch(() => undefined)
   // Starting programs blocks this process, and connections would seem slow. Healthy services have answered before.
-  const isExact = hasTimedService(asking.site)
+  const isExact = hasTimedService(context.site)
   const hadHeadStart: Promise<boolean> = waitUntilIdle(
     isExact ? headStarts.exact : headStarts.usual,
     connecting,
-    asking.deadline,
+    context.deadline,
   )
   // The agents of the directors take longest.
-  const lookFirst = (host: PlanHost) =>
-    host.kind === 'director' && !isExact ? lookAt(host) : hadHeadStart.then(() => lookInTurn(host))
+  const checkFirst = (host: PlanHost) =>
+    host.kind === 'director' && !isExact ? lookAt(host) : hadHeadStart.then(() => checkInTurn(host))
   const directors = plan.hosts.filter(({ local }) => local !== undefined)
-  const askedDirectly = hadHeadStart.then(() => askDirectly(directors, checks, asking))
+  const askedDirectly = hadHeadStart.then(() => askDirectly(directors, checks, context))
   askedDirectly.catch(() => undefined)
   // In the order of the results.
   const again = [...few.map(host => () => lookAt(host, 2)), ...here.map(task => () => task.run(2))]
@@ -137,7 +137,7 @@ export async function runPlan(plan: Plan, layout: Layout, asking: AgentContext):
   }
   const firsts = new Map(few.map(host => [host, Promise.withResolvers<AgentResults>()]))
   const ofFew = runInTurns(few, async host => {
-    const heard = await follow(lookFirst(host))
+    const heard = await follow(checkFirst(host))
     firsts.get(host)?.resolve(heard)
     return heard
   }).then(all => repeat(all, matchUnconfirmed(all)))
@@ -148,17 +148,17 @@ export async function runPlan(plan: Plan, layout: Layout, asking: AgentContext):
     areVipsWell: ofVips.then(all => !all.flat().some(({ reports }) => reports.some(isLost))),
     directors: listFirst('director').map(({ host, heard }) => ({ heard, askAgain: () => lookAt(host, 2) })),
   }
-  const watching = watchNeighbours(layout, running, stale.resolve, asking).finally(() =>
+  const watching = watchNeighbours(layout, running, stale.resolve, context).finally(() =>
     stale.resolve(new Set()),
   )
   watching.catch(() => undefined)
   const results = (await Promise.all([ofFew, connecting])).flat()
   const isInterrupted =
-    secondsLeft(asking.deadline) >= recheckSeconds ? matchInterrupted(results) : () => false
-  if (mayBeStarting(results) && results.some(isInterrupted)) await pause(startMs, asking.deadline)
-  const first = await awaitFloating(await repeat(results, isInterrupted), repeat, layout, asking.deadline)
+    secondsLeft(context.deadline) >= recheckSeconds ? matchInterrupted(results) : () => false
+  if (mayBeStarting(results) && results.some(isInterrupted)) await pause(startMs, context.deadline)
+  const first = await awaitFloating(await repeat(results, isInterrupted), repeat, layout, context.deadline)
   const chosen = select(findSuspects(first, index)).slice(0, max)
-  const heard = [...first, ...(await runInTurns(chosen, lookOnce))]
+  const heard = [...first, ...(await runInTurns(chosen, checkOnce))]
   const views = heard.flatMap(({ view }) => view ?? [])
   const [direct, neighbours, timings] = await Promise.all([askedDirectly, watching, timing])
   return {
@@ -169,7 +169,7 @@ export async function runPlan(plan: Plan, layout: Layout, asking: AgentContext):
     ...(neighbours && { neighbours }),
     ...(timings && { timings }),
     ...(directors.length > 0 && {
-      direct: [...direct, ...(await askThroughAgents(directors, views, direct, checks, asking))],
+      direct: [...direct, ...(await askThroughAgents(directors, views, direct, checks, context))],
     }),
     skipped: countServers(many) - countServers(chosen) || undefined,
   }
@@ -209,7 +209,7 @@ const factor: number = 10
 /** Limits the services that are measured again, because one slow host may be behind many of them. */
 const maxServices: number = 5
 /** Seconds for all that follows. */
-const reserve: number = 3
+const redundancy: number = 3
 
 /**
  * Repeats the test requests of the services in which one real server seems slow.
@@ -231,7 +231,7 @@ export async function timeSlowServers(
   if (asked.length === 0) return undefined
   const began: number = deadline.elapsed()
   const repeated = asked
-    .filter(({ first }) => isSuspicious(first, secondsLeft(deadline) - reserve))
+    .filter(({ first }) => isSuspicious(first, secondsLeft(deadline) - redundancy))
     .slice(0, maxServices)
     .map(async ({ key, sample, first }) => {
       const later: DirectResult[] = (await Promise.all([sample(), sample()])).flatMap(listAnswers)
@@ -257,8 +257,8 @@ function listAnswers(report: Pick<Report, 'observed'> | undefined): DirectResult
  */
 function isSuspicious(answers: readonly DirectResult[], left: number): boolean {
   const times: number[] = answers.map(({ seconds = 0 }) => seconds)
-  const least: number = Math.max(slowMs / 1000, factor * Math.min(...times))
-  return times.some(each => each >= least) && Math.max(...times) < left
+  const min: number = Math.max(slowMs / 1000, factor * Math.min(...times))
+  return times.some(each => each >= min) && Math.max(...times) < left
 }
 
 /** Summarizes the responses of one server. The quickest counts, so a server is only slow if all its responses are. */
@@ -285,26 +285,26 @@ type DirectCall = Pick<DirectAnswer, 'host' | 'key'> & { readonly words: readonl
 async function askDirectly(
   hosts: readonly PlanHost[],
   checks: Checks,
-  asking: AgentContext,
+  context: AgentContext,
 ): Promise<DirectAnswer[]> {
   const all = hosts.flatMap(({ name: host, local }) =>
     (local?.requests ?? []).map(
       ({ key, call }): DirectCall => ({ host, key, words: commandOf(call, checks) }),
     ),
   )
-  const answers = await runInTurns(all, each => asking.once([each], () => askUntilSure(each, asking)))
+  const answers = await runInTurns(all, each => context.once([each], () => askUntilSure(each, context)))
   return answers.flatMap(each => each ?? [])
 }
 
-async function askUntilSure(question: DirectCall, asking: AgentContext): Promise<DirectAnswer | undefined> {
+async function askUntilSure(question: DirectCall, context: AgentContext): Promise<DirectAnswer | undefined> {
   let answer: DirectAnswer | undefined
   for (let tried = 0; tried < tries; tried++) {
-    const began = asking.deadline.elapsed()
-    const checked = await runUnlessFiltered(question, asking)
+    const began = context.deadline.elapsed()
+    const checked = await runUnlessFiltered(question, context)
     const attempts = (checked?.facts as ServiceFacts<ServiceAttempt> | undefined)?.vip ?? []
     if (checked === undefined || attempts.every(failedToConnect)) return undefined
-    answer = toAnswer(question, checked.report, 'monitoring host', asking)
-    if (answer?.problem === undefined || asking.deadline.elapsed() - began > connectMs) break
+    answer = toAnswer(question, checked.report, 'monitoring host', context)
+    if (answer?.problem === undefined || context.deadline.elapsed() - began > connectMs) break
   }
   return answer
 }
@@ -315,10 +315,10 @@ async function askUntilSure(question: DirectCall, asking: AgentContext): Promise
  */
 function runUnlessFiltered(
   { host, key, words }: DirectCall,
-  asking: AgentContext,
+  context: AgentContext,
 ): Promise<CheckRun | undefined> {
   // UDP has no connection that could show an open port.
-  if (key.startsWith('UDP ')) return waitAtMost(connectMs, runCheck(words, asking, host))
+  if (key.startsWith('UDP ')) return waitAtMost(connectMs, runCheck(words, context, host))
   const { promise: filtered, resolve } = Promise.withResolvers<undefined>()
   let timer: Timer | undefined
   const watch = <Request extends { readonly target: Target }>(request: Request): Request => {
@@ -326,11 +326,11 @@ function runUnlessFiltered(
     return { ...request, target: { ...request.target, onOpen: timer.stop } }
   }
   const probes: Probes = {
-    ...asking.probes,
-    tcp: (request, deadline) => asking.probes.tcp(watch(request), deadline),
-    http: (request, deadline) => asking.probes.http(watch(request), deadline),
+    ...context.probes,
+    tcp: (request, deadline) => context.probes.tcp(watch(request), deadline),
+    http: (request, deadline) => context.probes.http(watch(request), deadline),
   }
-  return Promise.race([runCheck(words, { ...asking, probes }, host), filtered])
+  return Promise.race([runCheck(words, { ...context, probes }, host), filtered])
 }
 
 /**
@@ -342,7 +342,7 @@ async function askThroughAgents(
   views: readonly HostView[],
   known: readonly DirectAnswer[],
   checks: Checks,
-  asking: AgentContext,
+  context: AgentContext,
 ): Promise<DirectAnswer[]> {
   const answers = await runInTurns(hosts, async ({ name, address, local }) => {
     const { services = [] } = views.find(({ host }) => host === name) ?? {}
@@ -355,8 +355,8 @@ async function askThroughAgents(
     if (missing.length === 0) return []
     const calls = missing.map(({ call }) => commandOf(call, checks))
     const words = (seconds: number) => agentWords(calls, seconds)
-    const run = await asking.once([name, address, calls], () =>
-      callAgent({ name, address }, { command: agentCommands.requests, words }, readAnswer, asking),
+    const run = await context.once([name, address, calls], () =>
+      callAgent({ name, address }, { command: agentCommands.requests, words }, readAnswer, context),
     )
     return missing.flatMap(({ key, call }) => {
       // NRPE runs the requests of its file, which may be others.
@@ -364,7 +364,7 @@ async function askThroughAgents(
       const report = run.ok ? run.value.reports.find(one => one.target === target) : undefined
       // An agent does not show whether it had a connection.
       const isHeard = report?.problems.every(({ rule }) => !hasTrait(rule, 'no connection'))
-      return (report && isHeard && toAnswer({ host: name, key }, report, 'agent', asking)) || []
+      return (report && isHeard && toAnswer({ host: name, key }, report, 'agent', context)) || []
     })
   })
   return answers.flat()

@@ -48,8 +48,8 @@ export function locateSharedFile(
  * Returns the shared file for the check outputs of one host.
  * It ignores the ssh option `User=`, which a generated service adds for `USER@HOST`.
  */
-export function findOutputs({ site, 'ssh-option': way }: ClusterKey, address: string): SharedFile {
-  const others: string[] = way.filter(each => !each.startsWith('User='))
+export function findOutputs({ site, 'ssh-option': path }: ClusterKey, address: string): SharedFile {
+  const others: string[] = path.filter(each => !each.startsWith('User='))
   return locateSharedFile({ site, 'ssh-option': others }, `outputs-${address}`)
 }
 

@@ -217,17 +217,17 @@ export class Survey {
       entry.isAskedApart = calls === 'apart'
       if (addsPeers && isWithChecks) await this.#setPeers(chooseSource(entry, deadline.today()))
     }
-    const findPatience = (): number => {
+    const findMaxWait = (): number => {
       if (!entry.isAskedApart) return entry.earlier || named.copy ? slowAgent : 0
       return entry.earlier && !hasTimedService(site) ? agentStart : 0
     }
-    const recalled = recall()
+    const loaded = recall()
     const ask = async () => {
-      const patience = isWithChecks ? await recalled.then(findPatience) : 0
-      const sent = patience === 0 ? undefined : await waitAtMost(patience, delivered.promise)
+      const maxWait = isWithChecks ? await loaded.then(findMaxWait) : 0
+      const sent = maxWait === 0 ? undefined : await waitAtMost(maxWait, delivered.promise)
       if (isWithChecks && entry.answer !== undefined) return
       const { answer, text } = this.#read(sent ?? '') ?? (await this.#ask(named, name, address))
-      await recalled
+      await loaded
       if (entry.answer !== undefined) return
       const source = chooseSource({ ...entry, answer }, deadline.today())
       if (text !== undefined && source.age === undefined) await file.save(text)
@@ -245,7 +245,7 @@ export class Survey {
       },
     }
     this.#entries.push(entry)
-    await recalled
+    await loaded
   }
 
   async #ask({ given }: DirectorSource, name: string, address: string): Promise<DescribeReply> {

@@ -117,10 +117,10 @@ export function nameTransport({ transport }: Site): string {
 async function runNrpe(
   { address }: Remote,
   { command }: AgentRequest,
-  asking: TransportContext,
+  context: TransportContext,
 ): Promise<Outcome<CommandResult>> {
-  const { site, options, probes, deadline } = asking
-  const program = await findCheckNrpe(asking)
+  const { site, options, probes, deadline } = context
+  const program = await findCheckNrpe(context)
   if (!program.ok) return program
   const ask = async (isVersion3: boolean): Promise<Outcome<CommandResult>> => {
     const seconds = Math.max(1, Math.floor(Math.min(site.nrpe.timeout, secondsLeft(deadline))))

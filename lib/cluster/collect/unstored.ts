@@ -1,6 +1,6 @@
 import type { Failure, Outcome, Probes } from '@lvs/checks/probe'
 import type { Gap } from '@lvs/plugin'
-import { storeGap } from '@lvs/plugin/runner'
+import { stateDirectoryGap } from '@lvs/plugin/runner'
 import { formatHint } from '@lvs/plugin/text'
 import type { Snapshot } from '#wire/snapshot.ts'
 
@@ -9,7 +9,7 @@ import type { Snapshot } from '#wire/snapshot.ts'
  * Only a refused write alarms, because the next write replaces a damaged file.
  * @param isService false for a call by hand, which only gets a note, so that it keeps its exit code on a read-only system
  */
-export async function watchStore(
+export async function watchStateDirectory(
   probes: Probes,
   isService: boolean,
   takeSnapshot: (probes: Probes) => Promise<Snapshot>,
@@ -24,7 +24,7 @@ export async function watchStore(
   const snapshot: Snapshot = await takeSnapshot({
     ...probes,
     store: { ...probes.store, write },
-    noteGap: gap => (gap.kind === storeGap.kind ? gaps.push(gap) : probes.noteGap?.(gap)),
+    noteGap: gap => (gap.kind === stateDirectoryGap.kind ? gaps.push(gap) : probes.noteGap?.(gap)),
   })
   const addNote = (note: string): Snapshot => ({ ...snapshot, notes: [...new Set(snapshot.notes).add(note)] })
   if (refusal === undefined) return gaps[0] === undefined ? snapshot : addNote(gaps[0].reason)

@@ -93,18 +93,18 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
     const done = new Map<string, Promise<unknown>>()
     const once: AgentContext['once'] = (key, work) =>
       done.getOrInsertComputed(JSON.stringify(key), work) as ReturnType<typeof work>
-    const asking = { ...context, probes, site, options, survey, once }
+    const neededProbes = { ...context, probes, site, options, survey, once }
     if (options.configuration) await survey.finish()
-    const { plan, gathered: ofChecks } = await runRounds(survey, asking)
+    const { plan, gathered: ofChecks } = await runRounds(survey, neededProbes)
     if (plan === undefined) return { look: finish(ofChecks) }
     if (ofChecks.reports.length >= manyReports) collectGarbage()
     const problem = options.configuration ? undefined : await findOwnOutage(ofChecks, context)
     if (problem !== undefined)
       return { look: finish({ problem, layout: emptyLayout(ofChecks.layout.name), reports: [], views: [] }) }
-    const gathered: UntimedSnapshot = await addWebsites(ofChecks, plan, asking)
+    const gathered: UntimedSnapshot = await addWebsites(ofChecks, plan, neededProbes)
     const { sources, silentPeers } = await survey.finish(0)
     const directors = nameDirectors(sources)
-    const found: AskedCluster = { directors, plan, asking }
+    const found: AskedCluster = { directors, plan, asking: neededProbes }
     const { reports: compared, lapses } = await checkConfiguration(found, silentPeers)
     refuseUnknownTrackers(directors, given)
     const leaderScripts = [...site['leader-scripts'], ...options['leader-script']]
@@ -146,14 +146,15 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
 async function addWebsites(
   gathered: UntimedSnapshot,
   plan: Plan,
-  asking: AgentContext,
+  context: AgentContext,
 ): Promise<UntimedSnapshot> {
   const programs: SentProgram[] = listPrograms(gathered.views)
   const hasAny: boolean =
-    asking.site.websites !== undefined || programs.some(({ websites }) => websites?.some(each => each.access))
-  if (!hasAny || asking.options.configuration) return gathered
-  using _ = asking.progress?.waitFor('the websites')
-  const websites = await (await import('./websites/ask-websites.ts')).askWebsites(gathered, plan, asking)
+    context.site.websites !== undefined ||
+    programs.some(({ websites }) => websites?.some(each => each.access))
+  if (!hasAny || context.options.configuration) return gathered
+  using _ = context.progress?.waitFor('the websites')
+  const websites = await (await import('./websites/ask-websites.ts')).askWebsites(gathered, plan, context)
   return websites === undefined ? gathered : { ...gathered, websites }
 }
 
@@ -161,12 +162,12 @@ async function addWebsites(
  * Runs the checks, beginning with what is known, so that no check waits for a director that does not respond.
  * If a description changes the plan, the next round adds what is new.
  */
-async function runRounds(survey: Survey, asking: AgentContext): Promise<Round> {
+async function runRounds(survey: Survey, context: AgentContext): Promise<Round> {
   const isUnknown = ({ copy, description }: DirectorSource) => !copy && !description
   await survey.wait(beforeChecks.first, () => survey.listSources().every(isUnknown))
   await survey.wait(beforeChecks.others, () => survey.listSources().some(isUnknown))
   let planned = survey.listSources()
-  let round = runRound(planned, asking)
+  let round = runRound(planned, context)
   while (survey.listWaiting().length > 0) {
     const answered = survey.next()
     const ended = round.then(({ gathered }) => {
@@ -176,10 +177,11 @@ async function runRounds(survey: Survey, asking: AgentContext): Promise<Round> {
     })
     if ((await Promise.race([answered, ended])) === undefined) survey.close()
     const sources = survey.listSources()
-    const hasOtherPorts = usesSockets(asking) && `${listBoundPorts(sources)}` !== `${listBoundPorts(planned)}`
+    const hasOtherPorts =
+      usesSockets(context) && `${listBoundPorts(sources)}` !== `${listBoundPorts(planned)}`
     if (!hasOtherPorts && havePlanInCommon(sources, planned)) continue
     planned = sources
-    round = runRound(sources, asking)
+    round = runRound(sources, context)
   }
   return round
 }
@@ -202,8 +204,8 @@ function havePlanInCommon(one: readonly DirectorSource[], other: readonly Direct
   return first.length === second.length && first.every((each, at) => each === second[at])
 }
 
-async function runRound(sources: readonly DirectorSource[], asking: AgentContext): Promise<Round> {
-  const { site, options } = asking
+async function runRound(sources: readonly DirectorSource[], context: AgentContext): Promise<Round> {
+  const { site, options } = context
   try {
     const plan = planChecks(sources, site)
     const layout = describeCluster(plan, sources, site)
@@ -212,15 +214,15 @@ async function runRound(sources: readonly DirectorSource[], asking: AgentContext
         inspect('Check the file', `check_keepalived_config --copy ${quoteWord(sources[0]?.copy?.path)}`),
       ])
     if (options.configuration) return { plan, gathered: { layout, reports: [], views: [] } }
-    return { plan, gathered: await runPlan(choosePlan(plan, sources, asking), layout, asking) }
+    return { plan, gathered: await runPlan(choosePlan(plan, sources, context), layout, context) }
   } catch (error) {
     return { gathered: refuse(error, options) }
   }
 }
 
-function choosePlan(plan: Plan, sources: readonly DirectorSource[], asking: AgentContext): Plan {
-  if (asking.options.standby) return narrowToStandbys(plan)
-  return usesSockets(asking) ? addBoundServices(plan, sources, asking.site) : plan
+function choosePlan(plan: Plan, sources: readonly DirectorSource[], context: AgentContext): Plan {
+  if (context.options.standby) return narrowToStandbys(plan)
+  return usesSockets(context) ? addBoundServices(plan, sources, context.site) : plan
 }
 
 /**

@@ -5,7 +5,7 @@ import { isExplained, isTrace } from '#model/occurrences/troubles.ts'
 import { type Problem, problemsOf } from '#model/problem.ts'
 
 /** The number of VRRP disturbances that the rule flapping accepts with its default threshold. Each changes the roles twice. */
-const usualUpsets: number = 2
+const usualDisruptions: number = 2
 
 /** True if the fault consists only of log lines and role changes that belong to an earlier incident. */
 export function belongsToEarlierIncident(fault: Fault, cluster: Cluster): boolean {
@@ -14,7 +14,7 @@ export function belongsToEarlierIncident(fault: Fault, cluster: Cluster): boolea
 
 function hasIncident({ rule, host, values: { seconds, instance } }: Problem, cluster: Cluster): boolean {
   if (rule !== 'flapping') return seconds !== undefined && isExplained(host, seconds, cluster)
-  const upsets = listRootDisturbances(host, `${instance}`, cluster)
-  const { length } = upsets.filter(each => !isExplained(each.host, each.seconds, cluster))
-  return length < upsets.length && length <= usualUpsets
+  const disruptions = listRootDisturbances(host, `${instance}`, cluster)
+  const { length } = disruptions.filter(each => !isExplained(each.host, each.seconds, cluster))
+  return length < disruptions.length && length <= usualDisruptions
 }

@@ -19,7 +19,7 @@ import { contradictsRoles, listGeneralDoubts } from '#predict/doubts.ts'
 import { predictFailures, predictServerFailures } from '#predict/failures.ts'
 import { listVipAddresses } from '#predict/moves.ts'
 import { hasKeepalived } from '#predict/other-servers.ts'
-import { type FailoverOutlook, makeOutlook, type Weakness } from '#predict/outlook/outlook.ts'
+import { type FailoverOutlook, type FailoverRisk, makeOutlook } from '#predict/outlook/outlook.ts'
 import type { Prediction } from '#predict/prediction.ts'
 import { adviseUpgrade, makeGap } from '#predict/words.ts'
 import type { ReasonId } from '#rules/concerns.ts'
@@ -56,8 +56,8 @@ export function findFailoverRisks(observed: Cluster): FailoverRisks | undefined 
   const repeated = new Set(
     played.flatMap(({ concerns }) => concerns.filter(each => repeatsFault(each, problems))),
   )
-  const { weaknesses } = makeOutlook(selectConcerns(played, each => !repeated.has(each)))
-  const doubts: Weakness[] = weaknesses.filter(({ state }) => state === 'UNKNOWN')
+  const { weaknesses: risks } = makeOutlook(selectConcerns(played, each => !repeated.has(each)))
+  const doubts: FailoverRisk[] = risks.filter(({ state }) => state === 'UNKNOWN')
   const isChanging: boolean = directors.some(each => isWorkedOn(each, observed))
   const mayHide: boolean =
     isChanging ||
@@ -71,7 +71,7 @@ export function findFailoverRisks(observed: Cluster): FailoverRisks | undefined 
   return {
     isChanging,
     undecided: mayHide ? 'all' : isSyncOpen ? ['sync-would-not-help'] : [],
-    weaknesses: weaknesses.filter(
+    weaknesses: risks.filter(
       ({ state, isByDesign }) => !isByDesign && ['WARNING', 'CRITICAL'].includes(state),
     ),
     unseen: listUnseen(unsettled, doubts, cluster),
@@ -88,7 +88,7 @@ function selectConcerns(
 /** Returns the gap that says why a failover cannot be predicted. Only the first reason is reported. */
 function listUnseen(
   [unsettled]: readonly UnsettledVips[],
-  [doubt]: readonly Weakness[],
+  [doubt]: readonly FailoverRisk[],
   cluster: Cluster,
 ): Gap[] {
   const name: string = cluster.instances.length === 0 ? 'the loss of a director' : subject

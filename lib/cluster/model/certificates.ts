@@ -16,7 +16,7 @@ import { findLimits, isExpiring } from '#wire/website-answers.ts'
  * For this many days, a certificate that cannot be seen still counts.
  * An outage must not end its alarm, but somebody may renew it unseen.
  */
-export const rememberedDays: number = 3
+export const savedDays: number = 3
 export const dayMs: number = 86_400_000
 
 /**
@@ -26,7 +26,7 @@ export const dayMs: number = 86_400_000
 export function listCertificates(snapshot: Snapshot, chosen?: State): Certificate[] {
   const { layout, reports, ended, lastCertificates = [] } = snapshot
   const last = lastCertificates.filter(
-    ({ chain, time }) => chain !== undefined && Math.abs(ended - time) < rememberedDays * dayMs,
+    ({ chain, time }) => chain !== undefined && Math.abs(ended - time) < savedDays * dayMs,
   )
   if (snapshot.problem !== undefined) return last
   const requests = reports.filter(({ check }) => check === 'check_vip_service')

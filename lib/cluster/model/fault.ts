@@ -26,7 +26,7 @@ export interface Fault {
   readonly isUnproven: boolean
   /** True if it follows from planned work, and clients are not affected. */
   readonly isPlanned: boolean
-  readonly harms: readonly Harm[]
+  readonly harms: readonly ClientImpact[]
   /** The faults whose problems it has taken as consequences, because they share its change or its symptom. */
   readonly absorbed?: readonly Fault[]
   /** What its pools have in common, if it has joined them for that. */
@@ -56,7 +56,7 @@ export interface SharedCause extends SharedPart {
 export type ClientTarget = Service | string
 
 /** The impact of one fault on the clients of one target. */
-export interface Harm {
+export interface ClientImpact {
   readonly target: ClientTarget
   readonly state: 'CRITICAL' | 'WARNING'
   /** Only these websites or pools of the service fail. */

@@ -2,7 +2,7 @@ import { type Action, type ProblemSubjects, unique } from '@lvs/checks/core'
 import type { CausalLinks, EvidenceBasis, Impact } from '@lvs/checks/rules'
 import type { State } from '@lvs/plugin'
 import type { Phrase } from '@lvs/plugin/text'
-import { minSecondsForMail } from '#balancers/traffic/thresholds.ts'
+import { minSecondsForNotification } from '#balancers/traffic/thresholds.ts'
 import type { ConcernId, ConcernValues } from '#rules/concerns.ts'
 import type { KnownValues, RuleId } from '#rules/findings.ts'
 import { findLinks, findRule, hasTrait } from '#rules/rule-index.ts'
@@ -133,8 +133,8 @@ export function findBasis(problem: Problem): EvidenceBasis {
 }
 
 /** True if the failures of real clients are too new for a notification. Agents before 0.12.0 do not measure that. */
-export function isBrief({ rule, values: { lasted = minSecondsForMail } }: Problem): boolean {
-  return hasTrait(rule, 'of traffic') && lasted < minSecondsForMail
+export function isBrief({ rule, values: { lasted = minSecondsForNotification } }: Problem): boolean {
+  return hasTrait(rule, 'of traffic') && lasted < minSecondsForNotification
 }
 
 /** The problems that share the cause of a fault, and their consequences. */

@@ -42,8 +42,8 @@ function findTraffic(
   // A firewall mark and port 0 stand for all ports.
   const fits = (own: string): boolean => {
     const ownPort: number = Number(own.split(':').at(-1))
-    const spelled: string = isNat ? `${ownPort}` : formatEndpoint(vip ?? '', ownPort)
-    return own === spelled && ownPort === (expected ?? ownPort)
+    const formatted: string = isNat ? `${ownPort}` : formatEndpoint(vip ?? '', ownPort)
+    return own === formatted && ownPort === (expected ?? ownPort)
   }
   const own: Served[] = served.filter(({ keys }) => keys.some(fits))
   return sums

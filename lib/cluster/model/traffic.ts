@@ -55,7 +55,7 @@ export function mergeServiceTraffic(all: readonly ServiceTraffic[]): ServiceTraf
   }))
 }
 
-export function listSeen({ traffic, websites, pools }: DirectorTree): ServiceTraffic[] {
+export function listTreeTraffic({ traffic, websites, pools }: DirectorTree): ServiceTraffic[] {
   const whole: Traffic | undefined = chooseTraffic(traffic)
   const ofPools = pools.flatMap(pool =>
     listPoolTraffic(pool).map(each => ({ services: pool.services, traffic: each })),

@@ -3,7 +3,7 @@
 import { type Action, daemon, elsewhere, fix, groupAlike, runCommand, unique } from '@lvs/checks/core'
 import { newestVersion, unknownVersion } from '@lvs/checks/parsers'
 import type { Gap } from '@lvs/plugin'
-import { storeGap } from '@lvs/plugin/runner'
+import { stateDirectoryGap } from '@lvs/plugin/runner'
 import { joinWords } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
 import { describeProblem } from '#model/names.ts'
@@ -99,7 +99,8 @@ function listUnread(director: string, cluster: Cluster): Gap[] {
     }))
   // A prediction takes the settings that the table does not show from keepalived.conf, as keepalived does.
   const unchecked = cluster.gaps.filter(
-    ({ host, check, kind }) => host === director && check !== 'check_ipvs_drift' && kind !== storeGap.kind,
+    ({ host, check, kind }) =>
+      host === director && check !== 'check_ipvs_drift' && kind !== stateDirectoryGap.kind,
   )
   return groupAlike([...unknown, ...unchecked], ({ subject }) => subject).map(([first]) => ({
     subject: `${first.subject} on ${director}`,
@@ -112,6 +113,6 @@ function listUnread(director: string, cluster: Cluster): Gap[] {
 export function findProxyGap(director: string, { gaps }: Cluster): Gap | undefined {
   return gaps.find(
     ({ host, check, kind }) =>
-      host === director && check === 'check_lvs_realserver' && kind !== storeGap.kind,
+      host === director && check === 'check_lvs_realserver' && kind !== stateDirectoryGap.kind,
   )
 }

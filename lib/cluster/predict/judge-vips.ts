@@ -45,11 +45,14 @@ interface SharedVipConcern
 }
 
 export function judgeVips(moves: readonly Move[], cluster: Cluster): Concern[] {
-  const fates = moves.flatMap(move => {
-    const fate = findSharedVipConcern(move, cluster)
-    return fate === undefined ? [] : { move, fate }
+  const outcomes = moves.flatMap(move => {
+    const outcome = findSharedVipConcern(move, cluster)
+    return outcome === undefined ? [] : { move, fate: outcome }
   })
-  const alike = groupAlike(fates, ({ fate }) => `${fate.state} ${fate.describe(['VIP'])} ${fate.because}`)
+  const alike = groupAlike(
+    outcomes,
+    ({ fate: outcome }) => `${outcome.state} ${outcome.describe(['VIP'])} ${outcome.because}`,
+  )
   return alike.map(same => {
     const all = same.map(({ move }) => move)
     const trackers = new Set(all.flatMap(({ failed }) => failed.map(({ tracker }) => tracker.name)))
@@ -58,8 +61,8 @@ export function judgeVips(moves: readonly Move[], cluster: Cluster): Concern[] {
       instances: all.map(({ instance }) => instance),
       ...(trackers.size > 0 && { trackers: [...trackers] }),
     }
-    const { describe, actions = [], ...fate } = same[0].fate
-    return { ...fate, text: describe(all.flatMap(listNames)), actions, about }
+    const { describe, actions = [], ...outcome } = same[0].fate
+    return { ...outcome, text: describe(all.flatMap(listNames)), actions, about }
   })
 }
 
@@ -217,16 +220,16 @@ function judgeStay(move: Move, cluster: Cluster): SharedVipConcern | undefined {
 }
 
 function judgeGap(move: Move, cluster: Cluster): SharedVipConcern | undefined {
-  const { most = 0 } = findOutageSeconds(move) ?? {}
+  const { most: max = 0 } = findOutageSeconds(move) ?? {}
   const isPreferred =
     move.failed.length > 0 && move.failed.every(({ tracker }) => cluster.preferences.includes(tracker.name))
-  if (most <= outageThresholds.slow || isPreferred) return undefined
+  if (max <= outageThresholds.slow || isPreferred) return undefined
   const delay = move.obstacles.find(({ kind }) => kind === 'preempt delay')
   return {
     rule: 'failover-slow',
-    state: most > outageThresholds.harmful ? 'CRITICAL' : 'WARNING',
-    describe: names => `clients of ${joinWords(names, 3)} get no answer for up to ${formatSeconds(most)}`,
-    values: { seconds: Math.round(most) },
+    state: max > outageThresholds.harmful ? 'CRITICAL' : 'WARNING',
+    describe: names => `clients of ${joinWords(names, 3)} get no answer for up to ${formatSeconds(max)}`,
+    values: { seconds: Math.round(max) },
     ...(delay === undefined ? explainTimers(move) : explainMove(delay, move, cluster)),
   }
 }

@@ -30,7 +30,10 @@ type Judge = (leaving: string | undefined) => readonly Concern[]
 export function listClientProblems({ problems, faults }: Cluster): readonly Problem[] {
   return known.getOrInsertComputed(problems, () => {
     const felt = new Set(
-      faults.flatMap(({ hurting, harms }) => [...hurting, ...harms.map(({ problem }) => problem)]),
+      faults.flatMap(({ hurting: affecting, harms }) => [
+        ...affecting,
+        ...harms.map(({ problem }) => problem),
+      ]),
     )
     return problems
       .filter(each => felt.has(each))
@@ -48,20 +51,20 @@ export function listClientProblems({ problems, faults }: Cluster): readonly Prob
  * `moves` says where each VIP is afterwards, and `leaving` is the real server that the event takes out.
  */
 export function judgePresent(moves: readonly Move[], cluster: Cluster, leaving?: string): readonly Concern[] {
-  const hurting = listClientProblems(cluster)
-  if (hurting.length === 0) return []
+  const affecting = listClientProblems(cluster)
+  if (affecting.length === 0) return []
   const judges = judgesAfter.getOrInsertComputed(moves, () => new Map())
-  return judges.getOrInsertComputed(hurting, () => makeJudge(hurting, moves, cluster))(leaving)
+  return judges.getOrInsertComputed(affecting, () => makeJudge(affecting, moves, cluster))(leaving)
 }
 
 /** Builds the function that judges the loss of one real server. All servers that cause no problem share one result. */
-function makeJudge(hurting: readonly Problem[], moves: readonly Move[], cluster: Cluster): Judge {
+function makeJudge(affecting: readonly Problem[], moves: readonly Move[], cluster: Cluster): Judge {
   const next = new Map(moves.flatMap(({ vips, after }) => vips.map(vip => [vip, after] as const)))
-  const fates = new Map(hurting.map(each => [each, findProblemOutcome(each, next, cluster)]))
-  const byCulprit = Map.groupBy(hurting, each => findCulprit(each, cluster))
+  const outcomes = new Map(affecting.map(each => [each, findProblemOutcome(each, next, cluster)]))
+  const byCulprit = Map.groupBy(affecting, each => findCulprit(each, cluster))
   const judgeWithout = (cured: readonly Problem[]): Concern[] => {
-    const { lasts = [], unknown = [] } = Object.groupBy(hurting, each =>
-      cured.includes(each) ? 'cured' : (fates.get(each) ?? 'lasts'),
+    const { lasts = [], unknown = [] } = Object.groupBy(affecting, each =>
+      cured.includes(each) ? 'cured' : (outcomes.get(each) ?? 'lasts'),
     )
     return describeRest(lasts, unknown, cluster)
   }
@@ -124,7 +127,7 @@ function findProblemOutcome(
   const vips = problem.vips?.size ? [...problem.vips].map(cluster.findVip) : cluster.vips
   // The same setting on the standby has no alarm of its own, but a failover does not end the doubt.
   const others: readonly Problem[] = problem.isDoubted ? cluster.weighed : cluster.problems
-  const fates = vips.map(({ address, holders, isCertain }): ProblemOutcome => {
+  const outcomes = vips.map(({ address, holders, isCertain }): ProblemOutcome => {
     const after = next.get(address)
     // The next director sends clients to the same server.
     if (ofServer.includes(rule)) return 'lasts'
@@ -150,7 +153,7 @@ function findProblemOutcome(
       ? 'cured'
       : judgeMove(problem, holders, holder, cluster)
   })
-  return (['lasts', 'unknown', 'cured'] as const).find(each => fates.includes(each)) ?? 'lasts'
+  return (['lasts', 'unknown', 'cured'] as const).find(each => outcomes.includes(each)) ?? 'lasts'
 }
 
 /**

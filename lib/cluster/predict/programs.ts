@@ -36,7 +36,7 @@ interface DependentInstance {
 export function predictUntracked(host: string, cluster: Cluster): Prediction[] {
   return listKnownPrograms(host, cluster).flatMap(program => {
     const blind: DependentInstance[] = listDependents(host, program, cluster).filter(({ trackers }) =>
-      trackers.every(({ sight }) => sight === 'blind'),
+      trackers.every(({ sight: detection }) => detection === 'blind'),
     )
     if (blind.length === 0 || listGeneralDoubts(cluster).length > 0) return []
     const concerns: Concern[] = [reportUntracked(host, program, blind)]
@@ -56,7 +56,7 @@ export function listUnprovenTrackers(host: string, cluster: Cluster): Gap[] {
     listDependents(host, program, cluster).flatMap(({ trackers }) => {
       const isNamedAfter = ({ name, program: path = '' }: DetailedTracker): boolean =>
         listNames(program).some(each => `${name} ${path}`.includes(each))
-      const able = trackers.filter(({ sight }) => sight !== 'blind')
+      const able = trackers.filter(({ sight: detection }) => detection !== 'blind')
       if (able.length === 0 || able.some(each => each.sight === 'notices' || isNamedAfter(each))) return []
       const names: string[] = namesOf(able)
       return makeGap(
@@ -113,9 +113,9 @@ function listDependents(host: string, program: OwnProgram, cluster: Cluster): De
     const trackers = watches.map(each => {
       // A tracker that fails while the program runs cannot fail once more.
       const isFailing: boolean = failing.some(one => isSameTracker(one, each))
-      const sight: TrackerDetection =
+      const detection: TrackerDetection =
         isFailing || findsItself(each) ? 'blind' : findTrackerDetection(each, program, others)
-      return { ...each, sight, isFailing }
+      return { ...each, sight: detection, isFailing }
     })
     return { instance: name, services, trackers }
   })

@@ -113,22 +113,22 @@ function explainBlind(trackers: Trackers, isLogged: boolean): Explained {
 }
 
 export function explainRefusal(program: string, refusal: ScriptRefusal = 'cannot start'): Explained {
-  const tell = (why: string, remedy: string): Explained => [
+  const describe = (why: string, remedy: string): Explained => [
     `${program} ${why}`,
     fix(`${remedy}, and reload keepalived`),
   ]
   switch (refusal) {
     case 'missing':
-      return tell('is missing', `Install ${program}`)
+      return describe('is missing', `Install ${program}`)
     case 'not executable':
       // keepalived logs the same line if it may not search for a program, and if it may not run it.
       return program.includes('/')
-        ? tell('is not executable', `Make ${program} executable`)
-        : tell('needs a full path or is not executable', `Write the full path of ${program}`)
+        ? describe('is not executable', `Make ${program} executable`)
+        : describe('needs a full path or is not executable', `Write the full path of ${program}`)
     case 'unsafe':
-      return tell('has unsafe permissions', `Let only root change ${program} and its directories`)
+      return describe('has unsafe permissions', `Let only root change ${program} and its directories`)
     case 'no user':
-      return tell('has a user that does not exist', `Add the user of ${program}`)
+      return describe('has a user that does not exist', `Add the user of ${program}`)
     case 'cannot start':
       return [
         `${program} cannot start`,

@@ -158,7 +158,7 @@ export async function readGroupUse(pid: number, probes: Probes): Promise<Control
   }
   const { pids, memory }: ControlGroups = parseControlGroups((await read(`/proc/${pid}`, 'cgroup')) ?? '')
   const isOld: boolean = memory?.startsWith('/sys/fs/cgroup/memory/') === true
-  const [used, limit, events = '', most] = await Promise.all([
+  const [used, limit, events = '', max] = await Promise.all([
     read(pids, 'pids.current'),
     read(pids, 'pids.max'),
     read(memory, isOld ? 'memory.oom_control' : 'memory.events'),
@@ -169,6 +169,6 @@ export async function readGroupUse(pid: number, probes: Probes): Promise<Control
     tasks: Number(limit) > 0 && Number(used) > 0 ? { used: Number(used), limit: Number(limit) } : undefined,
     kills: kills === undefined ? undefined : Number(kills),
     // Version 1 shows a huge number instead of `max`.
-    memoryLimit: Number.isSafeInteger(Number(most)) ? Number(most) : undefined,
+    memoryLimit: Number.isSafeInteger(Number(max)) ? Number(max) : undefined,
   }
 }

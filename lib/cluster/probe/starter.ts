@@ -39,7 +39,7 @@ done`
 const readOnlyCommands: RegExp = /^(?:ip (?!netns )|ss |tc |journalctl |arping -V$)/
 const plainWord: RegExp = /^[ -~]+$/
 /** How long a command waits for the shell before it runs as a child. A slow program must not hold up the others. */
-const patienceMs: number = 100
+const maxWaitMs: number = 100
 
 /** Runs programs through a shared shell, which ends with this process. The shell is not used again after a failure. */
 export class Starter {
@@ -60,7 +60,7 @@ export class Starter {
   ): Promise<CommandOutcome> => {
     const line: string = [program, ...argv].join(' ')
     const path = this.#suitable.test(line) && argv.every(word => plainWord.test(word)) && findProgram(program)
-    if (!path || !(await this.#turns.wait(patienceMs))) return runChild(program, argv, deadline)
+    if (!path || !(await this.#turns.wait(maxWaitMs))) return runChild(program, argv, deadline)
     const outcome: CommandOutcome | undefined = this.#hasFailed
       ? undefined
       : await this.#ask(program, [path, ...argv], findOutputLimit(line), limitTime(program, deadline))

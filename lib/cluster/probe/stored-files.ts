@@ -10,7 +10,7 @@ import {
   type StateFileDeclaration,
   type StateFileProbes,
 } from '@lvs/checks/probe'
-import { storeGap } from '@lvs/plugin/runner'
+import { stateDirectoryGap } from '@lvs/plugin/runner'
 import { clusterLimits } from '#core/limits.ts'
 
 const MB: number = 1_000_000
@@ -76,6 +76,8 @@ export async function listKeys(
   probes: StateFileProbes,
 ): Promise<ListedFile[]> {
   const prefix: string = nameFile(kind, '')
-  const files = await probes.store.list(prefix + start, problem => noteGap(storeGap, problem, probes))
+  const files = await probes.store.list(prefix + start, problem =>
+    noteGap(stateDirectoryGap, problem, probes),
+  )
   return files.map(each => ({ ...each, name: each.name.slice(prefix.length) }))
 }

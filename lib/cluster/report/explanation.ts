@@ -93,7 +93,7 @@ export function explainFault(
     all.find(({ isHeadline }) => isHeadline && fault.cause.place !== 'service'),
   )
   // The sentence about clients covers the services that fail.
-  const isNews = ({ problems }: ConsequenceSummary): boolean =>
+  const isNew = ({ problems }: ConsequenceSummary): boolean =>
     problems.some(each =>
       each.place === 'service'
         ? !fault.hurting.includes(each)
@@ -109,13 +109,13 @@ export function explainFault(
     describeClearLead(fault, inquiry) ??
     describeCause(inquiry?.isWeak ? { ...fault, isUnproven: false } : fault, cluster, stay)
   const reason: NonEmpty<string> = inquiry?.isWeak
-    ? [result && isNews(result) ? result.text : describeLead(inquiry)]
+    ? [result && isNew(result) ? result.text : describeLead(inquiry)]
     : ofRule
   const effects: Line[] = [
-    ...(result && isNews(result)
+    ...(result && isNew(result)
       ? [{ kind: 'effect' as const, text: `As a result, ${result.text}`, standalone: result.text }]
       : []),
-    ...(guess && (isNews(guess) || !fault.isUnproven)
+    ...(guess && (isNew(guess) || !fault.isUnproven)
       ? makeLines('effect', [`This may ${result ? 'also ' : ''}be why ${guess.text}`])
       : []),
   ]
@@ -151,8 +151,8 @@ export function explainFault(
   )
   const arrange = (end: string): { line: string; body: Line[] } => {
     const { line, rest } = writeFirstLine(start, reason, [end], maxLength)
-    const hurt: Line[] = makeLines('clients', others)
-    const middle: Line[] = suspects.length > 0 ? [...nearest, ...hurt] : [...hurt, ...nearest]
+    const affected: Line[] = makeLines('clients', others)
+    const middle: Line[] = suspects.length > 0 ? [...nearest, ...affected] : [...affected, ...nearest]
     const whole: string = `${line}. ${relief}`
     if (relief && rest.length + effects.length === 0 && whole.length <= maxLength)
       return { line: whole, body: [...middle, ...further] }
@@ -178,7 +178,7 @@ export function explainFault(
     follows: [
       ...certain
         .filter(
-          each => each !== result && (isNews(each) || !(each.isHeadline || each.problems.every(isVisit))),
+          each => each !== result && (isNew(each) || !(each.isHeadline || each.problems.every(isVisit))),
         )
         .map(({ text }) => text),
       ...possible.filter(each => each !== guess).map(({ text }) => `perhaps: ${text}`),

@@ -3,19 +3,19 @@
 import { group, type Level, type Metric, state } from '@lvs/plugin'
 import { count, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
-import { type FailoverOutlook, simulateFailures, type Weakness } from '#predict/outlook/outlook.ts'
+import { type FailoverOutlook, type FailoverRisk, simulateFailures } from '#predict/outlook/outlook.ts'
 import { report } from '#rules/failover.ts'
 import { castToKnownValues, type Finding } from '#rules/findings.ts'
 import { writeCommandLine } from '#site/options/command-line.ts'
 import { noteAge } from '#site/options/sharing.ts'
-import { adviseWeakness, describeWeakness } from './words/outlook.ts'
+import { adviseOnFailoverRisk, describeFailoverRisk } from './words/outlook.ts'
 
 export function judgeFailover(cluster: Cluster): Finding {
   const { name, failure, planned, naming } = cluster
   if (failure !== undefined) return report('cluster-unreadable', failure.text, { actions: failure.actions })
   const outlook = simulateFailures(cluster)
   const command = writeCommandLine('what-if', naming)
-  const findings = outlook.weaknesses.map(each => reportWeakness(each, command))
+  const findings = outlook.weaknesses.map(each => reportFailoverRisk(each, command))
   const text = `${name}: ${describeOutlook(outlook, planned)}`
   const extras = { metrics: listMetrics(outlook), details: [`see each failure: ${command}`] }
   const finding = findings.length === 0 ? state('OK', text, extras) : group(text, findings, extras)
@@ -28,18 +28,18 @@ export function judgeFailover(cluster: Cluster): Finding {
 }
 
 /** Returns the level of a failover risk. No client is affected yet, so it is never CRITICAL. */
-function findLevel({ rule, state: forecast, isByDesign, isPlanned }: Weakness): Level {
+function findLevel({ rule, state: forecast, isByDesign, isPlanned }: FailoverRisk): Level {
   if (isPlanned || rule === 'weight-is-preference') return 'OK'
   if (forecast === 'UNKNOWN') return forecast
   return isByDesign || forecast === 'OK' ? 'advice' : 'WARNING'
 }
 
-function reportWeakness(weakness: Weakness, command: string): Finding {
-  const { rule, state: forecast, conditions, failures, about, values, location: place, isPlanned } = weakness
-  if (isPlanned) return state('OK', `planned: ${describeWeakness(weakness)}`)
-  const level = findLevel(weakness)
-  const finding = state(level, describeWeakness(weakness), {
-    actions: level === 'OK' ? [] : adviseWeakness(weakness, command),
+function reportFailoverRisk(risk: FailoverRisk, command: string): Finding {
+  const { rule, state: forecast, conditions, failures, about, values, location: place, isPlanned } = risk
+  if (isPlanned) return state('OK', `planned: ${describeFailoverRisk(risk)}`)
+  const level = findLevel(risk)
+  const finding = state(level, describeFailoverRisk(risk), {
+    actions: level === 'OK' ? [] : adviseOnFailoverRisk(risk, command),
     details: conditions.slice(1).map(each => `also if ${each}`),
   })
   return {
@@ -52,16 +52,25 @@ function reportWeakness(weakness: Weakness, command: string): Finding {
 }
 
 /** Returns the summary line. It must be true whatever the states of the failover risks are. */
-function describeOutlook({ failures, weaknesses }: FailoverOutlook, planned: readonly string[]): string {
-  const isSafe = weaknesses.every(({ state }) => state === 'OK')
+function describeOutlook(
+  { failures, weaknesses: risks }: FailoverOutlook,
+  planned: readonly string[],
+): string {
+  const isSafe = risks.every(({ state }) => state === 'OK')
   const maintenance =
     planned.length === 0 ? '' : `, while ${withVerb(planned, 'is', 'are', 3)} in maintenance`
   const played = count(failures, 'single failure')
   return `${isSafe ? `clients are served after ${failures === 1 ? 'the only' : 'each of'} ${played}` : `the check has simulated ${played}`}${maintenance}`
 }
 
-function listMetrics({ failures, unsafe, unknown, longestGap, weaknesses }: FailoverOutlook): Metric[] {
-  const problems = weaknesses.filter(each => findLevel(each) === 'WARNING')
+function listMetrics({
+  failures,
+  unsafe,
+  unknown,
+  longestGap,
+  weaknesses: risks,
+}: FailoverOutlook): Metric[] {
+  const problems = risks.filter(each => findLevel(each) === 'WARNING')
   return [
     { label: 'weaknesses', value: problems.length, unit: '', min: 0 },
     { label: 'failures', value: failures, unit: '', min: 0 },

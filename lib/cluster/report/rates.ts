@@ -16,7 +16,7 @@ import {
 import { sumOf, unique } from '@lvs/checks/core'
 import { chooseTraffic } from '#balancers/traffic/select.ts'
 import type { ClusterParts, DirectorTree } from '#model/parts.ts'
-import { listActiveTrees, listPoolTraffic, listSeen, mergeServiceTraffic } from '#model/traffic.ts'
+import { listActiveTrees, listPoolTraffic, listTreeTraffic, mergeServiceTraffic } from '#model/traffic.ts'
 
 /** The present traffic as numbers. A value that is unknown is absent, never 0. */
 export interface Rates {
@@ -113,7 +113,7 @@ function round(value: number): number {
 /** Measures all traffic that the sources show. `connections` are those whose requests no source shows. */
 export function measureCluster(cluster: ClusterParts): Record<'requests' | 'connections', Rates | undefined> {
   const { request = [], connection = [] } = Object.groupBy(
-    mergeServiceTraffic(listActiveTrees(cluster).flatMap(listSeen)).flatMap(
+    mergeServiceTraffic(listActiveTrees(cluster).flatMap(listTreeTraffic)).flatMap(
       ({ traffic }) => measureSource(traffic) ?? [],
     ),
     ({ unit }) => unit,

@@ -87,7 +87,7 @@ export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
       )
     })
   const outlook = foresees ? findFailoverRisks(cluster) : undefined
-  const isHurt: boolean = causes.some(({ hurtsUsers }) => hurtsUsers)
+  const isAffected: boolean = causes.some(({ hurtsUsers }) => hurtsUsers)
   const brief: string | undefined = describePendingImpact(cluster)
   const calm = (): string => (brief === undefined ? describeHealthy(cluster) : `${noLastingFault}. ${brief}`)
   const notes: Line[] = [
@@ -109,7 +109,9 @@ export function summarizeCluster(cluster: Cluster, foresees = true): Summary {
     state: worst(['OK', ...causes.map(({ state }) => state)]),
     sentence: first || brief ? headline : headline + mentionUnchecked(cluster),
     headline,
-    basis: isHurt ? [] : describeTrafficEvidence(cluster, first !== undefined && claimsOwnRequests(cluster)),
+    basis: isAffected
+      ? []
+      : describeTrafficEvidence(cluster, first !== undefined && claimsOwnRequests(cluster)),
     causes,
     planned,
     outlook,

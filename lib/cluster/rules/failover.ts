@@ -2,65 +2,59 @@ import { makeReporter } from '@lvs/checks/core'
 import type { Rules } from '@lvs/checks/rules'
 import { clusterRules } from './cluster.ts'
 
-const weakness = (when: string) => ({ state: 'WARNING', basis: 'risk', breaks: [], when }) as const
+const risk = (when: string) => ({ state: 'WARNING', basis: 'risk', breaks: [], when }) as const
 /** Defines a failover risk that is only advice in the case `design`, in which the cluster is built that way. */
-const weaknessUnless = (design: string, when: string) =>
-  ({ ...weakness(when), cases: { [design]: 'advice' } }) as const
+const riskUnless = (design: string, when: string) =>
+  ({ ...risk(when), cases: { [design]: 'advice' } }) as const
 
 /**
  * The rules of check_lvs_failover. Each id is that of a concern in lib/cluster/predict/.
  * No client is affected yet, so none is CRITICAL.
  */
 export const failoverRules = {
-  'vip-would-stay': weaknessUnless(
+  'vip-would-stay': riskUnless(
     'with only one director',
     'a VIP would stay on a director after one of its trackers has failed',
   ),
-  'vip-would-vanish': weaknessUnless(
-    'with only one director',
-    'no director would have a VIP after a failure',
-  ),
-  'vip-would-split': weakness('several directors would have a VIP after a failure, or it would keep moving'),
-  'failover-slow': weaknessUnless(
+  'vip-would-vanish': riskUnless('with only one director', 'no director would have a VIP after a failure'),
+  'vip-would-split': risk('several directors would have a VIP after a failure, or it would keep moving'),
+  'failover-slow': riskUnless(
     'if keepalived needs so long to notice it',
     'clients would get no answer for more than 30 s after a failure',
   ),
-  'service-would-fail': weakness('the director that takes over could not serve the clients'),
-  'service-would-be-missing': weakness('the director that takes over lacks a virtual server'),
+  'service-would-fail': risk('the director that takes over could not serve the clients'),
+  'service-would-be-missing': risk('the director that takes over lacks a virtual server'),
   'no-server-would-remain': {
-    ...weaknessUnless(
-      'with only one real server',
-      'a virtual server would have no real server after a failure',
-    ),
+    ...riskUnless('with only one real server', 'a virtual server would have no real server after a failure'),
     traits: ['of draining'],
   },
   'sorry-server-would-answer': {
-    ...weaknessUnless('with only one real server', 'clients would get the sorry server after a failure'),
+    ...riskUnless('with only one real server', 'clients would get the sorry server after a failure'),
     traits: ['of draining'],
   },
   'quorum-would-be-lost': {
-    ...weakness('a virtual server would lose its quorum after a failure, although clients are still served'),
+    ...risk('a virtual server would lose its quorum after a failure, although clients are still served'),
     traits: ['of draining'],
   },
-  'fewer-servers-would-remain': weakness('the director that takes over uses fewer real servers'),
-  'failure-would-go-unnoticed': weakness(
+  'fewer-servers-would-remain': risk('the director that takes over uses fewer real servers'),
+  'failure-would-go-unnoticed': risk(
     'a real server has no health check, so it would get clients after its death',
   ),
-  'clients-would-be-refused': weakness(
+  'clients-would-be-refused': risk(
     'IPVS would refuse some clients after a failure, because of its scheduler or uthreshold',
   ),
-  'clients-would-stay': weakness('persistent clients or UDP flows would stay on a dead real server'),
-  'gateway-would-part': weakness(
+  'clients-would-stay': risk('persistent clients or UDP flows would stay on a dead real server'),
+  'gateway-would-part': risk(
     'a VIP and the gateway of its real servers would be on different directors after a failure',
   ),
-  'dead-server-would-be-used': weakness(
+  'dead-server-would-be-used': risk(
     'the director that takes over would send clients to a dead real server at first',
   ),
-  'servers-would-come-late': weakness('the director that takes over would have no real server at first'),
-  'drained-server-would-be-used': weakness(
+  'servers-would-come-late': risk('the director that takes over would have no real server at first'),
+  'drained-server-would-be-used': risk(
     'a real server with weight 0 would get clients again after a failover',
   ),
-  'sync-would-not-help': weakness(
+  'sync-would-not-help': risk(
     'lvs_sync_daemon is configured, but the standby gets no copies of the connections',
   ),
   'service-untracked': {

@@ -109,14 +109,24 @@ export const previousResults: OptionValueType<PreviousResults> = {
 
 /** Encodes the alarm state as one line that no monitoring system and no shell changes. */
 export function writeMemory(memory: SavedAlarmState): string {
-  const { stamp, seen, seenState, state, told, ended, notices, isChanging = false, lost = [] } = memory
+  const {
+    stamp,
+    seen,
+    seenState,
+    state,
+    told: notified,
+    ended,
+    notices,
+    isChanging = false,
+    lost = [],
+  } = memory
   const pairs = notices.map(each => each && [each.state, each.text, ...(each.lines ?? [])])
   const json = JSON.stringify([
     stamp,
     [...seen],
     seenState,
     state,
-    told.map(each => [...each]),
+    notified.map(each => [...each]),
     ended,
     pairs,
     ...(isChanging || lost.length > 0 ? [isChanging] : []),
@@ -136,7 +146,7 @@ export function readMemory(output: string): SavedAlarmState | undefined {
     const json = process
       .getBuiltinModule('node:zlib')
       .inflateSync(packed, { maxOutputLength: maxMemoryBytes })
-    const [stamp, seen, seenState, state, told, ended, notices, isChanging, ...lost] = toList(
+    const [stamp, seen, seenState, state, notified, ended, notices, isChanging, ...lost] = toList(
       JSON.parse(json.toString()),
     )
     return {
@@ -144,7 +154,7 @@ export function readMemory(output: string): SavedAlarmState | undefined {
       seen: toLevels(seen),
       seenState: toState(seenState),
       state: toState(state),
-      told: toList(told).slice(0, alarmCount).map(toLevels),
+      told: toList(notified).slice(0, alarmCount).map(toLevels),
       ended: toList(ended).map(toText),
       notices: toList(notices).map(each => (each === null ? undefined : toNotice(each))),
       ...(isChanging === true && { isChanging }),

@@ -5,7 +5,7 @@
 
 import { firewallKind } from '@lvs/checks/core'
 import type { Gap } from '@lvs/plugin'
-import { storeGap } from '@lvs/plugin/runner'
+import { stateDirectoryGap } from '@lvs/plugin/runner'
 
 /**
  * A gap as an agent sends it.
@@ -15,7 +15,11 @@ export type SentGap = Gap & { readonly title?: string }
 
 const olderKinds = [
   { kind: firewallKind, subject: 'the packet filter', pattern: /filter|traffic control/ },
-  { kind: storeGap.kind, subject: 'changes since earlier runs', pattern: /^changes since earlier runs$/ },
+  {
+    kind: stateDirectoryGap.kind,
+    subject: 'changes since earlier runs',
+    pattern: /^changes since earlier runs$/,
+  },
 ]
 
 /** Gives the gap of an older agent its kind. */

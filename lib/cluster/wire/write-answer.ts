@@ -125,7 +125,8 @@ const trafficEdits: readonly TrafficEdit[] = [
 function selectSuspiciousTraffic(all: readonly ServerTraffic[]): ServerTraffic[] {
   const isRestless = ({ traffic }: ServerTraffic): boolean =>
     traffic.some(
-      ({ source, stretches, past }) => source === 'lifetimes' || mayAlarm(past) || stretches.length > 1,
+      ({ source, stretches: buckets, past }) =>
+        source === 'lifetimes' || mayAlarm(past) || buckets.length > 1,
     )
   const services = new Set(all.filter(isRestless).map(({ service }) => service))
   return all.filter(({ service }) => services.has(service))

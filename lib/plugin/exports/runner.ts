@@ -35,7 +35,7 @@ export {
 } from '../output/prometheus.ts'
 export { countOmitted, paint, perfdataLimit, renderFacts, renderLine, renderText } from '../output/render.ts'
 export { cutLists, levelOf, override, type Span, type StateChoice } from '../result/finding.ts'
-export { gapLimit, storeGap } from '../result/gap.ts'
+export { gapLimit, stateDirectoryGap } from '../result/gap.ts'
 export { canAlert } from '../result/range.ts'
 export { findRuleId } from '../result/rule.ts'
 export { parseState } from '../result/state.ts'

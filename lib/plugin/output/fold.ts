@@ -23,19 +23,19 @@ const maxTextLength: number = 2_000
  * Fits a text into one line of at most `room` characters. The rest continues the wording of that line, and repeats nothing.
  * `wordings` has the whole text first, then shorter ways to say the same.
  */
-export function fold(wordings: readonly [string, ...string[]], room: number): Folded {
+export function fold(wordings: readonly [string, ...string[]], capacity: number): Folded {
   const [whole] = wordings
-  if (whole.length <= room) return { line: whole, rest: [] }
+  if (whole.length <= capacity) return { line: whole, rest: [] }
   const [first = '', ...rest] = splitSentences(whole)
-  if (first.length <= room) {
+  if (first.length <= capacity) {
     const join = (number: number): string => [first, ...rest.slice(0, number)].join('. ')
-    const fitting: number = rest.findLastIndex((_, at) => join(at + 1).length <= room) + 1
+    const fitting: number = rest.findLastIndex((_, at) => join(at + 1).length <= capacity) + 1
     return { line: join(fitting), rest: rest.slice(fitting) }
   }
   const sentences: string[] = wordings.map(each => splitSentences(each)[0] ?? '')
-  const fitting: number = sentences.findIndex(({ length }) => length <= room)
+  const fitting: number = sentences.findIndex(({ length }) => length <= capacity)
   const [chosen = '', ...later] = splitSentences(wordings.at(fitting) ?? '')
-  const line: string = fitting < 0 ? cut(chosen, room) : chosen
+  const line: string = fitting < 0 ? cut(chosen, capacity) : chosen
   const start: string = line.replace(/\.{3}$/, '')
   return first.startsWith(start)
     ? { line, rest: [...continueSentence(first, start), ...rest] }
@@ -77,7 +77,7 @@ export function splitSentences(text: string): string[] {
  * Shortens a sentence by omitting its last clauses and what stands in brackets.
  * It does not cut before "but" or "expected", because the fault follows them.
  */
-function cut(sentence: string, room: number): string {
+function cut(sentence: string, capacity: number): string {
   // One word between colons only announces what follows.
   const ends: number[] = findBreaks(sentence, /(?<!: \S{1,30})[:;] |, (?:and|although|because|so|which) /g)
   const plain: string = removeBrackets(sentence)
@@ -86,10 +86,10 @@ function cut(sentence: string, room: number): string {
     return [start, start.replace(/ \([^()]*\)$/, ''), removeBrackets(start)]
   })
   const isUsable = ({ length }: string): boolean =>
-    length <= room && length >= Math.min(minClauseLength, room / 2, plain.length)
-  const start: string = plain.slice(0, room - 2)
+    length <= capacity && length >= Math.min(minClauseLength, capacity / 2, plain.length)
+  const start: string = plain.slice(0, capacity - 2)
   const [comma, blank] = [start.lastIndexOf(', '), start.lastIndexOf(' ')]
-  const end: number = [comma, blank].find(each => each > room * 0.75) ?? room - 3
+  const end: number = [comma, blank].find(each => each > capacity * 0.75) ?? capacity - 3
   const words: string = start.slice(0, end).replace(/[,:;]$| \u2026$/, '')
   return choices.find(isUsable) ?? `${words.toWellFormed()}...`
 }

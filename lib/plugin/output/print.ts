@@ -21,15 +21,15 @@ interface Unwritten {
  * Prints a result, and returns the exit code of the process. `service` begins the message about a failed write.
  * `patience` is how long a reader may block the output, in ms.
  */
-export function printResult(service: string, result: Result, patience: number): Result['exitCode'] {
-  const lost = write(1, result.stdout, patience)
-  const lostRemarks = write(2, result.stderr ?? '', patience)
+export function printResult(service: string, result: Result, maxWait: number): Result['exitCode'] {
+  const lost = write(1, result.stdout, maxWait)
+  const lostRemarks = write(2, result.stderr ?? '', maxWait)
   if (Buffer.byteLength(result.stdout) > nagiosBlock) waitForNagios()
   // A reader such as head(1) has closed the pipe on purpose.
   if (lost !== undefined && codeOf(lost.error) !== 'EPIPE') {
     const diagnosis = result.exitCode === exitCodes.OK ? '' : result.stdout
     // A packed program may have given stderr another descriptor.
-    write(process.stderr.fd, describeUnwritten(service, lost.error) + diagnosis, patience)
+    write(process.stderr.fd, describeUnwritten(service, lost.error) + diagnosis, maxWait)
     discardFragment(lost)
   }
   return (lost ?? lostRemarks) === undefined ? result.exitCode : afterFailedWrite(result.exitCode)
@@ -46,16 +46,16 @@ export function describeUnwritten(service: string, error: unknown): string {
 }
 
 /** Writes the whole text, even if the pipe is full for a moment. */
-function write(descriptor: number, text: string, patience: number): Unwritten | undefined {
+function write(descriptor: number, text: string, maxWait: number): Unwritten | undefined {
   const bytes = Buffer.from(text)
   const began = Date.now()
   for (let written = 0; written < bytes.length; ) {
     try {
       written += writeSync(descriptor, bytes, written)
     } catch (error) {
-      if (codeOf(error) !== 'EAGAIN' || Date.now() - began > patience) return { error, written }
+      if (codeOf(error) !== 'EAGAIN' || Date.now() - began > maxWait) return { error, written }
       // No listener runs while this thread waits, so the signals must end the process themselves.
-      if (patience === Number.POSITIVE_INFINITY)
+      if (maxWait === Number.POSITIVE_INFINITY)
         for (const name of stopSignals) process.removeAllListeners(name)
       sleep(5)
     }

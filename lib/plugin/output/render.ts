@@ -2,7 +2,7 @@
 
 import { type Action, formatHint } from '../result/action.ts'
 import { cutLists, type Finding, metricsOf, statementsOf, worstFirst } from '../result/finding.ts'
-import { type Gap, mentionGaps, storeGap } from '../result/gap.ts'
+import { type Gap, mentionGaps, stateDirectoryGap } from '../result/gap.ts'
 import { formatPerfdata, type Metric } from '../result/metric.ts'
 import { formatPhrase, formatPhraseBriefly, type Phrase } from '../result/phrase.ts'
 import { exitCodes, type State } from '../result/state.ts'
@@ -146,9 +146,9 @@ export function publish(
 }
 
 /** Reduces a tree to its worst findings, without details and metrics. `longest` is the maximum length of its lists. */
-function prune(finding: Finding, room: { left: number }, longest: number): PublishedFinding {
+function prune(finding: Finding, capacity: { left: number }, longest: number): PublishedFinding {
   const children = worstFirst(finding.children).flatMap(child =>
-    room.left-- > 0 ? prune(child, room, longest) : [],
+    capacity.left-- > 0 ? prune(child, capacity, longest) : [],
   )
   const { text, hint = '', span, about, ...others } = publish(finding, children)
   return {
@@ -199,14 +199,14 @@ function renderSentence(finding: Finding): string {
  * A group gets no continuation lines, because its tree has the whole sentence anyway.
  */
 function foldSentence(finding: Finding, { service, isWhole }: Style): Folded {
-  const room: number = maxFirstLineLength - `${service} ${finding.state} - `.length
+  const capacity: number = maxFirstLineLength - `${service} ${finding.state} - `.length
   if (finding.state === 'OK' || isWhole) return { line: renderSentence(finding), rest: [] }
   const [worst, more] = findWorst(finding)
   const wordings: string[] = [describe(worst), describe(worst, formatPhraseBriefly)]
   // Without its place, a sentence about a line of a file is useless.
   const [end = '', place] = /(?:\.|(?<=\?)) See (\S{1,70}:\d+:\d+)$/.exec(wordings[0] ?? '') ?? []
   const [whole = '', brief = ''] = wordings.map(each => each.slice(0, each.length - end.length))
-  const { line, rest } = fold([whole, brief], room - addPlace('', place).length - more.length)
+  const { line, rest } = fold([whole, brief], capacity - addPlace('', place).length - more.length)
   return { line: separateBrackets(addPlace(line, place) + more), rest: worst === finding ? rest : [] }
 }
 
@@ -255,7 +255,7 @@ function* renderBelow(finding: Finding, depth: number, style: Style, isEvidence 
  * Many healthy hosts run their checks on a read-only file system.
  */
 function listMainGaps({ unchecked = [] }: Finding): Gap[] {
-  return unchecked.filter(({ kind }) => kind !== storeGap.kind)
+  return unchecked.filter(({ kind }) => kind !== stateDirectoryGap.kind)
 }
 
 function renderGaps(finding: Finding, style: Style): string[] {

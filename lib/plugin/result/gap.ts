@@ -13,7 +13,7 @@ export interface Gap {
 }
 
 /** The gap for a check that cannot save its state. The check has still seen the current state of its host. */
-export const storeGap = { kind: 'state directory', subject: 'changes since earlier runs' } as const
+export const stateDirectoryGap = { kind: 'state directory', subject: 'changes since earlier runs' } as const
 
 /** The maximum number of gaps in one result. */
 export const gapLimit = 10

@@ -7,7 +7,7 @@ import { run } from './run.ts'
 import { AbortableSignal } from './signal.ts'
 
 /** How long a reader of stdout may block a check before the rest of the output is dropped, in ms. */
-const checkPatience = 2_000
+const maxCheckWait = 2_000
 
 /** /dev/null has the major number 1 and the minor number 3. */
 const nullDevice = 0x103
@@ -29,7 +29,7 @@ export async function runProcess(
   service: string,
   controller: { abort(): void },
   start: () => Promise<Result> | Result,
-  patience = checkPatience,
+  maxWait = maxCheckWait,
 ): Promise<never> {
   for (const name of stopSignals) process.once(name, () => controller.abort())
   process.on('uncaughtException', error => {
@@ -43,7 +43,7 @@ export async function runProcess(
   // Icinga would show a warning on stderr as the first line.
   process.removeAllListeners('warning')
   try {
-    return finish(service, await start(), patience)
+    return finish(service, await start(), maxWait)
   } catch (error) {
     return finish(service, crashed(service, error))
   }
@@ -75,8 +75,8 @@ function crashed(service: string, error: unknown): Result {
   return { exitCode: exitCodes.UNKNOWN, stdout: renderLine(service, 'UNKNOWN', `internal error: ${text}`) }
 }
 
-function finish(service: string, result: Result, patience = checkPatience): never {
-  const exitCode = printResult(service, result, patience)
+function finish(service: string, result: Result, maxWait = maxCheckWait): never {
+  const exitCode = printResult(service, result, maxWait)
   if (process.getActiveResourcesInfo().includes('GetAddrInfoReqWrap')) leaveResolver(exitCode)
   process.exit(exitCode)
 }

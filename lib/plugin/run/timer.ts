@@ -3,9 +3,9 @@ import { readLostTime } from './lost-time.ts'
 /** Milliseconds. A timer that fires later than this shows that the process was busy. */
 const usualDelay = 50
 /** The minimum extra milliseconds that a server gets, once the process is free again. */
-const leastRest = 500
+const minRest = 500
 /** A wait that has lost fewer milliseconds than this does not get them back. */
-const leastLoss = 1_000
+const minLoss = 1_000
 
 /** A timer that can be stopped. */
 export interface Timer {
@@ -23,8 +23,8 @@ export function limitWaiting(ms: number, expire: () => void): Timer {
   const decide = (): void => {
     const lost: number = readLostTime() - lostBefore
     const delay: number = process.uptime() * 1000 - began - ms
-    const rest: number = hasRested || delay < usualDelay ? 0 : Math.min(ms, leastRest + delay)
-    const more: number = Math.max(rest, lost < leastLoss ? 0 : lost - delay)
+    const rest: number = hasRested || delay < usualDelay ? 0 : Math.min(ms, minRest + delay)
+    const more: number = Math.max(rest, lost < minLoss ? 0 : lost - delay)
     hasRested = true
     if (more <= 0) expire()
     else timer = setTimeout(decide, more).unref()

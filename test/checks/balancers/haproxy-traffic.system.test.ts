@@ -12,7 +12,7 @@ import { findProgram } from '../../../lib/checks/probe/programs/command.ts'
 import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { within } from '../../support/deadline.ts'
 import { need } from '../../support/need.ts'
-import { makeStore } from '../../support/probes.ts'
+import { makeStateDirectory } from '../../support/probes.ts'
 import { makeFolder } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 
@@ -75,7 +75,7 @@ need('haproxy')('the real HAProxy', () => {
     const observe = async (path: string) => {
       const probes: Probes = {
         ...realProbes,
-        store: makeStore(),
+        store: makeStateDirectory(),
         readFileEnd: (_, bytes) => realProbes.readFileEnd(path, bytes),
       }
       const request = { proxy, config, pools: config.pools, services: [], isEdited: false }

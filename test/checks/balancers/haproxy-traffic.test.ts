@@ -14,7 +14,7 @@ import { sumPresent } from '../../../lib/checks/balancers/traffic/traffic.ts'
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
-import { makeStore, probesThatAnswer } from '../../support/probes.ts'
+import { makeStateDirectory, probesThatAnswer } from '../../support/probes.ts'
 
 const read = (name: string) => readFileSync(`${import.meta.dirname}/../../fixtures/proxy/${name}.txt`, 'utf8')
 const now: number = Date.UTC(2027, 0, 2)
@@ -173,7 +173,7 @@ describe('a snapshot', () => {
   /** The deadline leaves no time for a second reading. */
   async function look(
     { counted, log, option = '', inJournal = false, seconds = 20 }: Scene,
-    store = makeStore(),
+    store = makeStateDirectory(),
     pool = 'web',
   ) {
     const config = parseHaproxyConfig(
@@ -265,7 +265,7 @@ describe('a snapshot', () => {
       counted: [0, 0],
       log: visit(503).map(each => each.replace('web/a', 'in/<NOSRV>')),
     }
-    const store = makeStore()
+    const store = makeStateDirectory()
     expect((await look(denied, store, 'other')).whole).toBeUndefined()
     await look({ counted: [50, 0], log: visit(200) }, store)
     expect((await look(denied, store, 'other')).whole?.map(each => sumPresent(each).failed)).toEqual([50])

@@ -17,11 +17,11 @@ import {
   runningFor,
   runningIn,
   seen,
-  troubled,
   vip,
   withChildren,
   withFailedScript,
   withNewChild,
+  withProblems,
   withSecondKeepalived,
 } from './edits.ts'
 import type { Problem } from './problems.ts'
@@ -38,7 +38,7 @@ export const daemonProblems: Record<keyof typeof daemonRules, Record<string, Pro
     'it was killed, but has its VIPs on lo, as a real server': { facts: seen('killed', onQuiet('lo')) },
     // It would end again.
     'it ended after an error': {
-      facts: seen('stopped-in-order', reloaded('stop', 90), troubled({ id: 'gave-up' })),
+      facts: seen('stopped-in-order', reloaded('stop', 90), withProblems({ id: 'gave-up' })),
       also: ['log-errors'],
       names: ['error', 'log'],
       hints: ['check_keepalived_config'],
@@ -129,7 +129,7 @@ export const daemonProblems: Record<keyof typeof daemonRules, Record<string, Pro
       facts: backup(
         runningFor(day),
         loggedRole('MASTER', 300),
-        troubled({ id: 'already-running' }),
+        withProblems({ id: 'already-running' }),
         withSecondKeepalived(600, {}, { shared: success([vip]) }),
       ),
       state: 'CRITICAL',
@@ -170,12 +170,12 @@ export const daemonProblems: Record<keyof typeof daemonRules, Record<string, Pro
     },
     'after three days': { facts: master(runningFor(3 * day), withNewChild(40)), names: ['40 s ago'] },
     'the log tells why': {
-      facts: master(runningFor(3 * day), withNewChild(40), troubled(died, 40)),
+      facts: master(runningFor(3 * day), withNewChild(40), withProblems(died, 40)),
       names: ['40 s ago', died.text],
       hints: ['dmesg -T'],
     },
     'soon after the start of keepalived': {
-      facts: master(runningFor(12), withNewChild(5), troubled(died, 5)),
+      facts: master(runningFor(12), withNewChild(5), withProblems(died, 5)),
     },
   },
   'config-unreadable': {

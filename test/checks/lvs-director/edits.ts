@@ -90,7 +90,7 @@ export function withGap(seconds: number, isLast?: true): Edit {
 }
 
 /** The log contains this trouble, last seen some seconds ago. */
-export function troubled(about: Partial<LogError>, secondsAgo = 60): Edit {
+export function withProblems(about: Partial<LogError>, secondsAgo = 60): Edit {
   return facts => {
     if (facts.log?.ok !== true) logged()(facts)
     const time = facts.now - secondsAgo * 1000

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import type { ExpectedInstance } from '../../../lib/checks/lvs-director/facts.ts'
 import type {
   BalancedService,
-  PacketFilterFacts,
+  DirectorFirewallFacts,
 } from '../../../lib/checks/lvs-director/packet-filter/facts.ts'
 import { parseIptablesSave } from '../../../lib/checks/parsers/firewall/parse-iptables.ts'
 import { parseNftRuleset } from '../../../lib/checks/parsers/firewall/parse-nft.ts'
@@ -46,13 +46,16 @@ function read(rules: readonly string[], drops: readonly string[], family: 4 | 6)
   return { asked: ['iptables-save'], ruleset }
 }
 
-interface Setting extends Partial<PacketFilterFacts> {
+interface Setting extends Partial<DirectorFirewallFacts> {
   /** Chains with the policy DROP. */
   readonly drops?: readonly string[]
   readonly family?: 4 | 6
 }
 
-function facts({ drops = [], family = 4, ...about }: Setting, rules: readonly string[]): PacketFilterFacts {
+function facts(
+  { drops = [], family = 4, ...about }: Setting,
+  rules: readonly string[],
+): DirectorFirewallFacts {
   const links = { '192.0.2.21': 'eth0', '198.51.100.31': 'eth1' }
   const firewall = success(read(rules, drops, family))
   return { firewall, conntrack: false, loose: true, services, links, ...about }

@@ -6,7 +6,7 @@ import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
 import { modelOf } from '../../support/keepalived-config.ts'
-import { makeTimedStore, probesThatAnswer } from '../../support/probes.ts'
+import { makeTimedStateDirectory, probesThatAnswer } from '../../support/probes.ts'
 
 interface Director {
   /** What ipvsadm shows to root. An ordinary user only has keepalived.conf, with uthreshold 20. */
@@ -25,7 +25,7 @@ async function play(director: Director, ...runs: (readonly number[])[]): Promise
     ...probesThatAnswer(failure('missing', 'not asked')),
     describeFile: async () => success({ inode: 1 } as never),
     readFile: async () => success(Buffer.from('99999.00 0.00\n')),
-    store: makeTimedStore(new Map(), () => now),
+    store: makeTimedStateDirectory(new Map(), () => now),
   }
   const real = (last: number) => `real_server 192.0.2.${last} 80 {\nuthreshold 20\n}\n`
   const config = `virtual_server 192.0.2.10 80 {\nlb_algo ${scheduler}\n${flag}\nlb_kind DR\nprotocol TCP\n${real(21)}${real(22)}}\n`

@@ -12,9 +12,9 @@ import {
   runningFor,
   seen,
   syncsAlways,
-  troubled,
   withClosedSetting,
   withNat,
+  withProblems,
   withSetting,
   withSyncDaemons,
 } from './edits.ts'
@@ -45,7 +45,7 @@ export const ipvsProblems: Readonly<Record<keyof typeof ipvsRules, Readonly<Reco
       hints: ['modprobe ip_vs', 'systemctl start keepalived'],
     },
     'the log mentions it too': {
-      facts: master(troubled({ id: 'ipvs-missing', state: 'critical' }), withoutModule),
+      facts: master(withProblems({ id: 'ipvs-missing', state: 'critical' }), withoutModule),
     },
   },
   'table-empty': {
@@ -138,7 +138,7 @@ export const ipvsProblems: Readonly<Record<keyof typeof ipvsRules, Readonly<Reco
     'the link is down, and the kernel has logged that': {
       facts: master(
         withLosses({ links: [{ ...link, isDown: true }] }),
-        troubled({ id: 'link-down', subject: 'eth1' }),
+        withProblems({ id: 'link-down', subject: 'eth1' }),
       ),
       names: ['bond0', 'eth1'],
     },

@@ -18,10 +18,10 @@ import {
   runningFor,
   runningIn,
   seen,
-  troubled,
   withChanges,
   withFailedScript,
   withGap,
+  withProblems,
   withSecond,
   withSetting,
 } from './edits.ts'
@@ -149,7 +149,7 @@ describe('no problem', () => {
   })
 
   test.each([
-    ['--errors-warning', '5', master(troubled({ state: 'critical', count: 4 }))],
+    ['--errors-warning', '5', master(withProblems({ state: 'critical', count: 4 }))],
     ['--transitions-warning', '6', master(withChanges(5))],
     ['--conntrack-warning', '90', master(withSetting('conntrackCount', 3300))],
     ['--loaded-within', '1h', master(...changedLately)],
@@ -184,7 +184,7 @@ describe('performance data', () => {
     expect([...(await valuesOf({ facts })).keys()]).toEqual(labels)
   })
   test('with a log', async () => {
-    const facts = master(withChanges(5), troubled({ count: 4 }), troubled({}), facts => {
+    const facts = master(withChanges(5), withProblems({ count: 4 }), withProblems({}), facts => {
       facts.settings.conntrackCount = success(1024)
     })
     const values = await valuesOf({ facts })

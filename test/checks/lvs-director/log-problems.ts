@@ -13,12 +13,12 @@ import {
   restless,
   runningFor,
   seen,
-  troubled,
   vip,
   withChanges,
   withGap,
   withLines,
   withNewChild,
+  withProblems,
   withSecond,
   withSender,
   withSetting,
@@ -31,7 +31,7 @@ const fell = '(VI_1) Changing effective priority from 150 to 90'
 const proxy = { kind: 'process', name: 'proxy', weight: -60 } as const
 const uplink = { kind: 'interface', name: 'eth1', weight: -60 } as const
 const refused = ['VI_1 refuses adverts']
-const outage = troubled({ state: 'critical', count: 4 })
+const outage = withProblems({ state: 'critical', count: 4 })
 
 const removals = (...why: readonly string[]): string[] =>
   [1, 2, 3, 4].flatMap(() => [
@@ -131,7 +131,7 @@ export const logProblems: Record<keyof typeof logRules, Record<string, Problem>>
       state: 'WARNING',
     },
     'the line has no time': {
-      facts: master(troubled({ time: undefined })),
+      facts: master(withProblems({ time: undefined })),
       state: 'WARNING',
       names: refused,
     },
@@ -147,7 +147,7 @@ export const logProblems: Record<keyof typeof logRules, Record<string, Problem>>
     },
     'with --errors-critical 3': {
       argv: ['--errors-critical', '3'],
-      facts: master(troubled({ count: 4 })),
+      facts: master(withProblems({ count: 4 })),
       state: 'CRITICAL',
     },
     'an outage with --errors-critical 10': {
@@ -156,14 +156,14 @@ export const logProblems: Record<keyof typeof logRules, Record<string, Problem>>
       state: 'WARNING',
     },
     'a child died before keepalived was started': {
-      facts: master(runningFor(12), troubled(died, 40)),
+      facts: master(runningFor(12), withProblems(died, 40)),
       state: 'WARNING',
     },
     'a child dies again and again': {
       facts: master(
         runningFor(3 * day),
         withNewChild(40),
-        troubled({ ...died, state: 'critical', count: 3 }, 40),
+        withProblems({ ...died, state: 'critical', count: 3 }, 40),
       ),
       state: 'CRITICAL',
       also: ['child-respawning'],

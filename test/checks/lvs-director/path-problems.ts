@@ -16,11 +16,11 @@ import {
   loggedRole,
   master,
   syncsAlways,
-  troubled,
   vip,
   vip6,
   withLocalServers,
   withoutVips,
+  withProblems,
   withSyncDaemons,
 } from './edits.ts'
 import type { Problem } from './problems.ts'
@@ -628,7 +628,7 @@ export const pathProblems = {
     'no run has seen them full, but the kernel logs rejections': {
       facts: master(
         withPath({ full: [{ ...full, connections: 18, state: 'unknown' }] }),
-        troubled(
+        withProblems(
           { id: 'no-destination', subject: full.key, state: 'warning', text: 'IPVS rejected connections' },
           5,
         ),

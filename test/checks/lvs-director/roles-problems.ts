@@ -15,7 +15,6 @@ import {
   runningFor,
   seen,
   tracking,
-  troubled,
   vip,
   vip6,
   withFailedScript,
@@ -26,6 +25,7 @@ import {
   withOtherMaster,
   withoutVips,
   withoutVrrp,
+  withProblems,
   withSecond,
   withStopped,
 } from './edits.ts'
@@ -35,7 +35,7 @@ import type { Problem } from './problems.ts'
 const missing = ['VI_1', '1 of', vip6]
 const addition = `ip addr add ${vip6}/128 dev eth0 nodad preferred_lft 0`
 const removal = `ip addr del ${vip}/24 dev eth0`
-const interfaceDown = [troubled({ id: 'link-down', subject: 'eth0' }), withInterface('down')]
+const interfaceDown = [withProblems({ id: 'link-down', subject: 'eth0' }), withInterface('down')]
 
 export const rolesProblems: Record<keyof typeof rolesRules, Record<string, Problem>> = {
   'vip-bound-without-keepalived': {
@@ -89,7 +89,7 @@ export const rolesProblems: Record<keyof typeof rolesRules, Record<string, Probl
       also: ['script-failed'],
     },
     'the log mentions another one': {
-      facts: backup(...interfaceDown, troubled({ id: 'link-down', subject: 'eth1' })),
+      facts: backup(...interfaceDown, withProblems({ id: 'link-down', subject: 'eth1' })),
       also: ['log-errors'],
     },
   },

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib'
 import { ping } from '../../../lib/checks/probe/net/ping.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
-import { makeStore } from '../../support/probes.ts'
+import { makeStateDirectory } from '../../support/probes.ts'
 
 /** Everything that one run of a check has asked its host: the answers in their order, by nameQuestion(). */
 export type Recording = Readonly<Record<string, readonly string[]>>
@@ -25,7 +25,7 @@ export function routeProbes(all: Probes, ask: (probe: string, asked: readonly un
   const probes: Probes = Object.fromEntries(routed)
   return {
     ...probes,
-    store: makeStore(),
+    store: makeStateDirectory(),
     ping: (request, deadline) => ping(request, deadline, probes.command),
   }
 }

@@ -75,7 +75,7 @@ describe('a check whose door fails', () => {
     const mails: string[] = monitor.settle(withReports(healthy, { ...report, host: 'd2' }))
     expect(mails.join()).toContain('The privileged helper on d2 fails')
     expect(mails.join()).not.toMatch(/RECOVERY|has ended/)
-    const { told = [] } = readMemory(monitor.services[0]?.output ?? '') ?? {}
-    expect(told.flatMap(each => [...each.keys()])).toContain('d2\tfirewall-refuses')
+    const { told: notified = [] } = readMemory(monitor.services[0]?.output ?? '') ?? {}
+    expect(notified.flatMap(each => [...each.keys()])).toContain('d2\tfirewall-refuses')
   })
 })

@@ -38,7 +38,7 @@ export async function listAllDecisions(views: Views): Promise<Record<string, unk
 }
 
 /** The weaknesses of check_lvs_failover, after each sentence of the predictions has been rewritten. */
-export function listWeaknesses({ failures }: Views, rewrite: (sentence: string) => string): unknown[] {
+export function listFailoverRisks({ failures }: Views, rewrite: (sentence: string) => string): unknown[] {
   const rewritten = failures.map(each => ({
     ...each,
     outcome: rewrite(each.outcome),

@@ -11,7 +11,7 @@ import { questions, type Views } from './views.ts'
 
 const states = Object.keys(exitCodes) as State[]
 
-export function isHurting(state: string | undefined): boolean {
+export function isAffecting(state: string | undefined): boolean {
   return state === 'WARNING' || state === 'CRITICAL'
 }
 
@@ -62,7 +62,7 @@ function compareVerdicts(views: Views): string[] {
         metric: findState(views, `lvs_cluster_${about}_state`),
       }),
     ),
-    ...implies(isHurting(clients), isHurting(state), `clients are affected, but status is ${state}`),
+    ...implies(isAffecting(clients), isAffecting(state), `clients are affected, but status is ${state}`),
     ...implies(state !== 'OK', clients !== 'OK' || redundancy !== 'OK', `status is ${state}, but no alarm`),
   ]
 }
@@ -248,7 +248,7 @@ function compareFailures(views: Views): string[] {
   const played = failures.filter(({ question }) => question.host !== '')
   const count = (label: string) => failover.metrics.find(each => each.label === label)?.value
   const isSafe = failures.length > 0 && failures.every(each => stateOf(each) === 'OK')
-  const weaknesses = select(views, 'lvs_cluster_weakness_info').map(({ labels }) => labels.rule)
+  const risks = select(views, 'lvs_cluster_weakness_info').map(({ labels }) => labels.rule)
   const { reserve } = board.verdicts
   return [
     // After a look that has used all its time, the page makes no prediction.
@@ -270,7 +270,7 @@ function compareFailures(views: Views): string[] {
       'only check_lvs_failover is safe',
     ),
     // The alarm plays the tables as they are configured, so its rules may be others.
-    ...implies(weaknesses.length > 0, failover.state !== 'OK', `check_lvs_failover lacks ${weaknesses}`),
+    ...implies(risks.length > 0, failover.state !== 'OK', `check_lvs_failover lacks ${risks}`),
     ...implies(
       reserve.title === 'Standby is ready',
       failover.state === 'OK',

@@ -7,7 +7,7 @@ import { emptyLayout } from '../../../lib/cluster/site/plan/layout.ts'
 import { writeAnswer } from '../../../lib/cluster/wire/write-answer.ts'
 import { sourcesOf } from '../../support/config-sources.ts'
 import { checks } from '../../support/plan.ts'
-import { makeTimedStore, probesThatAnswer } from '../../support/probes.ts'
+import { makeTimedStateDirectory, probesThatAnswer } from '../../support/probes.ts'
 import { ping } from '../generated/network.ts'
 import { describeConfig, instance } from './support.ts'
 
@@ -78,7 +78,7 @@ class Monitor {
     },
     tcp: this.#connect,
     http: this.#connect,
-    store: makeTimedStore(this.cache),
+    store: makeTimedStateDirectory(this.cache),
   }
 
   age(seconds: number) {

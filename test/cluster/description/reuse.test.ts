@@ -3,7 +3,7 @@ import { readConfigOf } from '../../../lib/checks/parsers/keepalived/read.ts'
 import type { ConfigFiles, SourceFile } from '../../../lib/checks/parsers/keepalived/sources.ts'
 import { reuseDescription } from '../../../lib/cluster/agent/describe/describe-self.ts'
 import type { DescriptionInput } from '../../../lib/cluster/agent/describe/write-self.ts'
-import { makeStore } from '../../support/probes.ts'
+import { makeStateDirectory } from '../../support/probes.ts'
 
 function makeSelf({
   text = 'auth_pass Kx7pass',
@@ -39,9 +39,14 @@ test.each([
   ['the hour', 'second', {}, 3_600_000],
 ])('after a change of %s, a director sends its %s description', async (_, expected, change, now) => {
   const files = new Map<string, string>()
-  await reuseDescription(makeSelf({}), async () => 'first\n', { store: makeStore(files) }, 0)
+  await reuseDescription(makeSelf({}), async () => 'first\n', { store: makeStateDirectory(files) }, 0)
   expect(
-    await reuseDescription(makeSelf(change), async () => 'second\n', { store: makeStore(files) }, now),
+    await reuseDescription(
+      makeSelf(change),
+      async () => 'second\n',
+      { store: makeStateDirectory(files) },
+      now,
+    ),
   ).toBe(`${expected}\n`)
   expect([...files.values()].join()).not.toContain('Kx7')
 })

@@ -91,7 +91,7 @@ export function connectThroughVip(cluster: Cluster, vip: string, turn: number): 
 }
 
 /** Some clients of this application get no answer, or may lose their connections. */
-export function isHurt(cluster: Cluster, { vips: [vip = ''], servers }: Application): boolean {
+export function isAffected(cluster: Cluster, { vips: [vip = ''], servers }: Application): boolean {
   const turns = [...servers.keys(), servers.length]
   return listHolders(cluster, vip).length > 1 || turns.some(turn => connectThroughVip(cluster, vip, turn))
 }

@@ -58,8 +58,8 @@ function rotate(letter: string): string {
 function listNotified({ clients, redundancy }: Output): string {
   return JSON.stringify(
     [clients, redundancy].map(({ state, memory = '' }) => {
-      const { seen, told, ended, isChanging, notices = [] } = readMemory(memory) ?? {}
-      return [state, seen, told, ended, isChanging, notices.map(each => each?.state)]
+      const { seen, told: notified, ended, isChanging, notices = [] } = readMemory(memory) ?? {}
+      return [state, seen, notified, ended, isChanging, notices.map(each => each?.state)]
     }),
     (_, each) => (each instanceof Map ? [...each] : each),
   )

@@ -16,12 +16,12 @@ interface Course {
 
 /** 20 requests a second. */
 export function makeTraffic(
-  { share = 0, ms = 4, steps = 12, harmed = steps }: Course,
+  { share = 0, ms = 4, steps = 12, harmed: affected = steps }: Course,
   source: TrafficSource = 'log',
 ): Traffic {
   const seconds: number = Math.min(60, 120 / steps)
   const stretches = Array.from({ length: steps }, (_, at) => {
-    const failed: number = at < harmed ? 20 * seconds * share : 0
+    const failed: number = at < affected ? 20 * seconds * share : 0
     const failure = failed > 0 ? ({ kind: 'status', code: 500 } as const) : undefined
     return { age: at * seconds, seconds, requests: 20 * seconds, failed, failure, ms }
   })

@@ -11,7 +11,7 @@ import { unpackHandover } from '../../../lib/cluster/wire/handover-content.ts'
 import type { AlarmTopic } from '../../../lib/cluster/wire/occurrences.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { state } from '../../../lib/plugin/result/finding.ts'
-import { deafProbes, makeStore } from '../../support/probes.ts'
+import { deafProbes, makeStateDirectory } from '../../support/probes.ts'
 import { playRun } from '../next-run.ts'
 import { log, lost, pair, statistics, withSources } from '../with-sources.ts'
 import { Monitor } from './monitor.ts'
@@ -23,7 +23,7 @@ interface Node {
   readonly login: string
 }
 
-const makeNode = (login: string): Node => ({ probes: { ...deafProbes, store: makeStore() }, login })
+const makeNode = (login: string): Node => ({ probes: { ...deafProbes, store: makeStateDirectory() }, login })
 
 /** The services of one question, with one run in each minute. */
 class Zone {

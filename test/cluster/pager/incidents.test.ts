@@ -6,7 +6,7 @@ import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { pairRecordings, readSnapshot } from '../../lab/runner/recorded.ts'
 import { openSnapshot } from '../../lab/runner/snapshot-files.ts'
-import { deafProbes, makeTimedStore } from '../../support/probes.ts'
+import { deafProbes, makeTimedStateDirectory } from '../../support/probes.ts'
 import { playRun } from '../next-run.ts'
 import { healthy, recorded, reportOf, show, withReports } from '../support.ts'
 import { Monitor } from './monitor.ts'
@@ -26,7 +26,7 @@ class Watch {
     const probes: Probes = {
       ...deafProbes,
       store: {
-        ...makeTimedStore(this.#files, () => this.now),
+        ...makeTimedStateDirectory(this.#files, () => this.now),
         ...(!this.canStore && { write: async () => failure('denied', 'the disk is full') }),
       },
     }

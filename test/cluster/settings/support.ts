@@ -9,7 +9,7 @@ import { readSavedSnapshot, writeSavedSnapshot } from '../../../lib/cluster/wire
 import type { SettingsSection } from '../../../lib/cluster/wire/settings/schema.ts'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { sourcesOf } from '../../support/config-sources.ts'
-import { deafProbes, makeTimedStore } from '../../support/probes.ts'
+import { deafProbes, makeTimedStateDirectory } from '../../support/probes.ts'
 import { playRun } from '../next-run.ts'
 import { recorded } from '../support.ts'
 
@@ -45,7 +45,7 @@ export class Monitor {
     this.now += 60_000
     const probes: Probes = {
       ...deafProbes,
-      store: makeTimedStore(this.files, () => this.now + 2_000),
+      store: makeTimedStateDirectory(this.files, () => this.now + 2_000),
     }
     const snapshot = recorded(scene)
     const views = snapshot.views.flatMap(view => {

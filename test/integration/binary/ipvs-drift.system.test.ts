@@ -2,10 +2,10 @@ import { chmodSync, existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { need } from '../../support/need.ts'
-import { makeFolder, type TemporaryFolder } from '../../support/temporary.ts'
+import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
 import { fixtures, look } from './run-ipvs-drift.ts'
 
-let folder: TemporaryFolder
+let folder: TemporaryDirectory
 beforeAll(() => {
   folder = makeFolder()
 })

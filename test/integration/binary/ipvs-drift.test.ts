@@ -3,10 +3,10 @@ import { mkdirSync, readFileSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { runBinary } from '../../support/binary.ts'
-import { makeFolder, type TemporaryFolder } from '../../support/temporary.ts'
+import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
 import { fixtures, look, name } from './run-ipvs-drift.ts'
 
-let folder: TemporaryFolder
+let folder: TemporaryDirectory
 beforeAll(() => {
   folder = makeFolder()
 })

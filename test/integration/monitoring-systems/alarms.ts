@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { TemporaryFolder } from '../../support/temporary.ts'
+import type { TemporaryDirectory } from '../../support/temporary.ts'
 
 /** A notification that a daemon has sent. */
 export interface Alarm {
@@ -21,7 +21,7 @@ export interface AlarmBook {
 }
 
 /** Writes notifications to a file. */
-export function openAlarmBook(folder: TemporaryFolder): AlarmBook {
+export function openAlarmBook(folder: TemporaryDirectory): AlarmBook {
   const file = join(folder.path, 'alarms.txt')
   const program = join(folder.path, 'alarm')
   // A daemon may be running the program, and the kernel then refuses to write it.

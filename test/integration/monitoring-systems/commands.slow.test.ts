@@ -22,7 +22,7 @@ import { type Site, startSite } from '../../support/http-server.ts'
 import { need } from '../../support/need.ts'
 import type { RunningServer } from '../../support/servers.ts'
 import { say, startTcp } from '../../support/tcp-server.ts'
-import { makeFolder, type TemporaryFolder } from '../../support/temporary.ts'
+import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
 import { respondTo, startUdp, type UdpServer } from '../../support/udp-server.ts'
 import { startIcinga } from './icinga.ts'
 import { builtChecks, startNagios } from './nagios.ts'
@@ -64,7 +64,7 @@ const savedTable = `-A -t 192.0.2.10:80 -s rr
 const path = '/status/200?a=1;b=2&c=!$HOME$ARG1$'
 const banner = '220 ready; it\'s $HOME$ "now"!'
 
-let folder: TemporaryFolder
+let folder: TemporaryDirectory
 let site: Site
 let mail: RunningServer
 let nameServer: UdpServer

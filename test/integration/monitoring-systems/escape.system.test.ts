@@ -10,7 +10,7 @@ import {
   nrpeLineBytes,
 } from '../../../lib/cluster/commands/objects/write/escape.ts'
 import { need } from '../../support/need.ts'
-import { makeFolder, type TemporaryFolder } from '../../support/temporary.ts'
+import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
 import { startIcinga } from './icinga.ts'
 import { startNagios } from './nagios.ts'
 import { startNrpe } from './nrpe.ts'
@@ -63,7 +63,7 @@ const texts = [...hostile, ...fc.sample(anyText, { numRuns: 60, seed: 6 })]
 const long = 'it\'s 4 kB of $HOME!;"\\ '.repeat(180)
 
 /** A plugin that writes its arguments to a file, which the first one names. */
-function writeRecorder(folder: TemporaryFolder) {
+function writeRecorder(folder: TemporaryDirectory) {
   chmodSync(folder.path, 0o777)
   const program = folder.write(
     'record',

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest'
 import { makeHost } from '../../support/hosts/namespaces.ts'
 import { need } from '../../support/need.ts'
 import { isAlive } from '../../support/process.ts'
-import { makeFolder, type TemporaryFolder } from '../../support/temporary.ts'
+import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 import { freePort } from './daemon.ts'
 import { startIcinga } from './icinga.ts'
@@ -18,7 +18,7 @@ import { startNrpe } from './nrpe.ts'
 const daemons = fileURLToPath(new URL('.', import.meta.url))
 
 /** A plugin that prints the file `say` in its folder. The first word of the file is its exit code. */
-function writePlugin(folder: TemporaryFolder): { program: string; say(code: number, text: string): void } {
+function writePlugin(folder: TemporaryDirectory): { program: string; say(code: number, text: string): void } {
   const file = join(folder.path, 'say')
   const program = folder.write(
     'plugin',

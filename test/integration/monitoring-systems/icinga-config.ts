@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { type CertificateRequest, type Identity, makeIdentity } from '../../support/certificate.ts'
-import type { TemporaryFolder } from '../../support/temporary.ts'
+import type { TemporaryDirectory } from '../../support/temporary.ts'
 
 /** Signs the certificates of Icinga nodes. It takes milliseconds, while Icinga's own CA takes seconds. */
 export function makeAuthority(): Identity {
@@ -20,7 +20,7 @@ export interface IcingaNode {
 }
 
 /** Writes the configuration of a node, and returns the arguments with which `icinga2 daemon` stays in this folder. */
-export function writeNode(folder: TemporaryFolder, node: IcingaNode, alarmProgram: string): string[] {
+export function writeNode(folder: TemporaryDirectory, node: IcingaNode, alarmProgram: string): string[] {
   const folders = ['data/certs', 'log', 'cache', 'spool', 'run', 'etc/conf.d', 'etc/zones.d']
   for (const name of folders) mkdirSync(join(folder.path, name), { recursive: true })
   const request: CertificateRequest = { name: node.name, names: [node.name], from: -1, until: 30 }

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path'
 import { type Run, runProgram } from '../../support/binary.ts'
 import type { Identity } from '../../support/certificate.ts'
 import type { Host } from '../../support/hosts/host.ts'
-import { makeFolder, type TemporaryFolder } from '../../support/temporary.ts'
+import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 import { type Alarm, openAlarmBook } from './alarms.ts'
 import { freePort, startDaemon } from './daemon.ts'
@@ -148,7 +148,7 @@ export async function startIcinga(options: IcingaOptions): Promise<Icinga> {
 }
 
 function prepare(
-  folder: TemporaryFolder,
+  folder: TemporaryDirectory,
   options: IcingaOptions,
   port: number,
   authority: Identity,
@@ -160,7 +160,7 @@ function prepare(
   return words
 }
 
-function writeFile(folder: TemporaryFolder, file: string, text: string): void {
+function writeFile(folder: TemporaryDirectory, file: string, text: string): void {
   const path = join('etc', file)
   mkdirSync(join(folder.path, dirname(path)), { recursive: true })
   folder.write(path, text)

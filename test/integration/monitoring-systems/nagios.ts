@@ -12,7 +12,7 @@ import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { type Run, runProgram } from '../../support/binary.ts'
 import type { Host } from '../../support/hosts/host.ts'
-import { makeFolder, type TemporaryFolder } from '../../support/temporary.ts'
+import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 import { type Alarm, openAlarmBook } from './alarms.ts'
 import { startDaemon } from './daemon.ts'
@@ -119,7 +119,7 @@ function countStarts(log: string): number {
   return log.split(' starting... (PID=').length
 }
 
-function writeConfig(options: NagiosOptions): TemporaryFolder {
+function writeConfig(options: NagiosOptions): TemporaryDirectory {
   const folder = makeFolder()
   const user = options.user ?? 'root'
   for (const name of ['rw', 'checkresults', 'archives', 'tmp', 'objects']) mkdirSync(join(folder.path, name))
@@ -130,7 +130,7 @@ function writeConfig(options: NagiosOptions): TemporaryFolder {
   return folder
 }
 
-function writeObjects(folder: TemporaryFolder, file: string, text: string): void {
+function writeObjects(folder: TemporaryDirectory, file: string, text: string): void {
   const name = join('objects', file)
   mkdirSync(join(folder.path, dirname(name)), { recursive: true })
   folder.write(name, text)

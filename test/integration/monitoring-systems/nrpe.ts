@@ -2,7 +2,7 @@ import { chmodSync, existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Run, type RunOptions, runProgram } from '../../support/binary.ts'
 import type { Host } from '../../support/hosts/host.ts'
-import { makeFolder, type TemporaryFolder } from '../../support/temporary.ts'
+import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
 import { freePort, startDaemon } from './daemon.ts'
 
 export interface NrpeOptions {
@@ -59,11 +59,16 @@ export async function startNrpe(options: NrpeOptions): Promise<Nrpe> {
 
 const checkNrpe = '/usr/lib/nagios/plugins/check_nrpe'
 
-function readLog(folder: TemporaryFolder): string {
+function readLog(folder: TemporaryDirectory): string {
   return readFileSync(join(folder.path, 'nrpe.log'), 'utf8')
 }
 
-function writeConfig(folder: TemporaryFolder, address: string, port: number, options: NrpeOptions): string {
+function writeConfig(
+  folder: TemporaryDirectory,
+  address: string,
+  port: number,
+  options: NrpeOptions,
+): string {
   // The user nagios writes the log.
   chmodSync(folder.path, 0o777)
   mkdirSync(join(folder.path, 'nrpe.d'))

@@ -4,7 +4,7 @@ import { makePlan } from '../../../lib/cluster/site/plan/make-plan.ts'
 import { hosts, makeLan, vips } from '../../support/lan.ts'
 import { need } from '../../support/need.ts'
 import { checks, siteOf, sourceOf } from '../../support/plan.ts'
-import { makeFolder, type TemporaryFolder } from '../../support/temporary.ts'
+import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 import { vrrpConfig } from '../../support/vrrp.ts'
 import type { Alarm } from './alarms.ts'
@@ -23,7 +23,7 @@ const days = ['sunday', 'monday', 'tuesday', 'wednesday', 'thursday', 'friday', 
  */
 function render(
   format: 'nagios' | 'icinga2',
-  folder: TemporaryFolder,
+  folder: TemporaryDirectory,
   second: number,
 ): Record<string, string> {
   const check = (seconds: number) =>

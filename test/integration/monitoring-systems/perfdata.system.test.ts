@@ -12,7 +12,7 @@ import { need } from '../../support/need.ts'
 import { parseOutput } from '../../support/output.ts'
 import type { RunningServer } from '../../support/servers.ts'
 import { findRefusingPort, say, startTcp } from '../../support/tcp-server.ts'
-import { makeFolder, type TemporaryFolder } from '../../support/temporary.ts'
+import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
 import { startIcinga } from './icinga.ts'
 import { builtChecks, startNagios } from './nagios.ts'
 import { startNrpe } from './nrpe.ts'
@@ -23,7 +23,7 @@ interface Stored {
 }
 
 /** Runs a check, and stores its output and exit code for comparison. */
-function writeWitness(folder: TemporaryFolder) {
+function writeWitness(folder: TemporaryDirectory) {
   chmodSync(folder.path, 0o777)
   const text = `#!/bin/sh
 file="\${0%/*}/$1"

@@ -13,7 +13,7 @@ import { Network } from '../../support/hosts/network.ts'
 import { type BootedHost, bootNeeds, systemd } from '../../support/hosts/systemd.ts'
 import { need } from '../../support/need.ts'
 import { allowKey } from '../../support/sshd.ts'
-import { makeFolder, type TemporaryFolder } from '../../support/temporary.ts'
+import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
 
 type Variables = Readonly<Record<string, unknown>>
 
@@ -44,7 +44,7 @@ need(
   'setfacl',
 )('the role for Ansible, with NRPE', () => {
   const stack = new AsyncDisposableStack()
-  let folder: TemporaryFolder
+  let folder: TemporaryDirectory
   let network: Network<'monitor' | 'lvs1' | 'lvs2', BootedHost, object>
   let monitor: BootedHost
 

@@ -7,7 +7,7 @@ import { runProgram } from '../../support/binary.ts'
 import { need } from '../../support/need.ts'
 import { makePackages } from '../../support/packages.ts'
 import { say, startTcp } from '../../support/tcp-server.ts'
-import { makeFolder, type TemporaryFolder } from '../../support/temporary.ts'
+import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
 
 const run = promisify(execFile)
 
@@ -18,7 +18,7 @@ need(
   'packagers',
   'qemu',
 )('the packages for arm64, unpacked and emulated', () => {
-  let folder: TemporaryFolder
+  let folder: TemporaryDirectory
   let packages: string[] = []
   beforeAll(async () => {
     folder = makeFolder()

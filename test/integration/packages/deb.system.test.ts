@@ -7,7 +7,7 @@ import { registry } from '../../../lib/cluster/registry.ts'
 import { type BareHost, makeBareHost } from '../../support/bare-host.ts'
 import { makeHostPackage } from '../../support/host-package.ts'
 import { need } from '../../support/need.ts'
-import { makeFolder, type TemporaryFolder } from '../../support/temporary.ts'
+import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
 import { expectWorks } from './calls.ts'
 import { expectStatus } from './printed.ts'
 
@@ -28,7 +28,7 @@ need(
   'bareRoot',
   'hostRoot',
 )('the package for Debian', () => {
-  let folder: TemporaryFolder
+  let folder: TemporaryDirectory
   let root: BareHost
   let deb = ''
   let before: string[] = []

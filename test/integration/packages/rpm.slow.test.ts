@@ -9,7 +9,7 @@ import type { Host } from '../../support/hosts/host.ts'
 import { makeHost } from '../../support/hosts/namespaces.ts'
 import { need } from '../../support/need.ts'
 import { makePackages } from '../../support/packages.ts'
-import { makeFolder, type TemporaryFolder } from '../../support/temporary.ts'
+import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
 import { expectWorks } from './calls.ts'
 import { copyLibraries, copyPrograms, keepalivedConf, layOutDirector, startAgent } from './rpm-agent.ts'
 import { commonSpec, foreignFolders } from './rpm-neighbours.ts'
@@ -37,7 +37,7 @@ echo '# Older.' >%{buildroot}${config}
 `
 
 need('root', 'packagers')('the package for Red Hat, in an empty root', () => {
-  let folder: TemporaryFolder
+  let folder: TemporaryDirectory
   let root = ''
   let rpm = ''
 

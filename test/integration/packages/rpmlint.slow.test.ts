@@ -4,13 +4,13 @@ import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { need } from '../../support/need.ts'
 import { makePackages } from '../../support/packages.ts'
-import { makeFolder, type TemporaryFolder } from '../../support/temporary.ts'
+import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
 
 const run = promisify(execFile)
 const makeRpm = (path: string) => makePackages(path, '--arch', process.arch, '--format', 'rpm', '--fast')
 
 need('packagers')('the package for Red Hat', () => {
-  let folder: TemporaryFolder
+  let folder: TemporaryDirectory
   let rpm = ''
 
   beforeAll(async () => {

@@ -16,8 +16,8 @@ describe.each<[number, ReplayOptions]>([
 
   test.each(Object.entries(faults))('%s: one PROBLEM in time, and one RECOVERY', async (_, fault) => {
     const all = inject(healthy, fault, from, until)
-    const hurt = new Set<number>()
-    const tenth = all.find((each, at) => each !== healthy[at] && hurt.add(each.visitor).size === 10)
+    const affected = new Set<number>()
+    const tenth = all.find((each, at) => each !== healthy[at] && affected.add(each.visitor).size === 10)
     const mails = await new Replay(all, options, from - 15 * minute).playUntil(until + 3 * hour)
     expect(mails.map(({ state }) => state).join(' ')).toMatch(/^(?:WARNING|CRITICAL|WARNING CRITICAL) OK$/)
     expect(mails[0]?.time).toBeLessThan(Number(tenth?.time) + 4 * minute)

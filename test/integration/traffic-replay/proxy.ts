@@ -9,7 +9,7 @@ import { limitSources, type SourceReport } from '../../../lib/checks/balancers/s
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import { AbortableSignal } from '../../../lib/plugin/run/signal.ts'
 import { makePool } from '../../checks/balancers/trees.ts'
-import { makeStore } from '../../support/probes.ts'
+import { makeStateDirectory } from '../../support/probes.ts'
 import type { Request } from './generate.ts'
 
 export interface ProxyOptions {
@@ -122,7 +122,7 @@ export class Director {
       describeFile: async () => success({ inode: 1 }),
       describeSpace: async () => success({ total: 1e9, available: 1e9 }),
       listFolder: async () => missing,
-      store: makeStore(this.files),
+      store: makeStateDirectory(this.files),
       readFileEnd: async (path: string, max: number) => {
         const { bytes, time } = this.#flushed
         const offset = Math.max(0, bytes - max)

@@ -6,7 +6,7 @@ import { playRun } from '../../cluster/next-run.ts'
 import { Monitor } from '../../cluster/pager/monitor.ts'
 import { healthy } from '../../cluster/support.ts'
 import { openSnapshot } from '../../lab/runner/snapshot-files.ts'
-import { deafProbes, makeStore } from '../../support/probes.ts'
+import { deafProbes, makeStateDirectory } from '../../support/probes.ts'
 import { minute, type Request } from './generate.ts'
 import { Director, type ProxyOptions } from './proxy.ts'
 
@@ -41,7 +41,7 @@ export class Replay {
   readonly #realServers: readonly Director[]
   readonly #requests: readonly Request[]
   readonly #monitor = new Monitor('clients', schedule.attempts)
-  readonly #probes = { ...deafProbes, store: makeStore() }
+  readonly #probes = { ...deafProbes, store: makeStateDirectory() }
 
   /** @param begin the time of the first run. The log already has the earlier requests. */
   constructor(requests: readonly Request[], options: ReplayOptions, begin: number = 30_300) {

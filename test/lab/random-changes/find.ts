@@ -261,7 +261,7 @@ async function findHarmless(search: Search): Promise<Change[]> {
 
 /** The harm must outlast the reaction of the health checks and of VRRP. */
 async function proveHarm(bed: Testbed, changes: readonly Change[]): Promise<Found | undefined> {
-  const isHurting = async (): Promise<boolean> => {
+  const isAffecting = async (): Promise<boolean> => {
     if ((await bed.sendBurst()).failed === 0) return false
     await bed.setClients('steady')
     await sleep(3000)
@@ -271,10 +271,10 @@ async function proveHarm(bed: Testbed, changes: readonly Change[]): Promise<Foun
   let proven: Found | undefined
   if (await bed.apply(changes)) {
     await bed.settle()
-    if (await isHurting()) proven = { changes }
+    if (await isAffecting()) proven = { changes }
     else if (changes.some(each => each.isHarmful && isOnStandby(bed, each))) {
       await bed.failOver()
-      if (await isHurting()) proven = { changes, needsFailover: true }
+      if (await isAffecting()) proven = { changes, needsFailover: true }
     }
   }
   await bed.reset()

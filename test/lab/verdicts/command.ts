@@ -44,13 +44,13 @@ await using pool = new Pool()
 async function judgeTrial({ weakened, ...trial }: Drawn, number: number): Promise<Result | undefined> {
   const file: string = join(folder, `${number}.json`)
   let drawn: Mutation | undefined
-  const weakness =
+  const risk =
     weakened &&
     (async (cluster: Judged): Promise<void> => {
       drawn = await weaken(cluster, weakened.host, weakened.random)
     })
   const scenario = {
-    ...judgedByClients({ ...trial, weakness }),
+    ...judgedByClients({ ...trial, weakness: risk }),
     name: `${number}`,
     file,
   } as unknown as Listed

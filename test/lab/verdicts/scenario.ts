@@ -33,7 +33,7 @@ export function listEvents(shape: Shape): Events {
 }
 
 export function judgedByClients(trial: Trial): Scenario<Judged> {
-  const { shape, weakness, clients, verdict } = trial
+  const { shape, weakness: risk, clients, verdict } = trial
   const title: string = `${basename(shape.folder)}: ${trial.event}`
   const event: Event | undefined = listEvents(shape)[trial.event]
   if (event === undefined) throw new Error(`unknown event: ${title}`)
@@ -41,7 +41,7 @@ export function judgedByClients(trial: Trial): Scenario<Judged> {
   return {
     title,
     topology: underClients(describeSite(shape), event, trial),
-    prepare: [prepare ? [prepare, settle] : [], weakness ?? []],
+    prepare: [prepare ? [prepare, settle] : [], risk ?? []],
     cause: [typeof question === 'function' ? cluster => reloadInOrder(cluster, question) : [], cause],
     clients,
     expect: { prediction: { question: listWords({ shape }, question), verdict } },

@@ -8,7 +8,7 @@ import { makeIdentity } from '../../support/certificate.ts'
 import { type Host, hideLoad } from '../../support/hosts/host.ts'
 import { makeHost } from '../../support/hosts/namespaces.ts'
 import { connect, isBound } from '../../support/lan.ts'
-import { makeFolder, type TemporaryFolder } from '../../support/temporary.ts'
+import { makeFolder, type TemporaryDirectory } from '../../support/temporary.ts'
 import { until } from '../../support/until.ts'
 import type { Entry, Played } from './corpus.ts'
 
@@ -42,7 +42,7 @@ function nodeWords(script: string, folder: string): string[] {
   return [process.execPath, join(import.meta.dirname, script), folder]
 }
 
-function writeFiles({ path, write }: TemporaryFolder): void {
+function writeFiles({ path, write }: TemporaryDirectory): void {
   cpSync(join(import.meta.dirname, '../../fixtures/corpus/files'), path, { recursive: true })
   const issuer = makeIdentity({ name: 'Shop CA', from: -400, until: 400, isAuthority: true })
   write('ca.pem', issuer.cert)

@@ -8,14 +8,14 @@ import { playRun } from '../../cluster/next-run.ts'
 import { ask } from '../../cluster/pager/support.ts'
 import { askWhatIf } from '../../lab/runner/answers.ts'
 import { openSnapshot } from '../../lab/runner/snapshot-files.ts'
-import { deafProbes, makeStore } from '../../support/probes.ts'
+import { deafProbes, makeStateDirectory } from '../../support/probes.ts'
 import { listReleasesSince } from '../fixtures.ts'
 import { type EventName, locateEvent, type RecordedEvent } from './scene.ts'
 
 function playNext({ files, next }: RecordedEvent, options?: Partial<OccurrenceOptions>): Promise<Snapshot> {
   return playRun(
     openSnapshot(next),
-    { ...deafProbes, store: makeStore(new Map(Object.entries(files))) },
+    { ...deafProbes, store: makeStateDirectory(new Map(Object.entries(files))) },
     options,
   )
 }

@@ -10,7 +10,7 @@ import { Monitor } from '../../cluster/pager/monitor.ts'
 import { findHandover } from '../../cluster/pager/support.ts'
 import { afterStop, healthy, start } from '../../cluster/predict/failover-snapshots.ts'
 import { log, statistics, withSources } from '../../cluster/with-sources.ts'
-import { deafProbes, makeStore } from '../../support/probes.ts'
+import { deafProbes, makeStateDirectory } from '../../support/probes.ts'
 import { type EventName, locateEvent, type RecordedEvent } from './scene.ts'
 
 export async function recordEvents(): Promise<void> {
@@ -22,7 +22,7 @@ export async function recordEvents(): Promise<void> {
 /** Plays one run of the service `Clients` in each minute, as a node in a zone of Icinga 2 does. */
 async function record(name: EventName, runs: readonly Snapshot[], next: Snapshot): Promise<void> {
   const files = new Map<string, string>()
-  const probes = { ...deafProbes, store: makeStore(files) }
+  const probes = { ...deafProbes, store: makeStateDirectory(files) }
   const monitor = new Monitor('clients')
   const inMinute = (snapshot: Snapshot, minute: number): Snapshot => ({
     ...snapshot,

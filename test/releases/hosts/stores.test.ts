@@ -34,7 +34,7 @@ import { AddressIndex } from '../../../lib/cluster/site/plan/address-index.ts'
 import { readCall } from '../../../lib/plugin/run/call.ts'
 import { openSnapshot } from '../../lab/runner/snapshot-files.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
-import { makeStore, probesThatAnswer } from '../../support/probes.ts'
+import { makeStateDirectory, probesThatAnswer } from '../../support/probes.ts'
 import { fixtures, listReleasesSince, readFiles, releases } from '../fixtures.ts'
 import { locateStored } from '../stored/scene.ts'
 import { listGaps } from './kinds.ts'
@@ -71,7 +71,7 @@ function openHost(release: string, name: HostName) {
   const findName = (start: string): string =>
     stored.keys().find(each => each.startsWith(start)) ?? expect.fail(start)
   const missing = failure('missing', 'it does not exist')
-  const store = makeStore(stored, snapshot.ended)
+  const store = makeStateDirectory(stored, snapshot.ended)
   const probes: Probes = {
     ...probesThatAnswer(missing),
     readFile: async path => (files.has(path) ? success(Buffer.from(files.get(path) ?? '')) : missing),

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { Snapshot } from '../../../lib/cluster/wire/snapshot.ts'
 import { playRun } from '../../cluster/next-run.ts'
 import { openSnapshot } from '../../lab/runner/snapshot-files.ts'
-import { deafProbes, makeStore } from '../../support/probes.ts'
+import { deafProbes, makeStateDirectory } from '../../support/probes.ts'
 import { fixtures, releases } from '../fixtures.ts'
 
 /** Returns the snapshots of a release, oldest first. */
@@ -19,7 +19,7 @@ export function readSnapshots(release: string): Snapshot[] {
  * Some keys only appear after an earlier run, so a single recording cannot show them.
  */
 export async function playStoredSnapshots(): Promise<Snapshot[]> {
-  const probes = { ...deafProbes, store: makeStore() }
+  const probes = { ...deafProbes, store: makeStateDirectory() }
   const saved = readSnapshots(releases.at(-1) ?? '')
   const played: Snapshot[] = []
   for (const snapshot of saved) played.push(await playRun(snapshot, probes))

@@ -26,7 +26,7 @@ import { addOwnPast } from '../../../lib/cluster/record-settings.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
 import { addSavedCertificates } from '../../../lib/cluster/saved-certificates.ts'
 import type { ClusterOptions } from '../../../lib/cluster/site/options/options.ts'
-import { loadMemory } from '../../../lib/cluster/stored-memory.ts'
+import { loadAlarmState } from '../../../lib/cluster/stored-memory.ts'
 import { readMemory } from '../../../lib/cluster/wire/memory.ts'
 import { findOutput } from '../../../lib/cluster/wire/outputs.ts'
 import { Unpacker } from '../../../lib/cluster/wire/settings/pack.ts'
@@ -122,7 +122,7 @@ describe.each(releasesWith('pager.json'))('the memory of the pager of %s', relea
         '--previous',
         `HARD,0,OK,OK,OK,${service.output}`,
       )
-      service.output = (await loadMemory(options, host.probes)) ?? service.output
+      service.output = (await loadAlarmState(options, host.probes)) ?? service.output
     }
     expect(readMemory(monitor.services[0]?.output ?? '')).toMatchObject({ state: 'CRITICAL' })
     const mails: string[][] = []

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { failure } from '../../../lib/checks/probe/outcome.ts'
 import { runStatus } from '../../../lib/cluster/commands/status/command.ts'
 import { formatSpan, moment } from '../../../lib/cluster/site/options/moment.ts'
-import { makeStore, probesThatAnswer } from '../../support/probes.ts'
+import { makeStateDirectory, probesThatAnswer } from '../../support/probes.ts'
 import { root, type Target } from './target.ts'
 
 const names: Target = {
@@ -17,7 +17,7 @@ const names: Target = {
       .join('\n'),
   ],
   async run(input) {
-    const store = makeStore(new Map(input.split('\n').map(name => [name, '{}'])))
+    const store = makeStateDirectory(new Map(input.split('\n').map(name => [name, '{}'])))
     const probes = { ...probesThatAnswer(failure('missing', 'it does not exist')), store }
     const program = { checks: {}, probes, siteFolder: '', colour: false }
     for (const words of [['--history'], ['--at', '03:12']]) {

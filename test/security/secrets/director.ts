@@ -3,7 +3,7 @@
 import { failure, success } from '../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../lib/checks/probe/probes.ts'
 import { configFiles, scriptFacts } from '../../support/keepalived-config.ts'
-import { makeStore, probesThatAnswer } from '../../support/probes.ts'
+import { makeStateDirectory, probesThatAnswer } from '../../support/probes.ts'
 import { host } from '../fuzz/target.ts'
 
 export interface Texts {
@@ -70,6 +70,6 @@ export function probesOfDirector({ config, error, keepalived }: Texts, stored: M
         cut: false,
       })
     },
-    store: makeStore(stored),
+    store: makeStateDirectory(stored),
   }
 }

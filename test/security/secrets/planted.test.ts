@@ -8,7 +8,7 @@ import { realProbes } from '../../../lib/checks/runtime/real-probes.ts'
 import { runStatus } from '../../../lib/cluster/commands/status/command.ts'
 import { runCheck } from '../../../lib/cluster/registry.ts'
 import { instance, probesOf, siteFile, vip } from '../../cluster/lvs-failover/cluster.ts'
-import { makeStore } from '../../support/probes.ts'
+import { makeStateDirectory } from '../../support/probes.ts'
 import { startTcp } from '../../support/tcp-server.ts'
 import { makeFolder } from '../../support/temporary.ts'
 import { probesOfDirector } from './director.ts'
@@ -58,7 +58,7 @@ async function watchCluster(
   const usual: Probes = probesOf([{ config }, { config: instance(100) }], site)
   const probes: Probes = {
     ...usual,
-    store: makeStore(stored),
+    store: makeStateDirectory(stored),
     readFile: (path, limit) => (path.startsWith('/proc/') ? realProbes : usual).readFile(path, limit),
     tcp: isServed
       ? usual.tcp

@@ -77,6 +77,6 @@ export function measureBucket(after: RequestCounts, before: RequestCounts): numb
   // Until its window is full, it is the plain mean.
   const plain: number = Math.max(before.requests, Math.min(window, after.requests))
   const kept: number = (before.requests / plain) * (1 - 1 / window) ** (after.requests - plain)
-  const least: number = (now - kept * (earlier + 1)) / (1 - kept)
-  return Math.max(0, Math.round(least))
+  const min: number = (now - kept * (earlier + 1)) / (1 - kept)
+  return Math.max(0, Math.round(min))
 }

@@ -84,13 +84,15 @@ export async function followStatistics(
   const pools = request.pools.flatMap(({ name }) => {
     const { whole, servers, isHttp } = first.pools.get(name)?.counts ?? {}
     const keys: Keys = [name, ...(servers?.keys() ?? []).map(each => keyOfServer(name, each))]
-    const isHarmed: boolean =
-      keys.some(key => looksHarmed(counted.get(key))) || hasUnseenFailures(whole, counted.get(name))
+    const isAffected: boolean =
+      keys.some(key => seemsAffected(counted.get(key))) || hasUnseenFailures(whole, counted.get(name))
     // Only the log shows which pages work, and a later fault needs that.
-    return isHarmed || isHttp ? { keys, isHarmed } : []
+    return isAffected || isHttp ? { keys, isHarmed: isAffected } : []
   })
   if (pools.length === 0) return counted
-  const bytes: number = pools.some(({ isHarmed }) => isHarmed) ? limits.requestLog : limits.proxyLog
+  const bytes: number = pools.some(({ isHarmed: isAffected }) => isAffected)
+    ? limits.requestLog
+    : limits.proxyLog
   const log: Log = await readRequests(request, bytes, probes, deadline)
   const isSilent: boolean = log.byPool
     .values()
@@ -104,11 +106,11 @@ export async function followStatistics(
     probes,
     deadline,
   )
-  const chosen = pools.flatMap(({ keys, isHarmed }) => {
+  const chosen = pools.flatMap(({ keys, isHarmed: isAffected }) => {
     const [own, seen] = [counted, logged].map(each => each.get(keys[0]))
     const isComplete: boolean =
       own?.source === 'counters' && agrees(own, keys[0], log, request, deadline.today())
-    const isRestless: boolean = isHarmed || Number(seen?.stretches.length) > 1 || mayAlarm(seen?.past)
+    const isRestless: boolean = isAffected || Number(seen?.stretches.length) > 1 || mayAlarm(seen?.past)
     const isBetter: boolean = isComplete && isRestless && showsClients(seen)
     return keys.flatMap((key): [[string, Traffic]] | [] => {
       const [ofCounters, ofLog] = [counted.get(key), logged.get(key)]
@@ -187,7 +189,7 @@ function isBusy(traffic: Traffic): boolean {
   )
 }
 
-function looksHarmed(traffic: Traffic | undefined): boolean {
+function seemsAffected(traffic: Traffic | undefined): boolean {
   if (traffic === undefined) return false
   const isSlow: boolean = traffic.stretches.some(({ age, ms = 0 }) => age < presentSeconds && ms >= slowMs)
   return isSlow || findImpact({ ...traffic, past: undefined }, { limit: suspiciousShare }) !== undefined
@@ -318,14 +320,14 @@ async function followLog(
  * A filter, a second log host or the rate limit of journald may have removed lines.
  */
 function agrees(
-  { stretches }: Traffic,
+  { stretches: buckets }: Traffic,
   pool: string,
   log: Log,
   request: ProxyObservationRequest,
   now: number,
 ): boolean {
   const reach: number = (now - log.since) / 1000
-  const present: TimeBucket[] = stretches.filter(
+  const present: TimeBucket[] = buckets.filter(
     ({ age }, at) => at === 0 || age < Math.min(presentSeconds, reach),
   )
   // The log may begin within the oldest bucket, before or after its requests.

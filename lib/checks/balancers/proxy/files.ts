@@ -9,7 +9,7 @@ import type { Probes } from '#probe/probes.ts'
 const code = /^[ \t]*(?:lua-load|\w{1,40}_by_lua|perl_|js_(?:import|include))/m
 
 /** The minimum number of bytes that a file counts for. Even an empty file costs time, so its includes must end. */
-const leastBytes: number = 40
+const minBytes: number = 40
 
 /** Reads the files of one proxy within the limits, and keeps the first failure. */
 export class ProxyFiles {
@@ -50,7 +50,7 @@ export class ProxyFiles {
       this.distrust ??= await checkPathTrust(path, this.#own)
     }
     this.runsCode ||= text.ok && code.test(text.value)
-    if (text.ok) this.#spend(Math.max(leastBytes, text.value.length))
+    if (text.ok) this.#spend(Math.max(minBytes, text.value.length))
     else this.problem = text
     return text.ok ? text.value : ''
   }
@@ -72,7 +72,7 @@ export class ProxyFiles {
     this.distrust ??= await checkPathTrust(directory || '/', this.#own)
     this.#addPath(directory || '/')
     // A pattern in a snippet may list a folder again and again.
-    this.#spend(leastBytes * (1 + names.value.length))
+    this.#spend(minBytes * (1 + names.value.length))
     const found: string[] = names.value
       .toSorted()
       .flatMap(name => (!name.startsWith('.') && matches(pattern, name) ? `${directory}/${name}` : []))

@@ -74,7 +74,7 @@ const nothing: RequestCounts = { requests: 0, failures: {} }
 
 /** Returns the traffic of each key from the rise of its counters, and saves the last reading for the next run. */
 export async function followCounters(
-  { name, source, first, earlier, leastShare = 0.005, readAgain, measure }: CounterSource,
+  { name, source, first, earlier, leastShare: minShare = 0.005, readAgain, measure }: CounterSource,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Map<string, Traffic>> {
@@ -83,7 +83,7 @@ export async function followCounters(
   const start: TimedCounterReading | undefined = findStart(memory, last) ?? earlier
   const taken: TimedCounterReading[] = start === undefined ? [last] : [last, start]
   for (const milliseconds of readAgain === undefined ? [] : pauses) {
-    if (!needsAnotherReading(taken, memory, leastShare) || remaining(deadline) < milliseconds + reserve) break
+    if (!needsAnotherReading(taken, memory, minShare) || remaining(deadline) < milliseconds + reserve) break
     await pause(milliseconds, deadline)
     const next: CounterReading | undefined = await readAgain?.()
     // A failed reading loses no request, because the next run counts from the last good one.
@@ -122,7 +122,7 @@ export function countFailed({ failures }: RequestCounts): number {
 function needsAnotherReading(
   taken: readonly TimedCounterReading[],
   { subjects, time = 0 }: SavedTraffic<StoredReading>,
-  leastShare: number,
+  minShare: number,
 ): boolean {
   const [last] = taken
   if (last === undefined || taken.length === 1) return true
@@ -132,7 +132,7 @@ function needsAnotherReading(
     const sum: TimeBucket = sumBuckets([...listBuckets(key, taken), ...recent])
     // A short bucket has few failures, even during a fault.
     const min: number = sum.seconds < 2 ? 1 : minFailures - 2
-    return sum.failed >= min && shareOf(sum) >= Math.max(leastShare, 2 * (kept?.usual?.share ?? assumedShare))
+    return sum.failed >= min && shareOf(sum) >= Math.max(minShare, 2 * (kept?.usual?.share ?? assumedShare))
   })
 }
 
@@ -172,13 +172,13 @@ function subtract(
   const requests: number = after.requests - before.requests
   const failed: number = rises.reduce((sum, { by }) => sum + by, 0)
   if (!(requests >= 0 && failed >= 0)) return []
-  const [most] = rises.toSorted((one, other) => other.by - one.by)
+  const [max] = rises.toSorted((one, other) => other.by - one.by)
   return {
     ...time,
     // A request may fail in a later bucket than that of its beginning.
     requests: Math.max(requests, failed),
     failed,
-    failure: most && failed > 0 ? { kind: most.kind } : undefined,
+    failure: max && failed > 0 ? { kind: max.kind } : undefined,
     ms: requests > 0 ? after.ms : undefined,
   }
 }

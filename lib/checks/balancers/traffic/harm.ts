@@ -29,7 +29,7 @@ import {
 } from './windows.ts'
 
 /** A proven impact on clients, with the newest window that shows it best. */
-export type Harm = TrafficWindow & OpenFault
+export type TrafficImpact = TrafficWindow & OpenFault
 
 export interface TrafficExpectation {
   /** The threshold for the share of affected requests. */
@@ -50,7 +50,7 @@ const maxWindowSeconds: number = 10 * 3_600
 const minImpactSeconds: number = 5
 
 /** Returns the current impact on clients, or undefined if the requests prove none or show that it has ended. */
-export function findImpact(traffic: Traffic, expectation: TrafficExpectation): Harm | undefined {
+export function findImpact(traffic: Traffic, expectation: TrafficExpectation): TrafficImpact | undefined {
   const { since = Number.POSITIVE_INFINITY, slow } = expectation
   const past: readonly HistoryBucket[] = selectPast(traffic)
   const whole: readonly TrafficWindow[] = selectImpact(past, slow?.minMs)
@@ -93,14 +93,16 @@ export function findImpact(traffic: Traffic, expectation: TrafficExpectation): H
   const courses: number[] = [whole, buckets].map(each => measureFaultDuration(each, shown).lasted)
   // Below a second, an agent merges the buckets. Only the user sets such a threshold.
   const lasted: number = Math.max(...courses, Number(slow?.minMs) < slowMs ? Math.round(proof.seconds) : 0)
-  const harmed: TrafficWindow[] = all.slice(0, windows.indexOf(shown) + 1).filter(({ failed }) => failed > 0)
+  const affected: TrafficWindow[] = all
+    .slice(0, windows.indexOf(shown) + 1)
+    .filter(({ failed }) => failed > 0)
   // One fault may follow another.
-  const enough: number = listWindows(harmed).findIndex(({ failed }) => failed >= 2 * minFailures)
-  const { failure } = sumBuckets(enough < 0 ? harmed : harmed.slice(0, enough + 1))
+  const enough: number = listWindows(affected).findIndex(({ failed }) => failed >= 2 * minFailures)
+  const { failure } = sumBuckets(enough < 0 ? affected : affected.slice(0, enough + 1))
   return {
     ...shown,
     failure,
-    ms: sumBuckets(harmed).ms,
+    ms: sumBuckets(affected).ms,
     lasted,
     lastSeen: newest.age,
     proof,
@@ -113,9 +115,9 @@ export function findImpact(traffic: Traffic, expectation: TrafficExpectation): H
  */
 function listSamples(window: TrafficWindow, healthy: number): RequestSample[] {
   if (window.visitors === undefined) return [window]
-  const { count, hurt, rejected = 0, equal, main } = window.visitors
+  const { count, hurt: affected, rejected = 0, equal, main } = window.visitors
   const isWide: boolean =
-    evidenceAboveShare({ requests: count + rejected, failed: hurt }, healthy) >= evidence.ofVisitors
+    evidenceAboveShare({ requests: count + rejected, failed: affected }, healthy) >= evidence.ofVisitors
   return [isWide ? equal : undefined, main].filter(each => each !== undefined)
 }
 

@@ -73,7 +73,7 @@ function joinVisitors(all: readonly VisitorCounts[]): VisitorCounts | undefined 
   const isBack: boolean = returned.filter(({ requests }) => requests > 0).length > returned.length / 2
   return {
     count: Math.max(...all.map(({ count }) => count)),
-    hurt: Math.max(...all.map(({ hurt }) => hurt)),
+    hurt: Math.max(...all.map(({ hurt: affected }) => affected)),
     rejected: Math.max(...all.map(({ rejected = 0 }) => rejected)),
     brokenPages: ofPages.length === 0 ? undefined : sumSamples(ofPages),
     equal: joinShares('equal'),

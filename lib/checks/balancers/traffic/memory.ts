@@ -116,10 +116,10 @@ export interface TrafficUpdate<Own> {
 /** Merges new traffic with the saved traffic, saves the result for the next run, and returns it. */
 export async function continueTraffic<Own>(
   memory: SavedTraffic<Own>,
-  { source, time, stretches, pasts, own }: TrafficUpdate<Own>,
+  { source, time, stretches: buckets, pasts, own }: TrafficUpdate<Own>,
 ): Promise<Map<string, Traffic>> {
   const pause: number = (time - (memory.time ?? time)) / 1000
-  const all = [...stretches].map(([key, fresh]) => {
+  const all = [...buckets].map(([key, fresh]) => {
     const earlier: SavedSubjectTraffic | undefined = memory.subjects.get(key)
     const past = pasts?.get(key) ?? followPast(source, fresh, earlier, pause)
     return { key, stretches: addEarlier(fresh, earlier?.stretches ?? [], pause), past, usual: earlier?.usual }
@@ -177,16 +177,16 @@ function addEarlier(
 }
 
 /** True if no threshold could turn this traffic into a fault. */
-function isCalm({ stretches }: SavedSubjectTraffic): boolean {
-  const { failed, denied = 0 } = sumBuckets(stretches)
-  const hasFailures: boolean = failed >= minFailures && stretches.some(each => shareOf(each) >= 0.005)
-  return !hasFailures && denied < minFailures && stretches.every(({ ms = 0 }) => ms < slowMs)
+function isCalm({ stretches: buckets }: SavedSubjectTraffic): boolean {
+  const { failed, denied = 0 } = sumBuckets(buckets)
+  const hasFailures: boolean = failed >= minFailures && buckets.some(each => shareOf(each) >= 0.005)
+  return !hasFailures && denied < minFailures && buckets.every(({ ms = 0 }) => ms < slowMs)
 }
 
 /** Reduces about the last minute to one or two buckets. They still show whether the clients have stopped coming. */
-function condense({ stretches }: SavedSubjectTraffic): TimeBucket[] {
-  const end: number = countIdle({ stretches })
-  return (end > 0 ? [stretches.slice(0, end), stretches.slice(end)] : [stretches]).map(part =>
+function condense({ stretches: buckets }: SavedSubjectTraffic): TimeBucket[] {
+  const end: number = countIdle({ stretches: buckets })
+  return (end > 0 ? [buckets.slice(0, end), buckets.slice(end)] : [buckets]).map(part =>
     sumPresent({ stretches: part }),
   )
 }
@@ -209,10 +209,10 @@ function joinCalm(all: readonly TimeBucket[]): TimeBucket[] {
  * @param pause seconds since the last run
  */
 function learnUsualValues(
-  { stretches, past = [], usual }: SavedSubjectTraffic,
+  { stretches: buckets, past = [], usual }: SavedSubjectTraffic,
   pause: number,
 ): TrafficBaseline | undefined {
-  const present: TimeBucket = sumPresent({ stretches })
+  const present: TimeBucket = sumPresent({ stretches: buckets })
   if (shareOf(present) >= defaultFailureThreshold) return usual
   if (present.requests < minToLearn) {
     // Thin traffic never has enough requests in one minute.

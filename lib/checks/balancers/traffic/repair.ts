@@ -108,18 +108,18 @@ function countUntouched(
   { seconds }: TrafficWindow,
   { requests, failed, visitors, ...fault }: TrafficWindow,
 ): number {
-  const ofHurt: number = visitors?.returned?.requests ?? 0
-  const perSecond: number = (requests - Math.max(ofHurt, failed)) / Math.max(1, fault.seconds)
+  const ofAffected: number = visitors?.returned?.requests ?? 0
+  const perSecond: number = (requests - Math.max(ofAffected, failed)) / Math.max(1, fault.seconds)
   // Their rate varies.
-  return seconds * (ofHurt > 0 ? 1.5 * perSecond : Math.min(testRequestsPerRun / 60, perSecond))
+  return seconds * (ofAffected > 0 ? 1.5 * perSecond : Math.min(testRequestsPerRun / 60, perSecond))
 }
 
 /** Returns the windows that are longer than the pauses of a fault that comes and goes. */
 function listEnds(all: readonly TrafficWindow[], fault: TrafficWindow): TrafficWindow[] {
-  const least: number = all.some(({ failure }) => failure)
+  const min: number = all.some(({ failure }) => failure)
     ? minRepairSeconds.ofFailures
     : minRepairSeconds.ofWaits
-  const minSeconds: number = Math.max(least, 2 * measureFaultDuration(all, fault).pause)
+  const minSeconds: number = Math.max(min, 2 * measureFaultDuration(all, fault).pause)
   return listWindows(all).filter((_, at) => (all[at + 1]?.age ?? minSeconds) >= minSeconds)
 }
 
@@ -165,6 +165,6 @@ function weighRepair(
   return Math.max(ofVisitors, areAll ? weighRequests(requests - untouched) : 0)
 }
 
-function toSample({ count, hurt }: VisitorCounts): RequestSample {
-  return { requests: count, failed: hurt }
+function toSample({ count, hurt: affected }: VisitorCounts): RequestSample {
+  return { requests: count, failed: affected }
 }

@@ -72,8 +72,8 @@ export async function followRequests(
   const buckets = new Map([...summaries].map(([key, each]) => [key, each.stretches]))
   const slowPages: Page[] =
     slowed.size === 0 ? [] : pages.filter(({ served }) => served.some(each => slowed.has(each)))
-  const harmed = new Set([...losses.map(({ page }) => page), ...slowPages])
-  const own: SavedPage[] = selectPagesToSave(pages, harmed, isQuick, known, time, config)
+  const affected = new Set([...losses.map(({ page }) => page), ...slowPages])
+  const own: SavedPage[] = selectPagesToSave(pages, affected, isQuick, known, time, config)
   const all = await continueTraffic(memory, { source: 'log', time, stretches: buckets, pasts, own })
   return new Map([...all].map(([key, traffic]) => [key, { ...traffic, ...summaries.get(key)?.details }]))
 }

@@ -143,7 +143,7 @@ export function shareOf({ requests, failed }: RequestSample): number {
 
 /** Sums consecutive buckets, or the buckets of several subjects at the same time. */
 export function sumBuckets(all: readonly TimeBucket[]): TimeBucket {
-  const age: number = all.reduce((least, each) => Math.min(least, each.age), all[0]?.age ?? 0)
+  const age: number = all.reduce((min, each) => Math.min(min, each.age), all[0]?.age ?? 0)
   const begin: number = all.reduce((max, each) => Math.max(max, each.age + each.seconds), age)
   return {
     age,
@@ -185,19 +185,22 @@ function findMedianMs(all: readonly TimeBucket[]): number | undefined {
 }
 
 /** Sums the buckets of about the last minute. It stops at a gap, so that the seconds of the sum give a rate. */
-export function sumPresent({ stretches }: Pick<Traffic, 'stretches'>, seconds = presentSeconds): TimeBucket {
-  const end: number = stretches.findIndex(({ age }, at) => {
-    const newer: TimeBucket | undefined = stretches[at - 1]
+export function sumPresent(
+  { stretches: buckets }: Pick<Traffic, 'stretches'>,
+  seconds = presentSeconds,
+): TimeBucket {
+  const end: number = buckets.findIndex(({ age }, at) => {
+    const newer: TimeBucket | undefined = buckets[at - 1]
     return newer !== undefined && (age >= seconds || age > newer.age + newer.seconds + 1.5)
   })
-  return sumBuckets(end < 0 ? stretches : stretches.slice(0, end))
+  return sumBuckets(end < 0 ? buckets : buckets.slice(0, end))
 }
 
 /** Counts the newest buckets that have hardly any of the usual requests. */
-export function countIdle({ stretches }: Pick<Traffic, 'stretches'>): number {
-  const { requests, seconds } = sumPresent({ stretches })
-  const end: number = stretches.findIndex(each => each.requests > (0.1 * each.seconds * requests) / seconds)
-  return (stretches[end]?.age ?? presentSeconds) < presentSeconds ? end : 0
+export function countIdle({ stretches: buckets }: Pick<Traffic, 'stretches'>): number {
+  const { requests, seconds } = sumPresent({ stretches: buckets })
+  const end: number = buckets.findIndex(each => each.requests > (0.1 * each.seconds * requests) / seconds)
+  return (buckets[end]?.age ?? presentSeconds) < presentSeconds ? end : 0
 }
 
 /** The ages at which the buckets of a log end. The newest ones are short, so that a repair shows soon. */

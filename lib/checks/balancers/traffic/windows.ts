@@ -50,14 +50,14 @@ export function countsSlowResponses(all: readonly HistoryBucket[], minMs: number
 }
 
 function scaleImpact(
-  { count, hurt, equal, main, returned, brokenPages }: VisitorCounts,
+  { count, hurt: affected, equal, main, returned, brokenPages }: VisitorCounts,
   factor: number,
 ): VisitorCounts {
   const scale = (sample: RequestSample | undefined): RequestSample | undefined =>
     sample && { requests: sample.requests, failed: sample.failed * factor }
   return {
     count,
-    hurt: Math.round(hurt * factor),
+    hurt: Math.round(affected * factor),
     equal: scale(equal),
     main: scale(main),
     returned: scale(returned),
@@ -94,8 +94,8 @@ export function rateImpact(window: TrafficWindow): number {
  * Returns the buckets that may open an alarm.
  * Over hours, scanners leave many failed connections, so the history of connections only ends an alarm.
  */
-export function selectPast({ source, past, stretches }: Traffic): readonly HistoryBucket[] {
-  return source === 'connections' ? stretches : (past ?? stretches)
+export function selectPast({ source, past, stretches: buckets }: Traffic): readonly HistoryBucket[] {
+  return source === 'connections' ? buckets : (past ?? buckets)
 }
 
 /** Returns how long the newest fault has lasted, and its longest pause. */
@@ -103,13 +103,13 @@ export function measureFaultDuration(
   all: readonly TimeBucket[],
   fault: RequestSample,
 ): { readonly lasted: number; readonly pause: number } {
-  const harmed: number[] = all.flatMap((each, at) => (shareOf(each) > shareOf(fault) / 3 ? at : []))
+  const affected: number[] = all.flatMap((each, at) => (shareOf(each) > shareOf(fault) / 3 ? at : []))
   // One failure long before or after a burst does not make it last.
   const isStray = (at: number = -1, neighbour: number = -1): boolean =>
     all[at]?.failed === 1 && Math.abs(Number(all[at]?.age) - Number(all[neighbour]?.age)) > bucketRangeSeconds
-  const places: number[] = harmed.slice(
-    isStray(harmed[0], harmed[1]) ? 1 : 0,
-    isStray(harmed.at(-1), harmed.at(-2)) ? -1 : undefined,
+  const places: number[] = affected.slice(
+    isStray(affected[0], affected[1]) ? 1 : 0,
+    isStray(affected.at(-1), affected.at(-2)) ? -1 : undefined,
   )
   const newest: TimeBucket | undefined = all[places[0] ?? -1]
   let lasted: number = 0

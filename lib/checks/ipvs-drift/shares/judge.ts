@@ -26,9 +26,9 @@ import { countConnections, findSkew, type Skew } from './skew.ts'
 /** The seconds after which weight 0 is reported. Maintenance may take a weekend. */
 const maxDrainedSeconds = 3 * 86_400
 /** So many new connections in a row cannot reach one real server by chance. */
-const leastFresh = 20
+const minFresh = 20
 /** The minimum number of clients that proves a too wide persistence netmask. A few clients may be neighbours. */
-const leastClients = 10
+const minClients = 10
 
 export function judgeShares(services: readonly ServiceDrift[], facts: ShareFacts | undefined): Finding[] {
   const observed = new Map(facts?.observed.map(each => [each.service, each]))
@@ -78,7 +78,7 @@ function explainSkew(
         actions: correct((idle[0] ?? busy).expected.real.mark),
       }
     case 'persistence_granularity':
-      if (clients === undefined || clients.addresses < leastClients || clients.networks > 1) return undefined
+      if (clients === undefined || clients.addresses < minClients || clients.networks > 1) return undefined
       return {
         reason: `: persistence_granularity treats ${clients.addresses} clients as one`,
         actions: correct(block.mark),
@@ -86,7 +86,7 @@ function explainSkew(
     case 'unknown': {
       // wrr begins each round with a series for the heaviest real server.
       const series = Math.max(0, busy.found.weight - heaviest)
-      if (fresh === undefined || fresh.toOthers > 0 || fresh.toBusy < leastFresh + series) return undefined
+      if (fresh === undefined || fresh.toOthers > 0 || fresh.toBusy < minFresh + series) return undefined
       return {
         reason: say`, and gets all new ones: ${drift.found?.scheduler ?? ''} skips ${listPhrases(others, 2)}, although ${plural(others.length, 'its weight is', 'their weights are')} above 0`,
         actions: [

@@ -19,7 +19,7 @@ export interface Skew {
 }
 
 /** The minimum number of connections for a skew. Fewer may be uneven by chance. */
-const leastConnections = 100
+const minConnections = 100
 const nearlyAll = 0.95
 /**
  * The schedulers that spread connections evenly.
@@ -32,7 +32,7 @@ export function findSkew(drift: ServiceDrift): Skew | undefined {
   const used = drift.pairs.filter((pair): pair is UsedServer => pair.status === 'up')
   const total = sumOf(used, countConnections)
   const busy = used.find(each => countConnections(each) >= nearlyAll * total)
-  if (total < leastConnections || used.length < 2 || busy === undefined) return undefined
+  if (total < minConnections || used.length < 2 || busy === undefined) return undefined
   const idle = used.filter(each => each !== busy)
   const cause = findCause(drift, busy, idle)
   return cause && { drift, busy, idle, total, cause }

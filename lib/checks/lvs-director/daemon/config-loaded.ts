@@ -24,14 +24,14 @@ const tolerance = 2_000
  * Decides whether keepalived has loaded the last change of its files.
  * @param patience seconds that a change may wait for a reload
  */
-export function findLoaded(facts: LoadFacts, patience: number): ConfigLoadState {
+export function findLoaded(facts: LoadFacts, maxWait: number): ConfigLoadState {
   const started = findStartTime(facts)
   const newest = valueIfOk(facts.expected)?.newest
   if (started === undefined || newest === undefined) return 'unknown'
   const { modified } = newest
   const log = valueIfOk(facts.log)
   if (listLoads(facts).some(time => time + tolerance >= modified)) return 'yes'
-  if (facts.now - modified < patience * 1000) return 'soon'
+  if (facts.now - modified < maxWait * 1000) return 'soon'
   if (facts.manager?.isCopied) return 'no'
   const completeSince = log?.knowsKeepalived === true ? log.completeSince : undefined
   return completeSince !== undefined && completeSince <= modified ? 'no' : 'unknown'

@@ -13,7 +13,7 @@ import type { RemoteFacts } from './facts.ts'
 const packets = 3
 const interval = 0.2
 /** The seconds to wait for a reply. A router looks for a host for three seconds before it reports that the host is unreachable. */
-const patience = 4
+const maxWait = 4
 
 /** Milliseconds to find out whether a silent host answers ARP. */
 const looking = 1_500
@@ -36,7 +36,7 @@ export async function gatherRemote(
   const port = options.port ?? directorDefaults.port
   const family = chosenFamily(options)
   const endpoint = { host: target, port, family }
-  const seconds = Math.max(1, Math.min(patience, Math.floor(timeout - 0.5)))
+  const seconds = Math.max(1, Math.min(maxWait, Math.floor(timeout - 0.5)))
   const connect = (until = deadline) => {
     if (!options.nrpe && port !== directorDefaults.nrpePort) return probes.tcp({ target: endpoint }, until)
     return probes.tcp(buildNrpeVersionRequest(endpoint), withinSeconds(seconds, until))

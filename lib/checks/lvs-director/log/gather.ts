@@ -160,12 +160,12 @@ function findFlappingServers(changes: readonly ServerChange[]): FlappingServer[]
   const addressOf = ([first]: readonly ServerChange[]): string =>
     /^\[([^\]]+)\]/.exec(first?.server ?? '')?.[1] ?? first?.server ?? ''
   const hosts = [...Map.groupBy(restless, addressOf)].map(([address, services]) => {
-    const [most = []] = services.toSorted((one, other) => other.length - one.length)
-    const failures = most.flatMap(({ cause }) => cause ?? [])
+    const [max = []] = services.toSorted((one, other) => other.length - one.length)
+    const failures = max.flatMap(({ cause }) => cause ?? [])
     const causes = countCauses(failures, describeCause).slice(0, keptCauses)
     return {
       address,
-      removals: most.length,
+      removals: max.length,
       virtualServers: services.flatMap(([first]) => first?.virtualServer ?? []).slice(0, keptServers),
       ...(causes.length > 0 && { causes }),
     }
@@ -240,7 +240,9 @@ function digestRoles(
     if (steps.at(-1)?.to === 'stopped') found.getOrInsert(instance, { instance, last: undefined, changes: 0 })
   return [...found.values()].map(each => {
     const { steps = [], priority }: Partial<RoleHistory> = histories.get(each.instance) ?? {}
-    const recent = steps.filter(({ time, isInitial, isUpset }) => time >= from && (isUpset || !isInitial))
+    const recent = steps.filter(
+      ({ time, isInitial, isUpset: isDisruption }) => time >= from && (isDisruption || !isInitial),
+    )
     const last = steps.findLast(({ to }) => to !== undefined)
     return {
       ...each,

@@ -64,8 +64,8 @@ async function readTracked(
   return [{ name, path, value, offset, modified: about.value.modified }]
 }
 
-function isUnlogged({ to, cause, isUpset }: RoleChange): boolean {
-  return isUpset && (cause.kind === 'priority' || (cause.kind === 'unlogged' && to === 'FAULT'))
+function isUnlogged({ to, cause, isUpset: isDisruption }: RoleChange): boolean {
+  return isDisruption && (cause.kind === 'priority' || (cause.kind === 'unlogged' && to === 'FAULT'))
 }
 
 function nameFiles(

@@ -4,7 +4,7 @@ import type { Method } from '#parsers/keepalived/model.ts'
 import type { FirewallFacts } from '#shared/packet-filter/facts.ts'
 
 /** The firewall rules, and the settings that decide how they see the packets of IPVS. */
-export interface PacketFilterFacts {
+export interface DirectorFirewallFacts {
   readonly firewall: FirewallFacts
   /** net.ipv4.vs.conntrack: IPVS keeps its connections in the table of connection tracking. undefined: unknown. */
   readonly conntrack?: boolean

@@ -6,7 +6,7 @@ import { answersThroughNat, betweenDirectors, inboundHooks, outboundHooks } from
 import type { Hook } from '#parsers/firewall/ruleset.ts'
 import type { PacketToTrace } from '#shared/packet-filter/packet-to-follow.ts'
 import type { ExpectedFacts, ExpectedInstance } from '../facts.ts'
-import type { BalancedServer, BalancedService, PacketFilterFacts } from './facts.ts'
+import type { BalancedServer, BalancedService, DirectorFirewallFacts } from './facts.ts'
 
 /** A packet that must pass the firewall of a director. */
 export interface DirectorJourney extends PacketToTrace {
@@ -27,7 +27,7 @@ const discovery = { family: 6, protocol: 'icmpv6', states: ['untracked'], mark: 
 
 /** Lists the packets of clients, the responses that return through the director, and the health checks. */
 export function listJourneys(
-  facts: Omit<PacketFilterFacts, 'firewall'>,
+  facts: Omit<DirectorFirewallFacts, 'firewall'>,
   instances: readonly ExpectedInstance[],
 ): DirectorJourney[] {
   const arrivals = mapArrivals(instances)
@@ -39,7 +39,10 @@ export function listJourneys(
 /** After so many health checks, only those to a new host or port are followed. */
 const manyChecks = 100
 
-function listChecks({ services, links }: Pick<PacketFilterFacts, 'services' | 'links'>): DirectorJourney[] {
+function listChecks({
+  services,
+  links,
+}: Pick<DirectorFirewallFacts, 'services' | 'links'>): DirectorJourney[] {
   const checks = new Map<string, DirectorJourney[]>()
   const seen = new Set<string | number | undefined>()
   for (const service of services) {
@@ -64,7 +67,7 @@ export function mapArrivals(instances: readonly ExpectedInstance[]): ReadonlyMap
 
 function followClients(
   service: BalancedService,
-  facts: Omit<PacketFilterFacts, 'firewall'>,
+  facts: Omit<DirectorFirewallFacts, 'firewall'>,
   arrivals: ReadonlyMap<string, string | undefined>,
   vips: ReadonlySet<string>,
 ): DirectorJourney[] {
@@ -127,7 +130,7 @@ function followClients(
 /** Lists the real servers on other hosts. IPVS forwards nothing to one on this host. */
 export function listRemote(
   { servers }: BalancedService,
-  { links }: Pick<PacketFilterFacts, 'links'>,
+  { links }: Pick<DirectorFirewallFacts, 'links'>,
 ): BalancedServer[] {
   return servers.filter(({ address }) => links[address] !== 'lo')
 }
@@ -139,7 +142,7 @@ export function listRemote(
  */
 function statesOfNext(
   method: BalancedServer['method'],
-  { conntrack, loose }: Pick<PacketFilterFacts, 'conntrack' | 'loose'>,
+  { conntrack, loose }: Pick<DirectorFirewallFacts, 'conntrack' | 'loose'>,
 ): readonly string[] | undefined {
   if (conntrack === undefined) return undefined
   if (conntrack) return [method === 'NAT' ? 'established' : 'invalid']
@@ -151,7 +154,7 @@ function statesOfNext(
 function followChecks(
   service: BalancedService,
   server: BalancedServer,
-  links: PacketFilterFacts['links'],
+  links: DirectorFirewallFacts['links'],
 ): DirectorJourney[] {
   const { address, checked } = server
   if (checked === undefined) return []

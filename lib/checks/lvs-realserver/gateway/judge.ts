@@ -74,19 +74,21 @@ function judgeFamily(
   route: DefaultRoute | undefined,
   back: ReturnPath = {},
 ): Partial<GatewayVerdict> {
-  const { family, served, expected, ways } = subject
+  const { family, served, expected, ways: paths } = subject
   const accept = (words: string, doubted: readonly ClientPath[]): Partial<GatewayVerdict> => ({
     words: [words],
     usesVip: true,
     findings: judgeDetours(doubted, expected),
   })
-  if (expected.includes(route?.gateway ?? '')) return accept(`default route to ${route?.gateway}`, ways)
+  if (expected.includes(route?.gateway ?? '')) return accept(`default route to ${route?.gateway}`, paths)
   // Without a client that waits, the other paths may be those of administrators, or of this host itself.
-  const waiting = ways.filter(
+  const waiting = paths.filter(
     ({ waitsFor, isNear }) =>
       !isNear && waitsFor !== undefined && served.some(({ service }) => service?.port === waitsFor),
   )
-  const certain = ways.filter(path => waiting.includes(path) || (!path.isKnown && path.special !== undefined))
+  const certain = paths.filter(
+    path => waiting.includes(path) || (!path.isKnown && path.special !== undefined),
+  )
   if (back.route !== undefined) {
     const { destination, gateway, table } = back.route
     const place = table === 'main' ? '' : ` in table ${table}`

@@ -120,10 +120,10 @@ function judgeServices(
   )
   // check_lvs_director reports IPv6, connection tracking and slow links.
   const others = { ipv6: undefined, conntrack: undefined, slow: undefined }
-  const way = judgePath(path && { ...path, ...others, ways: listProvenPaths(path) }, targets)
-  const serving = [...way.serving, ...judgeBacklog(path?.rises)]
+  const route = judgePath(path && { ...path, ...others, ways: listProvenPaths(path) }, targets)
+  const serving = [...route.serving, ...judgeBacklog(path?.rises)]
   const found = [
-    ...way.arriving,
+    ...route.arriving,
     ...judgeClosedPorts(closed, sockets.value),
     ...serving,
     ...(serving.length > 0
@@ -131,7 +131,7 @@ function judgeServices(
       : judgeQueues(targets, { ...sockets.value, sockets: own }, path?.rises, false).map(each =>
           addLoggedError(each, facts),
         )),
-    ...way.leaving,
+    ...route.leaving,
     ...(firewallIfRead(firewall) ? judgeFirewall(targets, facts, options) : []),
   ]
   return joinServices(
@@ -167,9 +167,9 @@ function addLoggedError(finding: Finding, { programs = [] }: LocalFacts): Findin
  * Returns the client paths, without rp_filter for clients of other networks unless its counter has risen.
  * They may arrive on any interface of a director, so only the counter shows that they are dropped.
  */
-function listProvenPaths({ ways, rises }: PathFacts): PathFacts['ways'] {
-  if ((rises?.IPReversePathFilter ?? 0) > 0) return ways
-  return ways.map(path => (path.isNear ? path : { ...path, rpFilter: undefined }))
+function listProvenPaths({ ways: paths, rises }: PathFacts): PathFacts['ways'] {
+  if ((rises?.IPReversePathFilter ?? 0) > 0) return paths
+  return paths.map(path => (path.isNear ? path : { ...path, rpFilter: undefined }))
 }
 
 /**

@@ -14,7 +14,7 @@ export function groupByTunnel(targets: readonly ForwardedService[]): TunnelTraff
     const tunnel = rip === undefined ? undefined : (target.tunnel ?? ({ type: 'ipip' } as const))
     return { target, vip, way: { tunnel, rip, inner: familyOf(vip), outer: familyOf(rip ?? vip) } }
   })
-  return groupAlike(all, ({ way }) => JSON.stringify(way)).map(same => ({
+  return groupAlike(all, ({ way: path }) => JSON.stringify(path)).map(same => ({
     ...same[0].way,
     vips: [...new Set(same.map(({ vip }) => vip))],
     about: aboutTargets(same.map(({ target }) => target)),

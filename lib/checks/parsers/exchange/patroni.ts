@@ -4,7 +4,7 @@
 import {
   catchUpSeconds,
   follows,
-  leastLagBytes,
+  minLagBytes,
   type Replication,
   replicationGraceSeconds,
 } from '#core/replication.ts'
@@ -82,7 +82,7 @@ export function findReplication(
   const age: number = secondsSince(member.replayed || member.started)
   const uptime: number = Math.min(secondsSince(member.started), secondsSince(leader.started))
   if (member.isStreaming || receivers.some(each => isOf(member, each))) {
-    if (member.isExcluded || age < replicationGraceSeconds.behind || !(lag >= leastLagBytes)) return follows
+    if (member.isExcluded || age < replicationGraceSeconds.behind || !(lag >= minLagBytes)) return follows
     return uptime < catchUpSeconds ? { state: 'starting' } : { state: 'behind', seconds: age }
   }
   // The member may connect with another name and from another address.

@@ -6,8 +6,8 @@ import { parseAddress } from '#core/address.ts'
 import {
   catchUpSeconds,
   follows,
-  leastLagBytes,
   maxReplicas,
+  minLagBytes,
   type ReplicaSeenByPrimary,
   type Replication,
   replicationGraceSeconds,
@@ -93,7 +93,7 @@ function readReplication(row: Row): Replication {
     return mayWait ? { state: 'unknown' } : { state: 'interrupted', reason: 'no link' }
   }
   // With a delay, an old transaction may only show that the primary was idle before the next one.
-  if (delay > 0 || age < replicationGraceSeconds.behind || (readAmount(row.unapplied) ?? 0) < leastLagBytes)
+  if (delay > 0 || age < replicationGraceSeconds.behind || (readAmount(row.unapplied) ?? 0) < minLagBytes)
     return follows
   return uptime < catchUpSeconds ? { state: 'starting' } : { state: 'behind', seconds: age }
 }

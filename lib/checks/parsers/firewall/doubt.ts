@@ -39,7 +39,7 @@ export function findUndecidedRule(
   const ordinary = new PacketWalk(ruleset, hooks, packet, unlistedClientAssumptions)
   if (ordinary.lost !== undefined) return ordinary.lost
   if (ordinary.ends.length === 0) return undefined
-  const doubtful = ordinary.ends.findLast(({ way }) => way.doubt !== undefined)
+  const doubtful = ordinary.ends.findLast(({ way: path }) => path.doubt !== undefined)
   if (listPassing(ordinary).length > 0) return doubtful && blame(doubtful.way, doubtful.stop)
   const last = ordinary.ends.at(-1)?.stop
   const paths = listClients(ruleset, packet).flatMap(each =>
@@ -93,7 +93,7 @@ export function mayBeUntracked(ruleset: Ruleset, hooks: readonly Hook[], packet:
 }
 
 function listPassing({ passed, ends }: PacketWalk): PacketPath[] {
-  return [...passed, ...ends.flatMap(({ way, stop }) => (stop.how === 'dropped' ? [] : way))]
+  return [...passed, ...ends.flatMap(({ way: path, stop }) => (stop.how === 'dropped' ? [] : path))]
 }
 
 /** The ephemeral ports from which Linux connects. Most of those of other systems are among them. */

@@ -293,25 +293,25 @@ function readReversePath(options: readonly string[]): Condition {
 }
 
 function readConnlimit(options: readonly string[]): Condition {
-  const most = findValue('--connlimit-upto', options)
+  const max = findValue('--connlimit-upto', options)
   const isShared = findValue('--connlimit-mask', options) === '0' || options.includes('--connlimit-daddr')
   return {
     on: 'connections',
-    above: Number(most ?? findValue('--connlimit-above', options)),
+    above: Number(max ?? findValue('--connlimit-above', options)),
     ...(isShared && { isShared }),
-    ...(most !== undefined && { not: true }),
+    ...(max !== undefined && { not: true }),
   }
 }
 
 function readHashlimit(options: readonly string[]): Condition {
-  const most = findValue('--hashlimit-upto', options)
-  const perSecond = readRate(most ?? findValue('--hashlimit-above', options) ?? '')
+  const max = findValue('--hashlimit-upto', options)
+  const perSecond = readRate(max ?? findValue('--hashlimit-above', options) ?? '')
   const mode = findValue('--hashlimit-mode', options) ?? ''
   // A limit of bytes, or one for each connection.
   if (Number.isNaN(perSecond) || mode.includes('srcport')) return unknown
-  if (!mode.includes('srcip')) return { on: 'limit', perSecond, ...(most === undefined && { not: true }) }
+  if (!mode.includes('srcip')) return { on: 'limit', perSecond, ...(max === undefined && { not: true }) }
   const above = Math.max(perSecond, Number(findValue('--hashlimit-burst', options) ?? 5))
-  return { on: 'connections', above, ...(most !== undefined && { not: true }) }
+  return { on: 'connections', above, ...(max !== undefined && { not: true }) }
 }
 
 /** Parses the options of the module recent. Without a port or a number of hits, it is a list of banned clients. */

@@ -154,8 +154,7 @@ export const rejectionErrors: readonly LogErrorKind[] = [
     ...rejection,
     // The range is min_ttl and max_ttl of the unicast_peer.
     patterns: [instanceLinePattern(String.raw`TTL/HL (\d+)${from} not in range \[?(\d+)(?: -|,) (\d+)`)],
-    text: (name, received, address, least, most) =>
-      describeTtl(name, address, received, `${least} to ${most}`),
+    text: (name, received, address, min, max) => describeTtl(name, address, received, `${min} to ${max}`),
     hint: (_, __, address) => findSender(address),
   },
   {

@@ -150,15 +150,20 @@ function applyProcessEvent(
   interval: number,
 ): void {
   const role = instance.role?.to
-  const isUpset = role === 'MASTER' || role === undefined
+  const isDisruption = role === 'MASTER' || role === undefined
   if (cause.kind === 'stall') {
     // The other director waits for three adverts, and one of them is late anyway.
-    if (isUpset && (numbers[0] ?? 0) * 1000 >= 2 * interval) addStep(instance, { time, cause, isUpset }, at)
+    if (isDisruption && (numbers[0] ?? 0) * 1000 >= 2 * interval)
+      addStep(instance, { time, cause, isUpset: isDisruption }, at)
     return
   }
   instance.priority = undefined
   if (cause.kind !== 'reload' && role !== 'stopped' && (cause.kind !== 'start' || role !== undefined))
-    addStep(instance, { time, to: 'stopped', cause: cause.kind === 'start' ? unclean : cause, isUpset }, at)
+    addStep(
+      instance,
+      { time, to: 'stopped', cause: cause.kind === 'start' ? unclean : cause, isUpset: isDisruption },
+      at,
+    )
 }
 
 type Explanation = Pick<RoleChange, 'cause' | 'isUpset'>

@@ -24,9 +24,9 @@ const routine = new RegExp(
   ].join('|'),
 )
 
-const leastLines = 20
+const minLines = 20
 /** Minimum number of different seconds with such a line. A start or a reload logs many equal lines, but at once. */
-const leastSeconds = 10
+const minSeconds = 10
 const maxWordings = 1_000
 const maxShown = 3
 
@@ -43,9 +43,9 @@ export function findRepeatedLines(lines: readonly LogLine[]): readonly RepeatedL
   }
   const repeated = [...messages.values()].flatMap(same => {
     const last = same.at(-1)
-    if (last?.time === undefined || same.length < leastLines || routine.test(last.text)) return []
+    if (last?.time === undefined || same.length < minLines || routine.test(last.text)) return []
     const seconds = new Set(same.map(({ time = 0 }) => Math.trunc(time / 1000)))
-    if (seconds.size < leastSeconds || isKnownLine(last) || isPartOfReloads(seconds, lines)) return []
+    if (seconds.size < minSeconds || isKnownLine(last) || isPartOfReloads(seconds, lines)) return []
     return { text: redactKeepalivedMessage(last.text), count: same.length, time: last.time }
   })
   return repeated.toSorted((one, other) => other.count - one.count).slice(0, maxShown)
@@ -61,5 +61,5 @@ function isPartOfReloads(seconds: ReadonlySet<number>, lines: readonly LogLine[]
     if (!/^Reloading|^Starting Keepalived|Entering [A-Z]+ STATE/.test(text)) continue
     for (let after = -1; after <= 2; after++) own.delete(Math.trunc(time / 1000) + after)
   }
-  return own.size < leastSeconds
+  return own.size < minSeconds
 }

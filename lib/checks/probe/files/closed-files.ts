@@ -30,8 +30,8 @@ export function refuseUnsafeLink(path: string, descriptor: number, { nlink }: St
   const real: string = readlinkSync(`/proc/self/fd/${descriptor}`)
   const isOfKernel: boolean = [path, real].every(each => /^\/(?:proc|sys)\//.test(each))
   if (isOfKernel || (real === path && nlink === 1) || isWorldReadable(real)) return undefined
-  const way = followLinksOfRoot(path)
-  return way?.real === real && (nlink === 1 || way.belongsToRoot) ? undefined : explainForeignLink(path)
+  const route = followLinksOfRoot(path)
+  return route?.real === real && (nlink === 1 || route.belongsToRoot) ? undefined : explainForeignLink(path)
 }
 
 export function explainForeignLink(path: string): Failure {

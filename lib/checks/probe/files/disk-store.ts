@@ -1,7 +1,7 @@
-import type { Store } from './store.ts'
+import type { StateDirectory } from './store.ts'
 
 /** The state directory on the disk. Most services only read one private file, so each module is loaded when it is needed. */
-export const diskStore: Store = {
+export const diskStateDirectory: StateDirectory = {
   async read(name, limit, area) {
     if (area === 'common') return (await import('./store-common.ts')).readCommon(name, limit)
     const { readStored, listOwnLocations } = await import('./store.ts')

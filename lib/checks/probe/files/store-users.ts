@@ -10,8 +10,8 @@ import {
   listStateLocations,
   listStored,
   readStored,
+  type StateDirectory,
   type StateLocation,
-  type Store,
 } from './store.ts'
 import { makeReadOnly } from './stored-file.ts'
 
@@ -72,7 +72,7 @@ function listPlacesOfHelper(): StateLocation[][] {
  * Returns a read-only state directory for each other user of a monitoring system, for each metrics unit, and for the
  * privileged helper. They are empty for all but root.
  */
-export function listStoresOfMonitoring(): Store[] {
+export function listMonitoringStateDirectories(): StateDirectory[] {
   return listMonitoringIds()
     .filter(id => id !== findOwnId())
     .map(listForeignPlaces)

@@ -60,7 +60,7 @@ const draftLife = 600_000
 export function writeStored(
   name: string,
   text: string,
-  manner: StateWriteOptions = {},
+  options: StateWriteOptions = {},
   places: readonly StateLocation[] = listStateLocations(),
 ): Outcome<string> {
   if (!isValidName(name)) return failure('malformed', `${quote(name)} is not a valid name of a file`)
@@ -73,7 +73,7 @@ export function writeStored(
       if (!place.isCommon) makeFolder(place)
       withStateLocation(place, path => {
         attempt(() => removeDrafts(path))
-        replaceFile(path, name, text, manner)
+        replaceFile(path, name, text, options)
       })
     } catch (error) {
       refusals.push({ place, error })

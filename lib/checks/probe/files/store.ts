@@ -40,7 +40,7 @@ export interface StoredText {
 export type StateArea = 'private' | 'common' | 'outside'
 
 /** Low-level access to the state directory. Only `openStored` calls it. A file name has no slash, and does not begin with a dot. */
-export interface Store {
+export interface StateDirectory {
   /** Replaces the file in one step, and returns its path. */
   write(name: string, text: string, area?: StateArea): Promise<Outcome<string>>
   /** Reads a file. An empty one is `missing`: a power loss leaves such files. One of more than `limit` bytes is `malformed`. */

@@ -1,8 +1,8 @@
-import { storeGap } from '@lvs/plugin/runner'
+import { stateDirectoryGap } from '@lvs/plugin/runner'
 import { formatSize } from '@lvs/plugin/text'
 import { type GapRecorder, noteGap } from '../gaps.ts'
 import { type Failure, failure, type Outcome } from '../outcome.ts'
-import type { StateArea, Store } from './store.ts'
+import type { StateArea, StateDirectory } from './store.ts'
 import type { Shape, StateFileDeclaration } from './stored-files.ts'
 
 /**
@@ -10,7 +10,7 @@ import type { Shape, StateFileDeclaration } from './stored-files.ts'
  * Each failure becomes a gap, so no caller can drop one.
  */
 export interface StateFileProbes extends GapRecorder {
-  readonly store: Store
+  readonly store: StateDirectory
 }
 
 /** A Parser throws an error for invalid content, as a schema of zod does. */
@@ -134,7 +134,7 @@ export class StoredFile<Value> {
 
   #note(problem: Failure | undefined): undefined {
     if (problem === undefined || problem.kind === 'missing') return
-    this.failure = noteGap(this.#declared.gap ?? storeGap, problem, this.#probes)
+    this.failure = noteGap(this.#declared.gap ?? stateDirectoryGap, problem, this.#probes)
   }
 }
 
@@ -155,7 +155,7 @@ function hasShape(value: unknown, shape: Shape): boolean {
 }
 
 /** Returns a state directory that changes nothing. A write fails as if the directory were switched off. */
-export function makeReadOnly(store: Pick<Store, 'read' | 'list'>): Store {
+export function makeReadOnly(store: Pick<StateDirectory, 'read' | 'list'>): StateDirectory {
   return {
     ...store,
     write: async () => failure('missing', 'this command saves nothing'),

@@ -211,9 +211,9 @@ async function locateStopped(
   probes: ProbesWithState,
 ): Promise<ConfigLocation> {
   const { config, configId } = request
-  const recalled = await loadKeepalivedState(request, probes)
+  const loaded = await loadKeepalivedState(request, probes)
   const known =
-    config === undefined && recalled && (await isOwnExpected(undefined, probes)) ? undefined : recalled
+    config === undefined && loaded && (await isOwnExpected(undefined, probes)) ? undefined : loaded
   const path = config ?? known?.path ?? ofService
   const isExtra = !(await isSameFile(path, ofService, probes))
   const options = isExtra ? undefined : service

@@ -72,13 +72,13 @@ interface LogFilePart extends ParsedText, Omit<LogPiece, 'bytes'> {
  * Reads the end of a log file, back to `since`, but at most 4 MiB. If the file begins later, also reads its rotated files.
  * A file without any line in a known format is a failure of kind `malformed`.
  */
-export async function readLogFile(path: string, asking: NeededProbes): Promise<Outcome<LogFileEnd>> {
-  const { since } = asking.request
-  const current = await readEnough(path, usualBytes, limits.logFiles, asking)
+export async function readLogFile(path: string, probes: NeededProbes): Promise<Outcome<LogFileEnd>> {
+  const { since } = probes.request
+  const current = await readEnough(path, usualBytes, limits.logFiles, probes)
   if (!current.ok) return explain(current)
   const { modified, target: log = path } = current.value
   const { parts, unread, isCut } = await addRotated(log, current.value, {
-    ...asking,
+    ...probes,
     clock: current.value.clock,
   })
   const [oldest = current.value] = parts
@@ -113,18 +113,18 @@ interface LogFileSeries {
   readonly isCut: boolean
 }
 
-async function addRotated(log: string, current: LogFilePart, asking: NeededProbes): Promise<LogFileSeries> {
-  const { since, needed = Infinity } = asking.request
+async function addRotated(log: string, current: LogFilePart, probes: NeededProbes): Promise<LogFileSeries> {
+  const { since, needed = Infinity } = probes.request
   const parts = [current]
   const isOpen = ([oldest = current]: readonly LogFilePart[], time: number) =>
     oldest.offset === 0 && !reaches(oldest, time)
-  const rotated = isOpen(parts, since) ? await listRotated(log, asking.probes) : []
+  const rotated = isOpen(parts, since) ? await listRotated(log, probes.probes) : []
   for (const { path, modified } of rotated) {
     if (parts.length > 1 && !isOpen(parts, needed)) break
     const left = limits.logFiles - sumOf(parts, ({ size }) => size)
     if (left <= 0) return { parts, isCut: true }
     // Only the lines within --since are worth a long wait.
-    const part = await readEnough(path, byteLimit, modified > needed ? left : byteLimit, asking)
+    const part = await readEnough(path, byteLimit, modified > needed ? left : byteLimit, probes)
     if (!part.ok) {
       const { text, hint } = explain(part)
       return {
@@ -144,15 +144,15 @@ async function addRotated(log: string, current: LogFilePart, asking: NeededProbe
 /** Reads the end of a file, and a longer end if that does not reach the requested time or has no line of keepalived. */
 async function readEnough(
   path: string,
-  least: number,
+  min: number,
   max: number,
-  asking: NeededProbes,
+  probes: NeededProbes,
 ): Promise<Outcome<LogFilePart>> {
-  const { since, needed = Infinity } = asking.request
-  const read = (bytes: number) => readPart(path, Math.min(bytes, max), max, asking)
+  const { since, needed = Infinity } = probes.request
+  const read = (bytes: number) => readPart(path, Math.min(bytes, max), max, probes)
   const isShort = (part: Outcome<LogFilePart>, bytes: number, lacks: (part: LogFilePart) => boolean) =>
     part.ok && part.value.offset > 0 && part.value.limit < Math.min(bytes, max) && lacks(part.value)
-  let part = await read(least)
+  let part = await read(min)
   if (isShort(part, byteLimit, each => !reaches(each, since) || !hasKeepalivedLines(each.lines)))
     part = await read(byteLimit)
   if (isShort(part, limits.logFiles, each => !reaches(each, needed))) part = await read(limits.logFiles)

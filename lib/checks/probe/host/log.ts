@@ -50,40 +50,41 @@ export async function readLog(
   probes: LogProbes,
   deadline: Deadline,
 ): Promise<Outcome<LogReadResult>> {
-  const asking = { request, clock: clockOf(request, deadline), probes, deadline }
+  const neededProbes = { request, clock: clockOf(request, deadline), probes, deadline }
   if (request.file !== undefined) {
-    const file = await readNamed(request.file, asking)
+    const file = await readNamed(request.file, neededProbes)
     if (!file.ok) return file
     const reading = ofFile(file.value, request)
-    return request.isApart ? addKernel(reading, asking) : success(reading)
+    return request.isApart ? addKernel(reading, neededProbes) : success(reading)
   }
-  if (request.filter !== undefined) return readOthers(failure('missing', request.filter.text), asking)
+  if (request.filter !== undefined) return readOthers(failure('missing', request.filter.text), neededProbes)
   const journal = await readJournal(request, probes, deadline)
   if (request.journal !== undefined) return journal.ok ? success(ofJournal(journal.value, request)) : journal
-  if (journal.ok && journal.value.knowsKeepalived) return addKernel(ofJournal(journal.value, request), asking)
+  if (journal.ok && journal.value.knowsKeepalived)
+    return addKernel(ofJournal(journal.value, request), neededProbes)
   if (request.matches !== undefined) return journal.ok ? success(ofJournal(journal.value, request)) : journal
-  return readOthers(journal, asking)
+  return readOthers(journal, neededProbes)
 }
 
-async function readNamed(path: string, asking: NeededProbes): Promise<Outcome<LogFileEnd>> {
+async function readNamed(path: string, probes: NeededProbes): Promise<Outcome<LogFileEnd>> {
   const read = async (each: string): Promise<Outcome<LogFileEnd>> => {
-    const file = await readFile(each, asking)
-    return file.ok ? success(await addOlder(file.value, asking)) : file
+    const file = await readFile(each, probes)
+    return file.ok ? success(await addOlder(file.value, probes)) : file
   }
   const file = await read(path)
-  return file.ok ? addChildren(file.value, read, asking.probes) : file
+  return file.ok ? addChildren(file.value, read, probes.probes) : file
 }
 
-async function readFile(path: string, asking: NeededProbes): Promise<Outcome<LogFileEnd>> {
-  const file = await readLogFile(path, asking)
-  return file.ok ? keepOwn(file.value, asking) : file
+async function readFile(path: string, probes: NeededProbes): Promise<Outcome<LogFileEnd>> {
+  const file = await readLogFile(path, probes)
+  return file.ok ? keepOwn(file.value, probes) : file
 }
 
 /** Removes the lines of other hosts and of other keepaliveds. */
-async function keepOwn(file: LogFileEnd, asking: NeededProbes): Promise<Outcome<LogFileEnd>> {
-  const ofHost = hasSeveralHosts(file.lines) ? await keepOwnHost(file, asking) : success(file.lines)
+async function keepOwn(file: LogFileEnd, probes: NeededProbes): Promise<Outcome<LogFileEnd>> {
+  const ofHost = hasSeveralHosts(file.lines) ? await keepOwnHost(file, probes) : success(file.lines)
   if (!ofHost.ok) return ofHost
-  const lines = selectOwnLines(ofHost.value, asking.request)
+  const lines = selectOwnLines(ofHost.value, probes.request)
   return success({ ...file, lines, knowsKeepalived: hasKeepalivedLines(lines) })
 }
 
@@ -98,36 +99,37 @@ async function keepOwnHost(
   return failure('malformed', text, [fix('Use --log with a file that contains only the lines of this host')])
 }
 
-async function addOlder(file: LogFileEnd, asking: NeededProbes): Promise<LogFileEnd> {
-  const { request, probes, deadline } = asking
+async function addOlder(file: LogFileEnd, neededProbes: NeededProbes): Promise<LogFileEnd> {
+  const { request, probes, deadline } = neededProbes
   if (request.lastRun?.isSearched !== true || findLastStart(file.lines) !== undefined) return file
   if (file.place === undefined) return file
   const { readOlderStates } = await import('./log-older.ts')
   const older = await readOlderStates(file.place, probes, deadline)
-  const longer = await keepOwn({ ...file, lines: [...older, ...file.lines] }, asking)
+  const longer = await keepOwn({ ...file, lines: [...older, ...file.lines] }, neededProbes)
   return longer.ok ? longer.value : file
 }
 
 /** If the journal has no messages of keepalived: reads files, then the journal with sudo. */
 async function readOthers(
   journal: Outcome<JournalEnd>,
-  asking: NeededProbes,
+  neededProbes: NeededProbes,
 ): Promise<Outcome<LogReadResult>> {
-  const { request, clock, probes, deadline } = asking
-  const files = await Promise.all([ownFile, ...syslogFiles].map(path => readFile(path, asking)))
+  const { request, clock, probes, deadline } = neededProbes
+  const files = await Promise.all([ownFile, ...syslogFiles].map(path => readFile(path, neededProbes)))
   const current = files.flatMap(file => (file.ok && !isStale(file.value, clock) ? [file.value] : []))
   const known = current.find(({ knowsKeepalived }) => knowsKeepalived)
-  if (known !== undefined) return addKernel(ofFile(await addOlder(known, asking), request), asking)
+  if (known !== undefined)
+    return addKernel(ofFile(await addOlder(known, neededProbes), request), neededProbes)
   // A proxy may have filled the end of the file with its own lines.
   for (const file of current) {
-    const longer = await addOlder(file, asking)
-    if (longer.knowsKeepalived) return addKernel(ofFile(longer, request), asking)
+    const longer = await addOlder(file, neededProbes)
+    if (longer.knowsKeepalived) return addKernel(ofFile(longer, request), neededProbes)
   }
   // The lines of keepalived may be among those that the check has not understood.
   const unclear = current.find(({ gap }) => gap !== undefined)
   const malformed = files.find(file => !file.ok && file.kind === 'malformed')
   if (journal.ok || journal.kind === 'missing') {
-    if (unclear !== undefined) return addKernel(ofFile(unclear, request), asking)
+    if (unclear !== undefined) return addKernel(ofFile(unclear, request), neededProbes)
     if (malformed?.ok === false) return malformed
   }
   if (journal.ok) return success(ofJournal(journal.value, request))
@@ -141,7 +143,7 @@ async function readOthers(
   if (denied?.ok === false) return denied
   if (journal.kind !== 'missing') return journal
   const [first] = current
-  if (first !== undefined) return addKernel(ofFile(first, request), asking)
+  if (first !== undefined) return addKernel(ofFile(first, request), neededProbes)
   if (request.filter !== undefined)
     return failure(
       'missing',
@@ -226,12 +228,12 @@ function listPids(lines: readonly LogLine[]): number[] {
 }
 
 /** Adds the messages of the kernel if they are in another log. Files of syslog contain them. */
-async function addKernel(reading: LogReadResult, asking: NeededProbes): Promise<Outcome<LogReadResult>> {
-  const { kernel, since } = asking.request
+async function addKernel(reading: LogReadResult, probes: NeededProbes): Promise<Outcome<LogReadResult>> {
+  const { kernel, since } = probes.request
   const isElsewhere =
-    reading.unread.length > 0 || reading.file?.path === ownFile || (asking.request.isApart && reading.file)
+    reading.unread.length > 0 || reading.file?.path === ownFile || (probes.request.isApart && reading.file)
   if (!kernel || !isElsewhere || reading.lines.some(isOfKernel)) return success(reading)
-  const found = await readKernelLog(asking)
+  const found = await readKernelLog(probes)
   if (!found.ok) return success({ ...reading, unread: [unreadKernel(found)] })
   return success({
     ...reading,
@@ -244,10 +246,10 @@ async function addKernel(reading: LogReadResult, asking: NeededProbes): Promise<
   })
 }
 
-async function readKernelLog(asking: NeededProbes): Promise<Outcome<readonly LogLine[]>> {
-  const dmesg = await readDmesg(asking.clock, asking.probes, asking.deadline)
+async function readKernelLog(probes: NeededProbes): Promise<Outcome<readonly LogLine[]>> {
+  const dmesg = await readDmesg(probes.clock, probes.probes, probes.deadline)
   if (dmesg.ok) return dmesg
-  const files = await Promise.all([kernelFile, ...syslogFiles].map(path => readFile(path, asking)))
+  const files = await Promise.all([kernelFile, ...syslogFiles].map(path => readFile(path, probes)))
   const file = files.find(each => each.ok)
   return file?.ok === true ? success(file.value.lines.filter(isOfKernel)) : dmesg
 }

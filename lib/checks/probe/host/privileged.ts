@@ -1,5 +1,5 @@
 import type { Deadline } from '@lvs/plugin'
-import { storeGap } from '@lvs/plugin/runner'
+import { stateDirectoryGap } from '@lvs/plugin/runner'
 import { fix, type Hint } from '#core/action.ts'
 import { sudoersRule, withTimeout } from '#core/sudoers-word.ts'
 import { hasRefused, isConfined, isOfSudo } from '#parsers/host/sudo-messages.ts'
@@ -49,7 +49,7 @@ export async function runCommandWithSudo(
   deadline: Deadline,
 ): Promise<CommandOutcome> {
   const run: CommandOutcome = await probes.command('sudo', argv, deadline)
-  if (run.ok && run.value.unsaved) noteGap(storeGap, run.value.unsaved, probes)
+  if (run.ok && run.value.unsaved) noteGap(stateDirectoryGap, run.value.unsaved, probes)
   return run
 }
 

@@ -60,12 +60,12 @@ export async function readTcFilters(probes: NeededProbes, deadline: Deadline): P
     noteGap(firewallGap('some filters of traffic control'), failure('malformed', text, hint), probes)
   }
   const chains = queues.slice(0, maxFilteredInterfaces).flatMap(({ kind, device }) =>
-    (kind === 'clsact' ? (['ingress', 'egress'] as const) : (['ingress'] as const)).map(async way => {
+    (kind === 'clsact' ? (['ingress', 'egress'] as const) : (['ingress'] as const)).map(async path => {
       const { parseTcFilters } = await import('#parsers/firewall/parse-tc.ts')
       return parseTcFilters(
-        await runTc(['filter', 'show', 'dev', device, way], formats.filters, probes, deadline),
+        await runTc(['filter', 'show', 'dev', device, path], formats.filters, probes, deadline),
         device,
-        way,
+        path,
       )
     }),
   )

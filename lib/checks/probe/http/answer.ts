@@ -76,12 +76,12 @@ export class HttpResponseCollector {
   /** Adds a piece of the body. Returns false if the body has exceeded its limit. */
   addBody(piece: Buffer): boolean {
     countGarbage(pieceBytes)
-    const room = this.#limit - this.bodyBytes
-    const allowed = piece.length > room ? piece.subarray(0, room) : piece
+    const capacity = this.#limit - this.bodyBytes
+    const allowed = piece.length > capacity ? piece.subarray(0, capacity) : piece
     this.#body?.add(allowed)
     this.#finder?.add(allowed)
     this.bodyBytes += piece.length
-    this.isCut = this.isComplete = piece.length > room
+    this.isCut = this.isComplete = piece.length > capacity
     return !this.isCut
   }
 

@@ -122,13 +122,13 @@ const maxSecondsWithRedirects = (request: PingRequest) =>
   (countWithRedirects(request) - 1) * request.interval + 1
 
 /** The arguments of ping. `--` comes last, so that no target can be taken for an option. */
-function buildArguments(request: PingRequest, way?: 'beside redirects'): string[] {
+function buildArguments(request: PingRequest, path?: 'beside redirects'): string[] {
   const { family, ttl, source, packets, interval, seconds } = request
   // iputils uses -w, busybox -W: the whole seconds to wait after the last packet.
   const wait = Math.max(1, Math.floor(seconds - (packets - 1) * interval))
   return [
     ...['-n', '-W', wait],
-    ...(way === undefined ? ['-w', seconds, '-c', packets] : ['-c', countWithRedirects(request)]),
+    ...(path === undefined ? ['-w', seconds, '-c', packets] : ['-c', countWithRedirects(request)]),
     ...(source ? ['-I', source] : []),
     ...['-s', request.size, '-i', interval],
     ...(ttl === undefined ? [] : ['-t', ttl]),

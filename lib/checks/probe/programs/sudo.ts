@@ -4,7 +4,7 @@ import { readdirSync, statSync } from 'node:fs'
 import type { Deadline } from '@lvs/plugin'
 import { asksForPassword, isForbidden, isUnlisted } from '#parsers/host/sudo-messages.ts'
 import { attempt } from '../attempt.ts'
-import { diskStore } from '../files/disk-store.ts'
+import { diskStateDirectory } from '../files/disk-store.ts'
 import { readFile } from '../files/file.ts'
 import { findOwnId } from '../files/store.ts'
 import { openStored, type StoredFile } from '../files/stored-file.ts'
@@ -113,7 +113,7 @@ function refuse(stderr: string = needsPassword): CommandOutcome {
 }
 
 function openAnswers(): StoredFile<SudoPermissions> {
-  return openStored<SudoPermissions>(storedFiles.sudo, `${findOwnId()}`, { store: diskStore })
+  return openStored<SudoPermissions>(storedFiles.sudo, `${findOwnId()}`, { store: diskStateDirectory })
 }
 
 async function loadAnswers(file: StoredFile<SudoPermissions>): Promise<SudoPermissions> {

@@ -106,8 +106,8 @@ export async function requestHelperOnce(
   const answer = await raceDeadline<Outcome<Result>>(deadline, expire, settle => {
     // If the helper is frozen, time must remain for a check without it.
     // On an overloaded host, the worker starts as slowly as this process.
-    const patience: number = Math.max(Math.min(silentMs, findCheckMs(deadline) / 2), 1_000, 5 * startMs)
-    timer = setTimeout(() => setImmediate(() => text === '' && settle(expire())), patience)
+    const maxWait: number = Math.max(Math.min(silentMs, findCheckMs(deadline) / 2), 1_000, 5 * startMs)
+    timer = setTimeout(() => setImmediate(() => text === '' && settle(expire())), maxWait)
     socket.on('data', (part: string) => {
       if (text === '' && part.startsWith(progress.queued)) {
         clearTimeout(timer)

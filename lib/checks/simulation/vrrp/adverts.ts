@@ -151,19 +151,19 @@ function listOwn({ instance, host }: DirectorInstance): readonly string[] {
 }
 
 /** True if the unicast peers of one instance contain the other. Returns undefined if the files do not show it. */
-export function listsPeer(seat: DirectorInstance, peer: DirectorInstance): boolean | undefined {
-  const listed = seat.instance.unicastPeers.map(({ value }) => value)
+export function listsPeer(member: DirectorInstance, peer: DirectorInstance): boolean | undefined {
+  const listed = member.instance.unicastPeers.map(({ value }) => value)
   const own = listOwn(peer)
   if (own.length > 0) return own.some(each => listed.includes(each))
-  const known = new Set(seat.circle.flatMap(listOwn))
+  const known = new Set(member.circle.flatMap(listOwn))
   const open = new Set(listed.filter(each => !known.has(each)))
   if (open.size === 0) return false
-  const nameless = new Set(seat.circle.flatMap(each => (listOwn(each).length === 0 ? each.director : [])))
-  const all = seat.circle.flatMap(({ instance }) => instance.unicastPeers.map(({ value }) => value))
+  const nameless = new Set(member.circle.flatMap(each => (listOwn(each).length === 0 ? each.director : [])))
+  const all = member.circle.flatMap(({ instance }) => instance.unicastPeers.map(({ value }) => value))
   // Copies of one file may all name the same director.
   const hasEnough =
     new Set(all).difference(known).size >= nameless.size || peer.instance.unicastPeers.length === 0
-  nameless.delete(seat.director)
+  nameless.delete(member.director)
   return (hasEnough && open.size >= nameless.size) || undefined
 }
 
@@ -182,17 +182,19 @@ export function compareSources(one: DirectorInstance, other: DirectorInstance): 
  * Returns the possible source addresses of an instance's adverts.
  * keepalived uses the first address of the interface, and for IPv6 its link-local one.
  */
-function listSources(seat: DirectorInstance): bigint[] {
-  const { unicastSource, vips, useVmac } = seat.instance
+function listSources(instance: DirectorInstance): bigint[] {
+  const { unicastSource, vips, useVmac } = instance.instance
   if (unicastSource !== undefined) return [toBits(unicastSource.value)]
-  const virtual = new Set(seat.host.model.instances.flatMap(each => each.vips.map(({ address }) => address)))
-  const own = listOwn(seat).filter(each => !virtual.has(each) && !each.startsWith('127.'))
-  if (familyOf(seat.instance) === 6)
+  const virtual = new Set(
+    instance.host.model.instances.flatMap(each => each.vips.map(({ address }) => address)),
+  )
+  const own = listOwn(instance).filter(each => !virtual.has(each) && !each.startsWith('127.'))
+  if (familyOf(instance.instance) === 6)
     return useVmac
       ? []
       : own.filter(each => each.startsWith('fe80:')).map(each => toBits(each.replace(/%.*/, '')))
   const vip = vips.find(
-    each => each.family === 4 && findDevice(seat.instance, each) === seat.instance.interface?.value,
+    each => each.family === 4 && findDevice(instance.instance, each) === instance.instance.interface?.value,
   )
   const all = own.map(toBits)
   if (vip === undefined) return all

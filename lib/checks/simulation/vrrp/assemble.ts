@@ -49,8 +49,8 @@ export interface InitialInstanceState {
 /** The timing of the timers, which cannot be observed. Each simulation run assumes other values. */
 export interface TimerPhases {
   /** The part of its interval that has passed since the last advert of an instance, from 0 to 1. */
-  readonly phaseOf: (seat: DirectorInstance) => number
-  readonly latenessOf: (seat: DirectorInstance) => number
+  readonly phaseOf: (instance: DirectorInstance) => number
+  readonly latenessOf: (instance: DirectorInstance) => number
 }
 
 export interface InitialMachineState {
@@ -63,12 +63,12 @@ export interface InitialMachineState {
 const wirings = new WeakMap<VrrpElection, Map<string, AdvertTopology>>()
 const filtered: AdvertRefusal = { reason: 'packet filter', isLost: true }
 
-export function findAdvertTopology(arena: VrrpElection, guesses: AdvertAssumptions): AdvertTopology {
-  const known = wirings.getOrInsertComputed(arena, () => new Map())
+export function findAdvertTopology(election: VrrpElection, guesses: AdvertAssumptions): AdvertTopology {
+  const known = wirings.getOrInsertComputed(election, () => new Map())
   return known.getOrInsertComputed(`${guesses.version} ${guesses.peersDiffer} ${guesses.isHeldBack}`, () => {
-    const { seats } = arena
-    const places = new Map(seats.map((seat, at) => [seat, at]))
-    const wires = seats.flatMap((sender, from) =>
+    const { seats: instances } = election
+    const places = new Map(instances.map((instance, at) => [instance, at]))
+    const wires = instances.flatMap((sender, from) =>
       (sender.circle.length > maxInstancesPerRouterId ? [] : sender.circle)
         .filter(({ director }) => director !== sender.director)
         .map(receiver => ({
@@ -77,7 +77,7 @@ export function findAdvertTopology(arena: VrrpElection, guesses: AdvertAssumptio
           refusal: findRefusal(sender, receiver, guesses),
         })),
     )
-    return { seats, settings: seats.map(readSettings), wires, places }
+    return { seats: instances, settings: instances.map(readSettings), wires, places }
   })
 }
 
@@ -101,17 +101,17 @@ export function assembleMachine(
   chance: TimerPhases,
 ): VrrpMachine {
   const units = new Map<readonly DirectorInstance[], SimulatedInstance[]>()
-  const nodes = wiring.seats.map((seat, at) => {
+  const nodes = wiring.seats.map((instance, at) => {
     const { role, condition } = stances[at] as InitialInstanceState
     const settings = wiring.settings[at] as VrrpSettings
-    const unit = units.getOrInsertComputed(seat.unit, () => [])
+    const unit = units.getOrInsertComputed(instance.unit, () => [])
     const node: SimulatedInstance = {
-      seat,
+      seat: instance,
       settings,
       unit,
       incoming: [],
       outgoing: [],
-      lateness: chance.latenessOf(seat),
+      lateness: chance.latenessOf(instance),
       role,
       condition,
       wants: false,

@@ -34,30 +34,30 @@ const known = new WeakMap<AssumedState['reports'], Map<VrrpElection, readonly Pr
 
 /** Returns the states before the event that fit the reports best. The first is the most likely one. */
 export function listPreEventStates(
-  arena: VrrpElection,
+  election: VrrpElection,
   reports: AssumedState['reports'],
 ): readonly PreEventState[] {
-  const make = (assumption: Assumption): PreEventState => findPreEventState(arena, { reports, assumption })
+  const make = (assumption: Assumption): PreEventState => findPreEventState(election, { reports, assumption })
   return known
     .getOrInsertComputed(reports, () => new Map())
-    .getOrInsertComputed(arena, () => {
-      const unseen = listUnseen(arena, reports)
+    .getOrInsertComputed(election, () => {
+      const unseen = listUnseen(election, reports)
       const all = [
         {},
-        ...listAbsences(arena, reports),
+        ...listAbsences(election, reports),
         ...unseen,
-        ...listDrops(arena),
-        ...listDroppedProcesses(arena),
+        ...listDrops(election),
+        ...listDroppedProcesses(election),
       ].map(make)
-      const least = Math.min(...all.map(({ misfits }) => misfits))
-      const fitting = all.filter(({ misfits }) => misfits === least)
+      const min = Math.min(...all.map(({ misfits }) => misfits))
+      const fitting = all.filter(({ misfits }) => misfits === min)
       const best = fitting[0] as PreEventState
       return [
         ...fitting,
         ...addFailures(best.world.assumption, unseen)
           .map(make)
-          .filter(({ misfits }) => misfits <= least),
-        ...listGuesses(arena, best).map(each => make({ ...best.world.assumption, ...each })),
+          .filter(({ misfits }) => misfits <= min),
+        ...listGuesses(election, best).map(each => make({ ...best.world.assumption, ...each })),
       ]
     })
 }
@@ -76,35 +76,38 @@ function addFailures(proved: Assumption, unseen: readonly Assumption[]): Assumpt
 }
 
 /** Returns additional states to try for an event in which keepalived reads its file. */
-export function listPreLoadStates(arena: VrrpElection, { world, stances }: PreEventState): PreEventState[] {
-  const stuck = arena.seats.find((_, at) => stances[at]?.isStuck)
+export function listPreLoadStates(
+  election: VrrpElection,
+  { world, stances }: PreEventState,
+): PreEventState[] {
+  const stuck = election.seats.find((_, at) => stances[at]?.isStuck)
   const cures: Assumption[] =
     stuck === undefined
       ? []
       : [{ isCured: true, doubt: { director: stuck.director, kind: 'tracker unseen' } }]
-  return [...listVersions(arena), ...cures].map(each =>
-    findPreEventState(arena, { ...world, assumption: { ...world.assumption, ...each } }),
+  return [...listVersions(election), ...cures].map(each =>
+    findPreEventState(election, { ...world, assumption: { ...world.assumption, ...each } }),
   )
 }
 
-function listAbsences({ seats }: VrrpElection, reports: AssumedState['reports']): Assumption[] {
+function listAbsences({ seats: instances }: VrrpElection, reports: AssumedState['reports']): Assumption[] {
   const unknown = Map.groupBy(
-    seats.filter(seat => stateOf(reports, seat) === undefined),
+    instances.filter(instance => stateOf(reports, instance) === undefined),
     ({ director }) => director,
   )
-  return [...unknown].map(([director, [seat]]) => {
+  return [...unknown].map(([director, [instance]]) => {
     const isSilent = reports.get(director)?.director.keepalived === 'unknown'
     return {
       absent: director,
       doubt: isSilent
         ? { director, kind: 'silent' }
-        : { director, kind: 'role unknown', subject: seat?.instance.name },
+        : { director, kind: 'role unknown', subject: instance?.instance.name },
     }
   })
 }
 
-function listUnseen({ seats }: VrrpElection, reports: AssumedState['reports']): Assumption[] {
-  return [...Map.groupBy(seats, ({ director }) => director)].flatMap(([director, own]) => {
+function listUnseen({ seats: instances }: VrrpElection, reports: AssumedState['reports']): Assumption[] {
+  return [...Map.groupBy(instances, ({ director }) => director)].flatMap(([director, own]) => {
     const { unseen, director: reported } = reportOf(reports, own[0] as DirectorInstance)
     const isSilent = reported.keepalived === 'unknown'
     if (unseen.size === 0 && !isSilent) return []
@@ -125,41 +128,43 @@ function listUnseen({ seats }: VrrpElection, reports: AssumedState['reports']): 
   })
 }
 
-function listDrops({ seats }: VrrpElection): Assumption[] {
-  for (const seat of seats) {
-    const script = listWatches(seat.instance).find(each => isDroppable(seat, each))
-    const kind = seat.host.model.global.version === unknownVersion ? 'version unknown' : 'tracker unseen'
+function listDrops({ seats: instances }: VrrpElection): Assumption[] {
+  for (const instance of instances) {
+    const script = listWatches(instance.instance).find(each => isDroppable(instance, each))
+    const kind = instance.host.model.global.version === unknownVersion ? 'version unknown' : 'tracker unseen'
     if (script !== undefined)
-      return [{ dropsScripts: true, doubt: { director: seat.director, kind, subject: script.name } }]
+      return [{ dropsScripts: true, doubt: { director: instance.director, kind, subject: script.name } }]
   }
   return []
 }
 
-function listDroppedProcesses(arena: VrrpElection): Assumption[] {
-  const seat = arena.seats.find(seat =>
-    listWatches(seat.instance).some(each => isDoubtfulProcess(seat, each)),
+function listDroppedProcesses(election: VrrpElection): Assumption[] {
+  const instance = election.seats.find(member =>
+    listWatches(member.instance).some(each => isDoubtfulProcess(member, each)),
   )
-  if (seat === undefined) return []
-  const { director, host } = seat
+  if (instance === undefined) return []
+  const { director, host } = instance
   const doubt: Doubt =
     host.model.global.version === unknownVersion
       ? { director, kind: 'version unknown' }
       : notModelled(director, 'track_process in a sync group before keepalived 2.2.0')
-  return [{}, ...listDrops(arena)].map(each => ({ ...each, dropsProcesses: true, doubt }))
+  return [{}, ...listDrops(election)].map(each => ({ ...each, dropsProcesses: true, doubt }))
 }
 
 /** Lists the assumptions that the reports cannot rule out. With files alone, the reports are themselves the result of a guess. */
-function listGuesses(arena: VrrpElection, { wiring, hasUnexplainedSplit }: PreEventState): Assumption[] {
-  const director = arena.seats[0]?.director ?? ''
+function listGuesses(election: VrrpElection, { wiring, hasUnexplainedSplit }: PreEventState): Assumption[] {
+  const director = election.seats[0]?.director ?? ''
   const changesAdverts = (guess: Assumption): boolean =>
-    findAdvertTopology(arena, guess).wires.some(
+    findAdvertTopology(election, guess).wires.some(
       ({ refusal }, at) => refusal?.reason !== wiring.wires[at]?.refusal?.reason,
     )
-  const unsure = arena.seats.find(
-    seat =>
-      seat.instance.unicastPeers.length > 0 &&
-      seat.circle.length <= maxInstancesPerRouterId &&
-      seat.circle.some(peer => peer.director !== seat.director && listsPeer(seat, peer) === undefined),
+  const unsure = election.seats.find(
+    instance =>
+      instance.instance.unicastPeers.length > 0 &&
+      instance.circle.length <= maxInstancesPerRouterId &&
+      instance.circle.some(
+        peer => peer.director !== instance.director && listsPeer(instance, peer) === undefined,
+      ),
   )
   const peers: Assumption[] =
     unsure === undefined
@@ -170,7 +175,7 @@ function listGuesses(arena: VrrpElection, { wiring, hasUnexplainedSplit }: PreEv
       refusal?.isSkippable && !wiring.seats[from]?.isNext ? (wiring.seats[to] ?? []) : [],
     )
     .find(({ unit, isNext }) => unit.length > 1 && !isNext)
-  const guesses: Assumption[] = [...listVersions(arena), ...peers].filter(changesAdverts)
+  const guesses: Assumption[] = [...listVersions(election), ...peers].filter(changesAdverts)
   if (skipping !== undefined) {
     const doubt = notModelled(skipping.director, 'skip_check_adv_addr in a sync group whose files differ')
     guesses.push({ isHeldBack: true, doubt })
@@ -182,8 +187,8 @@ function listGuesses(arena: VrrpElection, { wiring, hasUnexplainedSplit }: PreEv
   return guesses
 }
 
-function listVersions({ seats }: VrrpElection): Assumption[] {
-  const director = seats.find(({ host }) => host.model.global.version === unknownVersion)?.director
+function listVersions({ seats: instances }: VrrpElection): Assumption[] {
+  const director = instances.find(({ host }) => host.model.global.version === unknownVersion)?.director
   return director === undefined
     ? []
     : typicalVersions.slice(1).map(version => ({ version, doubt: { director, kind: 'version unknown' } }))
@@ -197,16 +202,16 @@ const crashes = new WeakMap<DescribedModel, boolean>()
 const blindSpots = new WeakMap<VrrpElection, Doubt | undefined>()
 
 /** Returns a doubt if the election or the event has a feature that the model cannot simulate at all. */
-export function findUnsupportedFeature(arena: VrrpElection, event: SimulationEvent): Doubt | undefined {
-  const { seats } = arena
-  const blind = seats.find(({ instance }) => instance.candidate?.conduct === undefined)
+export function findUnsupportedFeature(election: VrrpElection, event: SimulationEvent): Doubt | undefined {
+  const { seats: instances } = election
+  const blind = instances.find(({ instance }) => instance.candidate?.conduct === undefined)
   // If only one director is left, no priority matters.
-  const hasOneHeir = () =>
+  const hasOneSuccessor = () =>
     (event.kind === 'dies' || event.kind === 'stops') &&
-    new Set(seats.map(({ director }) => director)).size <= 2
-  if (blind !== undefined && !hasOneHeir())
+    new Set(instances.map(({ director }) => director)).size <= 2
+  if (blind !== undefined && !hasOneSuccessor())
     return { director: blind.director, kind: 'no candidate', subject: blind.instance.name }
-  const own = seats.filter(({ director }) => director === event.director)
+  const own = instances.filter(({ director }) => director === event.director)
   if ((event.kind === 'fails' || event.kind === 'recovers') && own.some(isMiscounted))
     return notModelled(event.director, 'a script with weight 0 reverse')
   if (event.kind === 'starts' && own.some(racesWithDelay))
@@ -220,7 +225,7 @@ export function findUnsupportedFeature(arena: VrrpElection, event: SimulationEve
       event.director,
       `unicast after multicast on one interface (keepalived ${model.global.version} may crash)`,
     )
-  return blindSpots.getOrInsertComputed(arena, findUnmodelled)
+  return blindSpots.getOrInsertComputed(election, findUnmodelled)
 }
 
 /**
@@ -235,36 +240,41 @@ function isMiscounted({ instance }: DirectorInstance): boolean {
  * True if the first timer of the instance expires together with the startup delay.
  * If the timer wins, the VIPs are bound up to two adverts later.
  */
-function racesWithDelay(seat: DirectorInstance): boolean {
-  const { startup = 0, afterBoot = 0 } = seat.host.model.global.delays ?? {}
+function racesWithDelay(instance: DirectorInstance): boolean {
+  const { startup = 0, afterBoot = 0 } = instance.host.model.global.delays ?? {}
   return (
-    startsAsMasterAtOnce(seat.instance) && startup + afterBoot > 0 && findTraits(seat, {}).isDeafWhileDelayed
+    startsAsMasterAtOnce(instance.instance) &&
+    startup + afterBoot > 0 &&
+    findTraits(instance, {}).isDeafWhileDelayed
   )
 }
 
 /** True if the instance sends AH adverts before it has received the sequence number of the MASTER, which may then reject them. */
-function missesSequence(seat: DirectorInstance): boolean {
-  return startsAsMasterAtOnce(seat.instance) && seat.instance.authentication?.type === 'AH'
+function missesSequence(instance: DirectorInstance): boolean {
+  return startsAsMasterAtOnce(instance.instance) && instance.instance.authentication?.type === 'AH'
 }
 
 /**
  * Returns a doubt if AH adverts pass in only one direction. With AH, keepalived rejects an old sequence number, and a
  * director that does not hear the other one cannot learn the new one.
  */
-export function findReplay({ wiring: { seats, wires }, isFiltered }: PreEventState): Doubt | undefined {
-  const usesAh = (at: number): boolean => seats[at]?.instance.authentication?.type === 'AH'
+export function findReplay({
+  wiring: { seats: instances, wires },
+  isFiltered,
+}: PreEventState): Doubt | undefined {
+  const usesAh = (at: number): boolean => instances[at]?.instance.authentication?.type === 'AH'
   const open = wires.filter(
     ({ from, to, refusal }) =>
       usesAh(from) &&
       refusal === undefined &&
-      !isFiltered(seats[from] as DirectorInstance, seats[to] as DirectorInstance),
+      !isFiltered(instances[from] as DirectorInstance, instances[to] as DirectorInstance),
   )
   const pairs = new Set(open.map(({ from, to }) => `${from} ${to}`))
   const oneWay = open.find(({ from, to }) => !pairs.has(`${to} ${from}`))
   return (
     oneWay &&
     notModelled(
-      (seats[oneWay.from] as DirectorInstance).director,
+      (instances[oneWay.from] as DirectorInstance).director,
       'auth_type AH with adverts in only one direction',
     )
   )
@@ -276,20 +286,21 @@ export function findReplay({ wiring: { seats, wires }, isFiltered }: PreEventSta
  */
 export function findEarlyReturn({ wiring, world }: PreEventState, event: SimulationEvent): Doubt | undefined {
   if (event.kind !== 'recovers' || event.tracker.kind !== 'interface') return undefined
-  const isAffected = (seat: DirectorInstance): boolean => {
-    const down = listWatches(seat.instance).filter(
+  const isAffected = (instance: DirectorInstance): boolean => {
+    const down = listWatches(instance.instance).filter(
       each =>
-        each.kind === 'interface' && findEffect(each, readTrackerValue(world, seat, keyOf(each))) === 'FAULT',
+        each.kind === 'interface' &&
+        findEffect(each, readTrackerValue(world, instance, keyOf(each))) === 'FAULT',
     )
-    const state = stateOf(world.reports, seat)
+    const state = stateOf(world.reports, instance)
     const hasLeftFault = typeof state === 'object' && state.role !== 'FAULT'
     return (
       (down.length > 1 || hasLeftFault) &&
       down.some(({ name }) => name === event.tracker.name) &&
-      findTraits(seat, {}).sharesFaultFlag
+      findTraits(instance, {}).sharesFaultFlag
     )
   }
-  const isFound = wiring.seats.some(seat => seat.director === event.director && isAffected(seat))
+  const isFound = wiring.seats.some(instance => instance.director === event.director && isAffected(instance))
   return isFound ? notModelled(event.director, 'the return of one of two failed interfaces') : undefined
 }
 
@@ -307,22 +318,22 @@ function mayCrash({ global, instances }: DescribedModel): boolean {
   })
 }
 
-function findUnmodelled({ seats, lots }: VrrpElection): Doubt | undefined {
-  for (const seat of seats) {
-    const subject = describeUnmodelled(seat)
-    if (subject !== undefined) return notModelled(seat.director, subject)
+function findUnmodelled({ seats: instances, lots: claimedVips }: VrrpElection): Doubt | undefined {
+  for (const instance of instances) {
+    const subject = describeUnmodelled(instance)
+    if (subject !== undefined) return notModelled(instance.director, subject)
   }
-  for (const { claims } of lots) {
+  for (const { claims } of claimedVips) {
     const hosts = new Set<unknown>()
     const first = claims[0]?.seat as DirectorInstance
-    for (const { seat } of claims) {
-      if (hosts.has(seat.host)) return notModelled(seat.director, 'a VIP in two instances')
-      hosts.add(seat.host)
+    for (const { seat: instance } of claims) {
+      if (hosts.has(instance.host)) return notModelled(instance.director, 'a VIP in two instances')
+      hosts.add(instance.host)
       const isAlike =
-        seat.instance.routerId?.value === first.instance.routerId?.value &&
-        familyOf(seat.instance) === familyOf(first.instance)
-      if (isAlike && seat.circle !== first.circle)
-        return notModelled(seat.director, `another interface for ${seat.instance.name}`)
+        instance.instance.routerId?.value === first.instance.routerId?.value &&
+        familyOf(instance.instance) === familyOf(first.instance)
+      if (isAlike && instance.circle !== first.circle)
+        return notModelled(instance.director, `another interface for ${instance.instance.name}`)
     }
   }
   return undefined

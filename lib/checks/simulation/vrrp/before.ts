@@ -31,7 +31,7 @@ export interface PreEventState extends InitialMachineState {
 
 export const zeroTimerPhases: TimerPhases = { phaseOf: () => 0, latenessOf: () => 0 }
 
-export function findPreEventState(arena: VrrpElection, world: AssumedState): PreEventState {
+export function findPreEventState(election: VrrpElection, world: AssumedState): PreEventState {
   const { reports, assumption } = world
   const ties: PreEventState['ties'] = {}
   const winsTie = (one: DirectorInstance, other: DirectorInstance): boolean => {
@@ -44,9 +44,9 @@ export function findPreEventState(arena: VrrpElection, world: AssumedState): Pre
   }
   const isDeaf: InitialMachineState['isFiltered'] = (sender, receiver) =>
     reportOf(reports, receiver).director.deafTo?.includes(sender.director) === true
-  const reported = explainAll(arena, world)
+  const reported = explainAll(election, world)
   const first: InitialMachineState = {
-    wiring: findAdvertTopology(arena, assumption),
+    wiring: findAdvertTopology(election, assumption),
     stances: reported,
     isFiltered: isDeaf,
     winsTie,
@@ -70,22 +70,24 @@ export function findPreEventState(arena: VrrpElection, world: AssumedState): Pre
   }
 }
 
-function explainAll({ seats }: VrrpElection, world: AssumedState): InitialInstanceState[] {
-  const implied = new Map(seats.map(seat => [seat, imply(world, seat)]))
-  const faulty = new Set(seats.flatMap(seat => (implied.get(seat)?.isFault ? [seat.unit] : [])))
-  const states = new Map(seats.map(seat => [seat, stateOf(world.reports, seat)]))
+function explainAll({ seats: instances }: VrrpElection, world: AssumedState): InitialInstanceState[] {
+  const implied = new Map(instances.map(instance => [instance, imply(world, instance)]))
+  const faulty = new Set(
+    instances.flatMap(instance => (implied.get(instance)?.isFault ? [instance.unit] : [])),
+  )
+  const states = new Map(instances.map(instance => [instance, stateOf(world.reports, instance)]))
   // The members of a sync group share their role, but the log may not show it for all.
   const roles = new Map<readonly DirectorInstance[], Role>()
   for (const [{ unit }, state] of states) {
     const role = state === 'off' ? state : state?.role
     if (role !== undefined && (role === 'FAULT' || !roles.has(unit))) roles.set(unit, role)
   }
-  return seats.map(seat => {
-    const condition = implied.get(seat) as InstanceCondition
-    const state = states.get(seat)
-    const isFaulty = faulty.has(seat.unit)
-    const guess = world.assumption.absent === seat.director ? 'off' : isFaulty ? 'FAULT' : 'BACKUP'
-    const role = roles.get(seat.unit) ?? guess
+  return instances.map(instance => {
+    const condition = implied.get(instance) as InstanceCondition
+    const state = states.get(instance)
+    const isFaulty = faulty.has(instance.unit)
+    const guess = world.assumption.absent === instance.director ? 'off' : isFaulty ? 'FAULT' : 'BACKUP'
+    const role = roles.get(instance.unit) ?? guess
     const priority = (state === 'off' ? undefined : state?.priority) ?? condition.priority
     const isStuck = role === 'FAULT' && !isFaulty
     const isExcused = condition.isFault && (role === 'MASTER' || role === 'BACKUP')
@@ -100,11 +102,11 @@ function explainAll({ seats }: VrrpElection, world: AssumedState): InitialInstan
   })
 }
 
-function imply(world: AssumedState, seat: DirectorInstance): InstanceCondition {
-  const effects = listActive(world, seat).map(each =>
-    findEffect(each, readTrackerValue(world, seat, keyOf(each))),
+function imply(world: AssumedState, instance: DirectorInstance): InstanceCondition {
+  const effects = listActive(world, instance).map(each =>
+    findEffect(each, readTrackerValue(world, instance, keyOf(each))),
   )
-  return toCondition(seat, effects, key => readTrackerValue(world, seat, key))
+  return toCondition(instance, effects, key => readTrackerValue(world, instance, key))
 }
 
 /**
@@ -142,10 +144,11 @@ function fillRoles(
   const machine = assembleMachine(start, zeroTimerPhases)
   if (findEarliestRoleChange(machine) === never) return { stances, surprises: 0, isUnsettled: false }
   const isUnsettled = !runMachine(machine, never)
-  const open = new Set(machine.nodes.map(({ seat }) => seat.unit))
-  for (const { seat } of machine.nodes) if (stateOf(reports, seat) !== undefined) open.delete(seat.unit)
+  const open = new Set(machine.nodes.map(({ seat: instance }) => instance.unit))
+  for (const { seat: instance } of machine.nodes)
+    if (stateOf(reports, instance) !== undefined) open.delete(instance.unit)
   const surprises = machine.nodes.filter(
-    ({ seat, changes }) => changes.length > 0 && !open.has(seat.unit),
+    ({ seat: instance, changes }) => changes.length > 0 && !open.has(instance.unit),
   ).length
   if (surprises > 0) return { stances, surprises, isUnsettled }
   return {

@@ -22,13 +22,13 @@ export function runMachine(machine: VrrpMachine, until: number): boolean {
   const { nodes } = machine
   const { interval, round, delay } = measure(nodes)
   const started = nodes.reduce((latest, { notBefore }) => Math.max(latest, notBefore), -never)
-  const patience = until === never ? maxRounds * (round + delay) : never
-  let horizon = machine.now + patience
+  const maxWait = until === never ? maxRounds * (round + delay) : never
+  let horizon = machine.now + maxWait
   for (let work = 0; work < maxWork; work += nodes.length) {
     deliver(machine)
     const calm = findEarliestRoleChange(machine)
     if (calm === never && until === never) return true
-    if (machine.now < started) horizon = Math.max(horizon, Math.max(calm, started) + patience)
+    if (machine.now < started) horizon = Math.max(horizon, Math.max(calm, started) + maxWait)
     else skip(machine, Math.floor((Math.min(calm, until) - machine.now - 2 * round) / interval) * interval)
     const next = nodes.reduce((soonest, { due }) => Math.min(soonest, due), until)
     if (next > horizon) return false

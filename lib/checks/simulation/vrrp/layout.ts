@@ -69,37 +69,37 @@ export function findLayout(hosts: readonly Host[], next?: Host): ElectionLayout 
 
 function makeLayout(hosts: readonly Host[], next?: Host): ElectionLayout {
   const present = hosts.flatMap(each => listDirectorInstances(each, false))
-  const seats = next === undefined ? present : [...present, ...listDirectorInstances(next, true)]
-  const networkOf = findNetworks(next === undefined ? [seats] : [present, seats])
+  const instances = next === undefined ? present : [...present, ...listDirectorInstances(next, true)]
+  const networkOf = findNetworks(next === undefined ? [instances] : [present, instances])
   const circles = Map.groupBy(
-    seats,
-    seat => `${networkOf(seat)} ${familyOf(seat.instance)} ${seat.instance.routerId?.value}`,
+    instances,
+    instance => `${networkOf(instance)} ${familyOf(instance.instance)} ${instance.instance.routerId?.value}`,
   )
-  for (const circle of circles.values()) for (const seat of circle) seat.circle = circle
-  const lots = listClaimedVips(seats)
+  for (const circle of circles.values()) for (const instance of circle) instance.circle = circle
+  const claimedVips = listClaimedVips(instances)
   const successions = Map.groupBy(
-    seats.filter(({ director }) => director === next?.name),
+    instances.filter(({ director }) => director === next?.name),
     // The oldest version has the least strict key.
     ({ instance }) => identifyInstance(instance, '0'),
   )
   const rootOf = connect([
-    ...new Set(seats.map(({ unit }) => unit)),
+    ...new Set(instances.map(({ unit }) => unit)),
     ...circles.values(),
     ...successions.values(),
-    ...lots.map(({ claims }) => claims.map(({ seat }) => seat)),
+    ...claimedVips.map(({ claims }) => claims.map(({ seat: instance }) => instance)),
   ])
-  const lotsByRoot = Map.groupBy(lots, ({ claims }) => rootOf((claims[0] as VipClaim).seat))
-  const arenas = [...Map.groupBy(seats, rootOf)].map(([root, own]) => ({
+  const claimedVipsByRoot = Map.groupBy(claimedVips, ({ claims }) => rootOf((claims[0] as VipClaim).seat))
+  const elections = [...Map.groupBy(instances, rootOf)].map(([root, own]) => ({
     seats: own,
-    lots: lotsByRoot.get(root) ?? [],
+    lots: claimedVipsByRoot.get(root) ?? [],
   }))
-  return { arenas, users: indexUsers(arenas) }
+  return { arenas: elections, users: indexUsers(elections) }
 }
 
 function listDirectorInstances(host: Host, isNext: boolean): DirectorInstance[] {
   const { instances, syncGroups } = host.model
   const groups = new Map(syncGroups.flatMap(group => group.members.map(({ value }) => [value, group])))
-  const seats = instances.map(
+  const members = instances.map(
     (instance, order): DirectorInstance => ({
       director: host.name,
       host,
@@ -110,9 +110,12 @@ function listDirectorInstances(host: Host, isNext: boolean): DirectorInstance[] 
       circle: [],
     }),
   )
-  for (const unit of Map.groupBy(seats, seat => groups.get(seat.instance.name) ?? seat).values())
-    for (const seat of unit) seat.unit = unit
-  return seats
+  for (const unit of Map.groupBy(
+    members,
+    instance => groups.get(instance.instance.name) ?? instance,
+  ).values())
+    for (const instance of unit) instance.unit = unit
+  return members
 }
 
 /** What two instances may have in common if they are on the same network, the strongest evidence first. */
@@ -134,7 +137,9 @@ interface Network {
  * So two interfaces count as connected if their instances have something in common. Two interfaces of one director never do.
  * A later one of `batches` cannot change what an earlier one has shown.
  */
-function findNetworks(batches: readonly (readonly DirectorInstance[])[]): (seat: DirectorInstance) => number {
+function findNetworks(
+  batches: readonly (readonly DirectorInstance[])[],
+): (instance: DirectorInstance) => number {
   const networks = new Map<string, Network>()
   const find = ({ director, instance }: DirectorInstance): Network => {
     const port = `${director}\0${instance.interface?.value ?? `\0${instance.name}`}`
@@ -153,24 +158,25 @@ function findNetworks(batches: readonly (readonly DirectorInstance[])[]): (seat:
   for (const batch of batches) {
     for (const listClues of clues) {
       const first = new Map<string, DirectorInstance>()
-      for (const seat of batch)
-        for (const clue of listClues(seat.instance)) join(find(first.getOrInsert(clue, seat)), find(seat))
+      for (const instance of batch)
+        for (const clue of listClues(instance.instance))
+          join(find(first.getOrInsert(clue, instance)), find(instance))
     }
   }
-  return seat => find(seat).id
+  return instance => find(instance).id
 }
 
-function listClaimedVips(seats: readonly DirectorInstance[]): ClaimedVips[] {
+function listClaimedVips(instances: readonly DirectorInstance[]): ClaimedVips[] {
   const wanted = new Map<string, { readonly claims: VipClaim[]; signature: string }>()
-  for (const [at, seat] of seats.entries()) {
-    const { instance } = seat
+  for (const [at, member] of instances.entries()) {
+    const { instance } = member
     const vips = instance.vips.map(vip => ({ address: vip.address, device: findDevice(instance, vip) }))
     // An instance without VIPs is known by its name, which no address can equal.
     if (vips.length === 0) vips.push({ address: `\0${instance.name}`, device: undefined })
     for (const { address, device } of vips) {
       const entry = wanted.getOrInsertComputed(address, () => ({ claims: [], signature: '' }))
-      if (entry.claims.at(-1)?.seat === seat) continue
-      entry.claims.push({ seat, device })
+      if (entry.claims.at(-1)?.seat === member) continue
+      entry.claims.push({ seat: member, device })
       entry.signature += `${at} ${device}\0`
     }
   }
@@ -183,11 +189,11 @@ function listClaimedVips(seats: readonly DirectorInstance[]): ClaimedVips[] {
 /** Union-find: returns a function that gives the same representative for all instances that the lists connect. */
 function connect(
   lists: readonly (readonly DirectorInstance[])[],
-): (seat: DirectorInstance) => DirectorInstance {
+): (instance: DirectorInstance) => DirectorInstance {
   const parents = new Map<DirectorInstance, DirectorInstance>()
-  const findRoot = (seat: DirectorInstance): DirectorInstance => {
+  const findRoot = (instance: DirectorInstance): DirectorInstance => {
     const path: DirectorInstance[] = []
-    let root = seat
+    let root = instance
     for (let above = parents.get(root); above !== undefined; above = parents.get(root)) {
       path.push(root)
       root = above
@@ -196,20 +202,20 @@ function connect(
     return root
   }
   for (const list of lists) {
-    for (const seat of list) {
-      const [root, own] = [findRoot(list[0] as DirectorInstance), findRoot(seat)]
+    for (const instance of list) {
+      const [root, own] = [findRoot(list[0] as DirectorInstance), findRoot(instance)]
       if (root !== own) parents.set(own, root)
     }
   }
   return findRoot
 }
 
-function indexUsers(arenas: readonly VrrpElection[]): ElectionLayout['users'] {
+function indexUsers(elections: readonly VrrpElection[]): ElectionLayout['users'] {
   const users = new Map<string, Map<string, Set<VrrpElection>>>()
-  for (const arena of arenas) {
-    for (const { director, instance } of arena.seats) {
+  for (const election of elections) {
+    for (const { director, instance } of election.seats) {
       const own = users.getOrInsertComputed(director, () => new Map())
-      for (const use of listUses(instance)) own.getOrInsertComputed(keyOf(use), () => new Set()).add(arena)
+      for (const use of listUses(instance)) own.getOrInsertComputed(keyOf(use), () => new Set()).add(election)
     }
   }
   return users

@@ -21,21 +21,23 @@ export function simulateEvent(situation: SimulatedCluster, event: Event): Failov
   const layout = findLayout(directors, next)
   const reports = findReports(situation)
   const resolved = new Map(
-    listConcerned(layout, event).map(arena => [arena, resolveElection(arena, reports, event)]),
+    listConcerned(layout, event).map(election => [election, resolveElection(election, reports, event)]),
   )
   const idle = findIdle(reports, event.director)
   const vips: VipFailoverResult[] = []
-  for (const arena of layout.arenas)
-    for (const course of resolved.get(arena)?.vips ?? idle(arena)) vips.push(course)
+  for (const election of layout.arenas)
+    for (const course of resolved.get(election)?.vips ?? idle(election)) vips.push(course)
   const changed = directors.map(each => (each === own ? apply(each, event) : each))
   const after = { ...situation, directors: addStates(changed, resolved.values()) }
   return dropSecondaries(situation, { after, vips })
 }
 
-function listConcerned({ arenas, users }: ElectionLayout, event: Event): VrrpElection[] {
+function listConcerned({ arenas: elections, users }: ElectionLayout, event: Event): VrrpElection[] {
   if (event.kind === 'fails' || event.kind === 'recovers')
     return [...(users.get(event.director)?.get(keyOf(event.tracker)) ?? [])]
-  return arenas.filter(({ seats }) => seats.some(({ director }) => director === event.director))
+  return elections.filter(({ seats: instances }) =>
+    instances.some(({ director }) => director === event.director),
+  )
 }
 
 const idles = new WeakMap<
@@ -47,13 +49,13 @@ const idles = new WeakMap<
 function findIdle(
   reports: AssumedState['reports'],
   director: string,
-): (arena: VrrpElection) => readonly VipFailoverResult[] {
+): (election: VrrpElection) => readonly VipFailoverResult[] {
   const known = idles
     .getOrInsertComputed(reports, () => new Map())
     .getOrInsertComputed(director, () => new WeakMap())
-  const make = (arena: VrrpElection): readonly VipFailoverResult[] =>
-    resolveUntouchedElection(arena, reports, director)
-  return arena => known.getOrInsertComputed(arena, make)
+  const make = (election: VrrpElection): readonly VipFailoverResult[] =>
+    resolveUntouchedElection(election, reports, director)
+  return election => known.getOrInsertComputed(election, make)
 }
 
 /** Applies an event to a director, except for the roles of its instances. */

@@ -19,9 +19,9 @@ export function findEffect(
   reading: TrackerValue,
 ): TrackerEffect {
   if (ignoredFor !== undefined) return 0
-  const hurts = (reading !== 0) !== (isReversed === true)
-  if (weight === 0) return hurts ? 'FAULT' : 0
-  if (kind !== 'file') return weight < 0 === hurts ? weight : 0
+  const affects = (reading !== 0) !== (isReversed === true)
+  if (weight === 0) return affects ? 'FAULT' : 0
+  if (kind !== 'file') return weight < 0 === affects ? weight : 0
   return reading * weight <= -254 ? 'FAULT' : Math.min(253, reading * weight)
 }
 

@@ -36,20 +36,20 @@ interface SimulatedAssumption {
 }
 
 export function resolveElection(
-  arena: VrrpElection,
+  election: VrrpElection,
   reports: AssumedState['reports'],
   event: SimulationEvent,
 ): ElectionResult {
-  const uses = findUses(arena.seats, event)
+  const uses = findUses(election.seats, event)
   const playIn = (before: PreEventState): SimulatedAssumption => {
     const plan = makePlan(before, event)
-    const trials = findTrials(arena, before, plan, event.kind === 'all start')
+    const trials = findTrials(election, before, plan, event.kind === 'all start')
     return { ending: { before, plan, machine: (trials[0] as Trial).machine, event, uses }, trials }
   }
-  const befores = listPreEventStates(arena, reports)
+  const befores = listPreEventStates(election, reports)
   const best = befores[0] as PreEventState
   const boots = event.kind === 'starts' || event.kind === 'reloads' || event.kind === 'all start'
-  const all = [...befores, ...(boots ? listPreLoadStates(arena, best) : [])].map(playIn)
+  const all = [...befores, ...(boots ? listPreLoadStates(election, best) : [])].map(playIn)
   const director = best.ties.guessedFor
   // With files alone, either winner of a tie gives a healthy start.
   if (director !== undefined && event.kind !== 'all start') {
@@ -58,27 +58,28 @@ export function resolveElection(
       lastWinsTies: true,
       doubt: { director, kind: 'address unknown' },
     } as const
-    all.push(playIn(findPreEventState(arena, { reports, assumption })))
+    all.push(playIn(findPreEventState(election, { reports, assumption })))
   }
-  const blindSpot = findUnsupportedFeature(arena, event) ?? findReplay(best) ?? findEarlyReturn(best, event)
+  const blindSpot =
+    findUnsupportedFeature(election, event) ?? findReplay(best) ?? findEarlyReturn(best, event)
   const { ending } = all[0] as SimulatedAssumption
   const trials = all.flatMap(each => each.trials)
-  const vips = arena.lots.map((lot, at): VipFailoverResult => {
-    const fate = trials[0]?.fates[at] as VipTrialOutcome
+  const vips = election.lots.map((claimed, at): VipFailoverResult => {
+    const outcome = trials[0]?.fates[at] as VipTrialOutcome
     const alike = trials
       .map(each => each.fates[at] as VipTrialOutcome)
-      .filter(each => isSameOutcome(each, fate))
+      .filter(each => isSameOutcome(each, outcome))
     const doubt = blindSpot ?? (alike.length < trials.length ? findDoubt(all, at) : undefined)
-    const isTracked = lot.claims.some(({ seat }) => uses.has(seat.unit))
+    const isTracked = claimed.claims.some(({ seat: instance }) => uses.has(instance.unit))
     return {
-      vips: lot.vips,
-      instance: nameInstanceOfVips(lot, event.director),
-      before: listVipOwners(lot, best),
-      after: fate.after,
+      vips: claimed.vips,
+      instance: nameInstanceOfVips(claimed, event.director),
+      before: listVipOwners(claimed, best),
+      after: outcome.after,
       ...joinTimes(alike),
-      ...(fate.isRestless && { isRestless: true }),
+      ...(outcome.isRestless && { isRestless: true }),
       ...(isTracked && { isTracked }),
-      obstacles: listObstacles(lot, fate, ending),
+      obstacles: listObstacles(claimed, outcome, ending),
       ...(doubt && { doubt }),
     }
   })
@@ -87,30 +88,39 @@ export function resolveElection(
 
 /** Returns the result for an election that an event on this director does not touch. */
 export function resolveUntouchedElection(
-  arena: VrrpElection,
+  election: VrrpElection,
   reports: AssumedState['reports'],
   director: string,
 ): readonly VipFailoverResult[] {
-  const before = listPreEventStates(arena, reports)[0] as PreEventState
+  const before = listPreEventStates(election, reports)[0] as PreEventState
   const event: SimulationEvent = { kind: 'nothing' }
   if (before.isUnsettled || findReplay(before) !== undefined) {
-    const { vips } = resolveElection(arena, reports, event)
+    const { vips } = resolveElection(election, reports, event)
     return vips.map((course, at) => ({
       ...course,
-      instance: nameInstanceOfVips(arena.lots[at] as ClaimedVips, director),
+      instance: nameInstanceOfVips(election.lots[at] as ClaimedVips, director),
     }))
   }
   const machine = assembleMachine(before, zeroTimerPhases)
   const ending: FinalState = { before, plan: makePlan(before, event), machine, event, uses: new Map() }
-  return arena.lots.map(lot => {
-    const after = listVipOwners(lot, before)
-    const obstacles = listObstacles(lot, { after, isRestless: false }, ending)
-    return { vips: lot.vips, instance: nameInstanceOfVips(lot, director), before: after, after, obstacles }
+  return election.lots.map(claimed => {
+    const after = listVipOwners(claimed, before)
+    const obstacles = listObstacles(claimed, { after, isRestless: false }, ending)
+    return {
+      vips: claimed.vips,
+      instance: nameInstanceOfVips(claimed, director),
+      before: after,
+      after,
+      obstacles,
+    }
   })
 }
 
 function nameInstanceOfVips({ claims }: ClaimedVips, director: string | undefined): string {
-  return (claims.findLast(({ seat }) => seat.director === director) ?? claims[0])?.seat.instance.name ?? ''
+  return (
+    (claims.findLast(({ seat: instance }) => instance.director === director) ?? claims[0])?.seat.instance
+      .name ?? ''
+  )
 }
 
 function keyOfOutcome({ after, isRestless }: VipTrialOutcome): string {
@@ -126,12 +136,12 @@ function isSameOutcome(one: VipTrialOutcome, { after, isRestless }: VipTrialOutc
 }
 
 /** Explains why the trials have different outcomes for some VIPs. `lot` is their index in the election. */
-function findDoubt(all: readonly SimulatedAssumption[], lot: number): Doubt {
-  const fates = all.map(({ trials }) => trials.map(each => each.fates[lot] as VipTrialOutcome))
-  const outcomes = new Map(fates.flat().map(each => [keyOfOutcome(each), each]))
+function findDoubt(all: readonly SimulatedAssumption[], claimed: number): Doubt {
+  const results = all.map(({ trials }) => trials.map(each => each.fates[claimed] as VipTrialOutcome))
+  const outcomes = new Map(results.flat().map(each => [keyOfOutcome(each), each]))
 
-  const own = new Set(fates[0]?.map(keyOfOutcome))
-  const differing = all.find((_, at) => fates[at]?.some(each => !own.has(keyOfOutcome(each))))
+  const own = new Set(results[0]?.map(keyOfOutcome))
+  const differing = all.find((_, at) => results[at]?.some(each => !own.has(keyOfOutcome(each))))
   const [one = [], other = []] = outcomes.values().map(({ after }) => after)
   const director =
     [...other, ...one].find(name => one.includes(name) !== other.includes(name)) ?? one[0] ?? ''
@@ -141,19 +151,19 @@ function findDoubt(all: readonly SimulatedAssumption[], lot: number): Doubt {
 }
 
 function joinTimes(
-  fates: readonly VipTrialOutcome[],
+  outcomes: readonly VipTrialOutcome[],
 ): Pick<VipFailoverResult, 'settled' | 'vacant' | 'shared'> {
   const join = (name: 'settled' | 'vacant' | 'shared'): SecondsRange => {
-    let [least, max] = [Number.POSITIVE_INFINITY, 0]
-    for (const fate of fates) {
-      least = Math.min(least, fate[name]?.least ?? 0)
-      max = Math.max(max, fate[name]?.most ?? 0)
+    let [min, max] = [Number.POSITIVE_INFINITY, 0]
+    for (const outcome of outcomes) {
+      min = Math.min(min, outcome[name]?.least ?? 0)
+      max = Math.max(max, outcome[name]?.most ?? 0)
     }
-    return { least: Math.round(least * 100) / 100, most: Math.round(max * 100) / 100 }
+    return { least: Math.round(min * 100) / 100, most: Math.round(max * 100) / 100 }
   }
   const [vacant, shared] = [join('vacant'), join('shared')]
   return {
-    ...(fates.some(({ settled }) => settled !== undefined) && { settled: join('settled') }),
+    ...(outcomes.some(({ settled }) => settled !== undefined) && { settled: join('settled') }),
     ...(vacant.most > 0 && { vacant }),
     ...(shared.most > 0 && { shared }),
   }
@@ -161,15 +171,15 @@ function joinTimes(
 
 function listStates({ before, machine, event, plan }: FinalState, boots: boolean): ElectionResult['states'] {
   const states = new Map<DirectorInstance, InstanceState>()
-  for (const { seat, role, condition } of machine.nodes) {
-    const reported = stateOf(before.world.reports, plan.forebears?.get(seat) ?? seat)
+  for (const { seat: instance, role, condition } of machine.nodes) {
+    const reported = stateOf(before.world.reports, plan.forebears?.get(instance) ?? instance)
     if (role === 'off' || reported === undefined) continue
     // A computed priority must not be mistaken for one that a log has shown, except where the trackers cannot imply it.
-    const isBooted = boots && seat.director === event.director
+    const isBooted = boots && instance.director === event.director
     const isKnown =
       (reported !== 'off' && reported.priority !== undefined) ||
-      (isBooted && condition.priority !== initialStateOf(before, seat).condition.priority)
-    states.set(seat, isKnown ? { role, priority: condition.priority } : { role })
+      (isBooted && condition.priority !== initialStateOf(before, instance).condition.priority)
+    states.set(instance, isKnown ? { role, priority: condition.priority } : { role })
   }
   return states
 }
@@ -184,10 +194,10 @@ interface FinalState {
   readonly uses: ReadonlyMap<readonly DirectorInstance[], DetailedTracker>
 }
 
-function findUses(seats: readonly DirectorInstance[], event: SimulationEvent): FinalState['uses'] {
+function findUses(instances: readonly DirectorInstance[], event: SimulationEvent): FinalState['uses'] {
   const uses = new Map<readonly DirectorInstance[], DetailedTracker>()
   if (event.kind !== 'fails' && event.kind !== 'recovers') return uses
-  for (const { director, instance, unit } of seats) {
+  for (const { director, instance, unit } of instances) {
     if (director !== event.director) continue
     const use = listUses(instance).find(each => isSameTracker(each, event.tracker))
     if (use !== undefined && (!uses.has(unit) || !use.ignoredFor)) uses.set(unit, use)
@@ -196,15 +206,17 @@ function findUses(seats: readonly DirectorInstance[], event: SimulationEvent): F
 }
 
 function listObstacles(
-  lot: ClaimedVips,
+  claimed: ClaimedVips,
   { after, isRestless }: Pick<VipTrialOutcome, 'after' | 'isRestless'>,
   ending: FinalState,
 ): FailoverObstacle[] {
   const { before, machine, event, uses } = ending
-  const isReplaced = (seat: DirectorInstance): boolean =>
-    event.kind === 'reloads' && seat.director === event.director && !seat.isNext
-  const nodes = lot.claims.flatMap(({ seat }) => (isReplaced(seat) ? [] : nodeOf(before, machine, seat)))
-  const vipOwners = nodes.filter(({ seat }) => after.includes(seat.director))
+  const isReplaced = (instance: DirectorInstance): boolean =>
+    event.kind === 'reloads' && instance.director === event.director && !instance.isNext
+  const nodes = claimed.claims.flatMap(({ seat: instance }) =>
+    isReplaced(instance) ? [] : nodeOf(before, machine, instance),
+  )
+  const vipOwners = nodes.filter(({ seat: instance }) => after.includes(instance.director))
   if (vipOwners.length > 1 || isRestless) return explainSplit(vipOwners, ending)
   const [holder] = vipOwners
   if (holder !== undefined && (event.kind !== 'fails' || !uses.has(holder.seat.unit)))
@@ -213,7 +225,7 @@ function listObstacles(
     name => name !== (holder?.seat.director ?? (event.kind === 'reloads' ? undefined : event.director)),
   )
   return others.flatMap(name => {
-    const node = nodes.find(({ seat }) => seat.director === name)
+    const node = nodes.find(({ seat: instance }) => instance.director === name)
     return explainStandby(name, node, holder, ending) ?? []
   })
 }
@@ -270,7 +282,7 @@ function explainLateness(
   nodes: readonly SimulatedInstance[],
   { before, event }: FinalState,
 ): FailoverObstacle[] {
-  const { seat, changes } = vipOwner
+  const { seat: member, changes } = vipOwner
   const hasPreempted =
     changes.length > 0 &&
     nodes.some(each => each.role === 'BACKUP' && initialStateOf(before, each.seat).role === 'MASTER')
@@ -280,8 +292,8 @@ function explainLateness(
   )
   const seconds = slowest.settings.preemptDelay
   if (hasPreempted && seconds > 0 && (changes.at(-1) ?? 0) >= seconds) {
-    const place = at(seat, slowest.seat.instance.candidate?.conduct?.delayMark)
-    return [{ kind: 'preempt delay', director: seat.director, seconds, ...place }]
+    const place = at(member, slowest.seat.instance.candidate?.conduct?.delayMark)
+    return [{ kind: 'preempt delay', director: member.director, seconds, ...place }]
   }
   if (event.kind !== 'reloads') return []
   return nodes
@@ -292,7 +304,7 @@ function explainLateness(
     .map(({ seat: { director, instance }, seat: own, condition: { priority: backup } }) => ({
       ...toObstacle(
         { kind: 'nopreempt', instance: instance.name, master: vipOwner.condition.priority, backup },
-        { director, holder: seat.director },
+        { director, holder: member.director },
       ),
       ...at(own, instance.nopreempt),
     }))
@@ -370,11 +382,11 @@ function listFailing(
   { plan }: FinalState,
   causesFault: boolean,
 ): TrackerRef[] {
-  const found = nodes.flatMap(({ seat }) =>
-    listWatches(seat.instance).filter(watch => {
+  const found = nodes.flatMap(({ seat: instance }) =>
+    listWatches(instance.instance).filter(watch => {
       const key = keyOf(watch)
-      const now = findEffect(watch, plan.readAfter(seat, key))
-      const healthy = findEffect(watch, findTrackers(seat.host.model).get(key)?.healthy ?? 0)
+      const now = findEffect(watch, plan.readAfter(instance, key))
+      const healthy = findEffect(watch, findTrackers(instance.host.model).get(key)?.healthy ?? 0)
       return causesFault ? now === 'FAULT' : Number(now) < Number(healthy)
     }),
   )

@@ -22,8 +22,8 @@ export function simulateHealthyStart(hosts: readonly Host[]): FailoverResult {
     }),
   )
   const reports = findReports({ directors: stopped })
-  const resolved = findLayout(stopped).arenas.map(arena =>
-    resolveElection(arena, reports, { kind: 'all start' }),
+  const resolved = findLayout(stopped).arenas.map(election =>
+    resolveElection(election, reports, { kind: 'all start' }),
   )
   const running = stopped.map((each): Director => ({ ...each, keepalived: 'running' }))
   return {

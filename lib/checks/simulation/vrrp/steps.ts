@@ -40,7 +40,7 @@ export interface EventPlan {
   /** Plans with the same key have the same result. */
   readonly key?: string
   /** Returns the value of a tracker after the event. */
-  readonly readAfter: (seat: DirectorInstance, key: string) => TrackerValue
+  readonly readAfter: (instance: DirectorInstance, key: string) => TrackerValue
   /** For each instance after a reload, the same one before it. */
   readonly forebears?: ReadonlyMap<DirectorInstance, DirectorInstance>
 }
@@ -50,7 +50,7 @@ const firstAnswer = 0.001
 
 export function makePlan(before: PreEventState, event: SimulationEvent): EventPlan {
   const { world, wiring } = before
-  const readAfter: EventPlan['readAfter'] = (seat, key) => readTrackerValue(world, seat, key)
+  const readAfter: EventPlan['readAfter'] = (instance, key) => readTrackerValue(world, instance, key)
   const own = wiring.seats.filter(({ director }) => event.kind === 'all start' || director === event.director)
   switch (event.kind) {
     case 'nothing':
@@ -63,7 +63,7 @@ export function makePlan(before: PreEventState, event: SimulationEvent): EventPl
       return planTracker(before, own, event)
     case 'starts':
     case 'all start': {
-      const stopped = own.filter(seat => initialStateOf(before, seat).role === 'off')
+      const stopped = own.filter(instance => initialStateOf(before, instance).role === 'off')
       return { steps: listUnits(stopped).flatMap(unit => planBoot(before, unit)), readAfter }
     }
     case 'reloads':
@@ -73,30 +73,31 @@ export function makePlan(before: PreEventState, event: SimulationEvent): EventPl
 
 export function initialStateOf(
   { wiring, stances }: PreEventState,
-  seat: DirectorInstance,
+  instance: DirectorInstance,
 ): InitialInstanceState {
-  return stances[wiring.places.get(seat) ?? 0] as InitialInstanceState
+  return stances[wiring.places.get(instance) ?? 0] as InitialInstanceState
 }
 
 export function nodeOf(
   { wiring }: PreEventState,
   { nodes }: Pick<VrrpMachine, 'nodes'>,
-  seat: DirectorInstance,
+  instance: DirectorInstance,
 ): SimulatedInstance {
-  return nodes[wiring.places.get(seat) ?? 0] as SimulatedInstance
+  return nodes[wiring.places.get(instance) ?? 0] as SimulatedInstance
 }
 
-function listUnits(seats: readonly DirectorInstance[]): (readonly DirectorInstance[])[] {
-  return unique(seats.map(({ unit }) => unit))
+function listUnits(instances: readonly DirectorInstance[]): (readonly DirectorInstance[])[] {
+  return unique(instances.map(({ unit }) => unit))
 }
 
 function endAll(
   before: PreEventState,
-  seats: readonly DirectorInstance[],
-  resigns: (seat: DirectorInstance) => boolean,
+  instances: readonly DirectorInstance[],
+  resigns: (instance: DirectorInstance) => boolean,
 ): Step {
   const apply = (machine: VrrpMachine): void => {
-    for (const seat of seats) stopInstance(machine, nodeOf(before, machine, seat), resigns(seat))
+    for (const instance of instances)
+      stopInstance(machine, nodeOf(before, machine, instance), resigns(instance))
   }
   return { at: 0, apply }
 }
@@ -123,21 +124,21 @@ function planTracker(
   const key = keyOf(event.tracker)
   const known = own[0] && findTrackers(own[0].host.model).get(key)
   const reading = (event.kind === 'fails' ? known?.failed : known?.healthy) ?? 0
-  const readAfter: EventPlan['readAfter'] = (seat, each) =>
-    each === key && seat.director === event.director ? reading : readTrackerValue(world, seat, each)
+  const readAfter: EventPlan['readAfter'] = (instance, each) =>
+    each === key && instance.director === event.director ? reading : readTrackerValue(world, instance, each)
   const [links, conditions] = [
     new Map<DirectorInstance, InstanceCondition>(),
     new Map<DirectorInstance, InstanceCondition>(),
   ]
   const { kind, name } = event.tracker
   const isIt = (watch: DetailedTracker): boolean => isSameTracker(watch, event.tracker)
-  for (const seat of own) {
-    const watches = listActive(world, seat)
-    if (!watches.some(isIt) && (kind !== 'interface' || seat.instance.interface?.value !== name)) continue
-    const { role, condition, offset, isStuck, isExcused } = initialStateOf(before, seat)
+  for (const instance of own) {
+    const watches = listActive(world, instance)
+    if (!watches.some(isIt) && (kind !== 'interface' || instance.instance.interface?.value !== name)) continue
+    const { role, condition, offset, isStuck, isExcused } = initialStateOf(before, instance)
     if (role === 'off') continue
     const effects = watches.map((watch): TrackerEffect => {
-      const effect = findEffect(watch, readAfter(seat, keyOf(watch)))
+      const effect = findEffect(watch, readAfter(instance, keyOf(watch)))
       return effect === 'FAULT' && isExcused && !isIt(watch) ? 0 : effect
     })
     // The offset may have come from the former content of this file.
@@ -145,24 +146,24 @@ function planTracker(
       kind === 'file' &&
       event.kind === 'recovers' &&
       !watches.some(({ kind, isReversed }) => kind === 'script' && isReversed)
-    const after = toCondition(seat, [...effects, isExplained ? 0 : offset, isStuck ? 'FAULT' : 0], each =>
-      readAfter(seat, each),
+    const after = toCondition(instance, [...effects, isExplained ? 0 : offset, isStuck ? 'FAULT' : 0], each =>
+      readAfter(instance, each),
     )
-    if (after.isCut !== condition.isCut) links.set(seat, { ...condition, isCut: after.isCut })
+    if (after.isCut !== condition.isCut) links.set(instance, { ...condition, isCut: after.isCut })
     if (
       after.isCut !== condition.isCut ||
       after.isFault !== condition.isFault ||
       after.priority !== condition.priority
     )
-      conditions.set(seat, after)
+      conditions.set(instance, after)
   }
   const noticed = known?.noticed(reading) ?? { least: 0, most: 0 }
   // A VIP may depend on an interface that no instance tracks.
   if (conditions.size === 0) return { steps: [], readAfter, key: kind === 'interface' ? undefined : '' }
   // It makes no difference which member takes a sync group into the FAULT state.
-  const effects = [...conditions].map(([seat, { isFault, priority }]) => {
-    const isOnlyFault = isFault && priority === initialStateOf(before, seat).condition.priority
-    return isOnlyFault ? `${seat.unit[0]?.order}` : `${seat.order} ${isFault} ${priority}`
+  const effects = [...conditions].map(([instance, { isFault, priority }]) => {
+    const isOnlyFault = isFault && priority === initialStateOf(before, instance).condition.priority
+    return isOnlyFault ? `${instance.unit[0]?.order}` : `${instance.order} ${isFault} ${priority}`
   })
   const planKey = `${event.director} ${noticed.least} ${noticed.most} ${unique(effects)}`
   if (kind !== 'interface')
@@ -179,16 +180,16 @@ function planReload(
   const { keepalived } = reportOf(reports, own[0] as DirectorInstance).director
   if (keepalived === 'stopped' || keepalived === 'host down' || assumption.absent === own[0]?.director)
     return { steps: [] }
-  const identify = (seat: DirectorInstance): string =>
-    identifyInstance(seat.instance, findTraits(seat, assumption).version)
-  const byKey = new Map(next.toReversed().map(seat => [identify(seat), seat]))
+  const identify = (instance: DirectorInstance): string =>
+    identifyInstance(instance.instance, findTraits(instance, assumption).version)
+  const byKey = new Map(next.toReversed().map(instance => [identify(instance), instance]))
   const forebears = new Map(
-    old.flatMap(seat =>
-      byKey.has(identify(seat)) ? [[byKey.get(identify(seat)) as DirectorInstance, seat]] : [],
+    old.flatMap(instance =>
+      byKey.has(identify(instance)) ? [[byKey.get(identify(instance)) as DirectorInstance, instance]] : [],
     ),
   )
   const steps = [
-    endAll(before, old, seat => !byKey.has(identify(seat))),
+    endAll(before, old, instance => !byKey.has(identify(instance))),
     ...listUnits(next).flatMap(unit => planBoot(before, unit, forebears)),
   ]
   return { steps, forebears }
@@ -212,10 +213,10 @@ function planBoot(
   const start = runsWhileDelayed ? 0 : delay
   const times = { notBefore: delay, deafUntil: isDeafWhileDelayed ? delay : 0 }
   const weighAll = (hasAnswers: boolean) =>
-    new Map(unit.map(seat => [seat, weighBooted(before, seat, hasAnswers, forebears)]))
+    new Map(unit.map(instance => [instance, weighBooted(before, instance, hasAnswers, forebears)]))
   const conditions = weighAll(false)
-  const roleOf = ({ seat }: SimulatedInstance): Role => {
-    const forebear = forebears?.get(seat)
+  const roleOf = ({ seat: instance }: SimulatedInstance): Role => {
+    const forebear = forebears?.get(instance)
     return forebear === undefined ? 'off' : initialStateOf(before, forebear).role
   }
   const apply = (machine: VrrpMachine): void => {
@@ -232,17 +233,17 @@ function planBoot(
  */
 function weighBooted(
   before: PreEventState,
-  seat: DirectorInstance,
+  instance: DirectorInstance,
   hasAnswers: boolean,
   forebears: EventPlan['forebears'],
 ): InstanceCondition {
   const { world } = before
   const isReload = forebears !== undefined
-  const waits = !isReload || !findTraits(seat, world.assumption).trustsNewScripts
+  const waits = !isReload || !findTraits(instance, world.assumption).trustsNewScripts
   let isWaiting = false
-  const watches = listActive(world, seat)
+  const watches = listActive(world, instance)
   const effects = watches.map((watch): TrackerEffect => {
-    const reading = readTrackerValue(world, seat, keyOf(watch))
+    const reading = readTrackerValue(world, instance, keyOf(watch))
     if (watch.kind !== 'script') return findEffect(watch, reading)
     // If keepalived already has the result of a script, it forgets `reverse`.
     const forward = {
@@ -250,13 +251,13 @@ function weighBooted(
       weight: watch.isReversed ? 0 - watch.weight : watch.weight,
       isReversed: undefined,
     }
-    if (isReload && runsScript(world, seat, keyOf(watch))) return findEffect(forward, reading)
+    if (isReload && runsScript(world, instance, keyOf(watch))) return findEffect(forward, reading)
     if (hasAnswers) return findEffect(watch, reading)
 
     isWaiting ||= waits && watch.weight === 0
     return 0
   })
-  const forebear = forebears?.get(seat)
+  const forebear = forebears?.get(instance)
   const { offset = 0, isStuck = false } = forebear === undefined ? {} : initialStateOf(before, forebear)
   // An earlier reload may have caused an unexplained priority or FAULT state.
   // Otherwise a tracker causes it, and it persists.
@@ -267,7 +268,7 @@ function weighBooted(
     ? [offset, isStuck && !world.assumption.isCured ? 'FAULT' : 0]
     : []
   return {
-    ...toCondition(seat, [...effects, ...unexplained], key => readTrackerValue(world, seat, key)),
+    ...toCondition(instance, [...effects, ...unexplained], key => readTrackerValue(world, instance, key)),
     isWaiting,
   }
 }

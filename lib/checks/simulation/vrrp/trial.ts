@@ -39,22 +39,22 @@ const latest = new WeakMap<PreEventState, { readonly key: string; readonly trial
  * Consecutive trackers of a large sync group often have the same effect.
  */
 export function findTrials(
-  arena: VrrpElection,
+  election: VrrpElection,
   before: PreEventState,
   plan: EventPlan,
   isOnce: boolean,
 ): readonly Trial[] {
   const known = latest.get(before)
   if (known !== undefined && known.key === plan.key) return known.trials
-  const trials = runTrials(arena, before, plan, isOnce)
+  const trials = runTrials(election, before, plan, isOnce)
   if (plan.key !== undefined) latest.set(before, { key: plan.key, trials })
   return trials
 }
 
-function runTrials(arena: VrrpElection, before: PreEventState, plan: EventPlan, isOnce: boolean): Trial[] {
+function runTrials(election: VrrpElection, before: PreEventState, plan: EventPlan, isOnce: boolean): Trial[] {
   const steps = plan.steps.toSorted((one, other) => one.at - other.at)
   const trials: Trial[] = []
-  for (const chance of isOnce ? [zeroTimerPhases] : listTimerPhases(arena, before)) {
+  for (const chance of isOnce ? [zeroTimerPhases] : listTimerPhases(election, before)) {
     const machine = assembleMachine(before, chance)
     for (const { at, apply } of steps) {
       if (at > machine.now) runMachine(machine, at)
@@ -65,7 +65,7 @@ function runTrials(arena: VrrpElection, before: PreEventState, plan: EventPlan, 
     const restlessFrom = isCalm || runMachine(machine, never) ? never : machine.now / 2
     trials.push({
       machine,
-      fates: arena.lots.map(lot => findTrialOutcome(lot, before, plan, machine, restlessFrom)),
+      fates: election.lots.map(claimed => findTrialOutcome(claimed, before, plan, machine, restlessFrom)),
     })
     // No timer has played a part.
     if (isCalm && machine.now === 0) break
@@ -77,8 +77,11 @@ function runTrials(arena: VrrpElection, before: PreEventState, plan: EventPlan, 
  * Returns the timer phases to try.
  * First the extremes: just after an advert and just before one, with each director as the fastest. Then some mixtures.
  */
-function listTimerPhases({ seats }: VrrpElection, { world, wiring }: PreEventState): TimerPhases[] {
-  const names = unique(seats.map(({ director }) => director))
+function listTimerPhases(
+  { seats: instances }: VrrpElection,
+  { world, wiring }: PreEventState,
+): TimerPhases[] {
+  const names = unique(instances.map(({ director }) => director))
   const extremes = names.slice(0, 8).flatMap(fastest =>
     [0.001, 0.999].map(phase => ({
       phaseOf: () => phase,
@@ -90,15 +93,18 @@ function listTimerPhases({ seats }: VrrpElection, { world, wiring }: PreEventSta
     wiring.wires.every(({ refusal }) => refusal === undefined) &&
     new Set(wiring.settings.map(({ interval }) => interval)).size === 1
   const mixtures = Array.from(
-    { length: isSimple ? 0 : seats.length > 40 ? 2 : 12 },
+    { length: isSimple ? 0 : instances.length > 40 ? 2 : 12 },
     (_, round): TimerPhases => {
-      const draw = (seat: DirectorInstance, salt: number): number =>
-        scatter(round * 7919 + reportOf(world.reports, seat).order * 104_729 + salt)
+      const draw = (instance: DirectorInstance, salt: number): number =>
+        scatter(round * 7919 + reportOf(world.reports, instance).order * 104_729 + salt)
       // The members of a sync group have become MASTER together, so those with the same interval send together.
       return {
-        phaseOf: seat =>
-          draw(seat, (seat.unit[0]?.order ?? 0) * 31 + seat.instance.advertInterval.value * 1009 + 1),
-        latenessOf: seat => draw(seat, 0) * lateness,
+        phaseOf: instance =>
+          draw(
+            instance,
+            (instance.unit[0]?.order ?? 0) * 31 + instance.instance.advertInterval.value * 1009 + 1,
+          ),
+        latenessOf: instance => draw(instance, 0) * lateness,
       }
     },
   )
@@ -112,47 +118,48 @@ function scatter(seed: number): number {
 
 /** True unless the VIP is on an interface without link, where it is of no use. */
 function isUsable(
-  { seat, device }: VipClaim,
-  readIn: (seat: DirectorInstance, key: string) => TrackerValue,
+  { seat: instance, device }: VipClaim,
+  readIn: (member: DirectorInstance, key: string) => TrackerValue,
 ): boolean {
-  return device === undefined || readIn(seat, keyOf({ kind: 'interface', name: device })) === 0
+  return device === undefined || readIn(instance, keyOf({ kind: 'interface', name: device })) === 0
 }
 
 const knownVipOwners = new WeakMap<PreEventState, Map<ClaimedVips, readonly string[]>>()
 
-export function listVipOwners(lot: ClaimedVips, before: PreEventState): readonly string[] {
+export function listVipOwners(claimed: ClaimedVips, before: PreEventState): readonly string[] {
   const holds = (claim: VipClaim): boolean =>
     initialStateOf(before, claim.seat).role === 'MASTER' &&
-    isUsable(claim, (seat, key) => readTrackerValue(before.world, seat, key))
+    isUsable(claim, (instance, key) => readTrackerValue(before.world, instance, key))
   return knownVipOwners
     .getOrInsertComputed(before, () => new Map())
-    .getOrInsertComputed(lot, () => listNames(before, lot.claims.filter(holds)))
+    .getOrInsertComputed(claimed, () => listNames(before, claimed.claims.filter(holds)))
 }
 
 function listNames({ world }: PreEventState, claims: readonly VipClaim[]): string[] {
-  if (claims.length <= 1) return claims.map(({ seat }) => seat.director)
-  const names = new Set(claims.map(({ seat }) => seat.director))
+  if (claims.length <= 1) return claims.map(({ seat: instance }) => instance.director)
+  const names = new Set(claims.map(({ seat: instance }) => instance.director))
   return [...world.reports.keys()].filter(name => names.has(name))
 }
 
 function findTrialOutcome(
-  lot: ClaimedVips,
+  claimed: ClaimedVips,
   before: PreEventState,
   plan: EventPlan,
   machine: VrrpMachine,
   restlessFrom: number,
 ): VipTrialOutcome {
-  const first = listVipOwners(lot, before)
-  const isStill = ({ seat }: VipClaim): boolean => nodeOf(before, machine, seat).changes.length === 0
+  const first = listVipOwners(claimed, before)
+  const isStill = ({ seat: instance }: VipClaim): boolean =>
+    nodeOf(before, machine, instance).changes.length === 0
   // Only a plan without a key can change an interface.
-  if (plan.key !== undefined && lot.claims.every(isStill))
+  if (plan.key !== undefined && claimed.claims.every(isStill))
     return { after: first, isRestless: false, ...timeless }
-  const spans = lot.claims
+  const spans = claimed.claims
     .filter(claim => isUsable(claim, plan.readAfter))
     .map(claim => {
       const { changes } = nodeOf(before, machine, claim.seat)
       const times = initialStateOf(before, claim.seat).role === 'MASTER' ? [-never, ...changes] : changes
-      return { claim, times: isLost(lot, claim, before, plan) && times[0] === 0 ? times.slice(2) : times }
+      return { claim, times: isLost(claimed, claim, before, plan) && times[0] === 0 ? times.slice(2) : times }
     })
   const listClaimsAt = (time: number): VipClaim[] =>
     spans.filter(({ times }) => times.findLastIndex(each => each <= time) % 2 === 0).map(({ claim }) => claim)
@@ -176,8 +183,8 @@ function findTrialOutcome(
   }
   // The first state also lasts while keepalived has not noticed the event.
   const count = (seconds: number, isFirst: boolean): SecondsRange => {
-    const { least, most } = (isFirst && plan.noticed) || none
-    return { least: seconds + least, most: seconds + most }
+    const { least: min, most: max } = (isFirst && plan.noticed) || none
+    return { least: seconds + min, most: seconds + max }
   }
   return {
     after,
@@ -194,11 +201,11 @@ function findTrialOutcome(
  */
 function isLost(
   { claims }: ClaimedVips,
-  { seat }: VipClaim,
+  { seat: instance }: VipClaim,
   before: PreEventState,
   { forebears }: EventPlan,
 ): boolean {
-  const forebear = forebears?.get(seat)
+  const forebear = forebears?.get(instance)
   if (forebears === undefined || forebear === undefined || initialStateOf(before, forebear).role !== 'MASTER')
     return false
   return claims.some(

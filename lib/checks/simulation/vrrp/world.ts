@@ -63,11 +63,11 @@ export function reportOf(all: AssumedState['reports'], { director }: DirectorIns
 /** Returns the reported state of an instance: `off` if it does not run, and undefined if its state is unknown. */
 export function stateOf(
   all: AssumedState['reports'],
-  seat: DirectorInstance,
+  instance: DirectorInstance,
 ): InstanceState | 'off' | undefined {
-  const { keepalived, instances } = reportOf(all, seat).director
-  if (seat.isNext || keepalived === 'stopped' || keepalived === 'host down') return 'off'
-  return Object.hasOwn(instances, seat.instance.name) ? instances[seat.instance.name] : undefined
+  const { keepalived, instances } = reportOf(all, instance).director
+  if (instance.isNext || keepalived === 'stopped' || keepalived === 'host down') return 'off'
+  return Object.hasOwn(instances, instance.instance.name) ? instances[instance.instance.name] : undefined
 }
 
 /**
@@ -76,22 +76,27 @@ export function stateOf(
  */
 export function readTrackerValue(
   { reports: all, assumption }: AssumedState,
-  seat: DirectorInstance,
+  instance: DirectorInstance,
   key: string,
 ): TrackerValue {
-  const { director, failing } = reportOf(all, seat)
+  const { director, failing } = reportOf(all, instance)
   const fails = failing.has(key) || assumption.failing?.get(director.name)?.has(key)
-  const known = findTrackers(director.model).get(key) ?? findTrackers(seat.host.model).get(key)
+  const known = findTrackers(director.model).get(key) ?? findTrackers(instance.host.model).get(key)
   return (fails ? known?.failed : known?.healthy) ?? 0
 }
 
 /** Returns the trackers of an instance that keepalived really uses under the assumption. */
-export function listActive({ assumption }: AssumedState, seat: DirectorInstance): readonly DetailedTracker[] {
-  const all = listWatches(seat.instance)
+export function listActive(
+  { assumption }: AssumedState,
+  instance: DirectorInstance,
+): readonly DetailedTracker[] {
+  const all = listWatches(instance.instance)
   const { dropsScripts, dropsProcesses } = assumption
   if (!dropsScripts && !dropsProcesses) return all
   return all.filter(
-    each => !(dropsScripts && isDroppable(seat, each)) && !(dropsProcesses && isDoubtfulProcess(seat, each)),
+    each =>
+      !(dropsScripts && isDroppable(instance, each)) &&
+      !(dropsProcesses && isDoubtfulProcess(instance, each)),
   )
 }
 
@@ -105,10 +110,10 @@ export function isDoubtfulProcess({ host }: DirectorInstance, { kind, isOfGroup 
 /** True if keepalived runs this script. It only does if some instance of the loaded file uses it. */
 export function runsScript(
   { reports: all, assumption }: AssumedState,
-  seat: DirectorInstance,
+  member: DirectorInstance,
   key: string,
 ): boolean {
-  const { model } = reportOf(all, seat).director
+  const { model } = reportOf(all, member).director
   if (!findTrackers(model).get(key)?.isUsed) return false
   return (
     !assumption.dropsScripts ||
@@ -143,11 +148,11 @@ export function isDroppable(
 }
 
 export function toCondition(
-  seat: DirectorInstance,
+  member: DirectorInstance,
   effects: readonly TrackerEffect[],
   readInterface: (key: string) => TrackerValue,
 ): InstanceCondition {
-  const { instance } = seat
+  const { instance } = member
   const lacksPeers = instance.unicastPeers.length === 0 && hasSwitch(instance, 'unicast_fault_no_peer')
   const own = instance.interface?.value
   return {

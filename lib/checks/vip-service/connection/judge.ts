@@ -100,8 +100,8 @@ export function judgeTime(
       values: { seconds, ...values },
     })
   }
-  const least: Finding = judge(totalMs)
-  if (least.state !== 'OK' || lostMs === 0 || judge((totalMs ?? 0) + lostMs).state === 'OK') return least
+  const min: Finding = judge(totalMs)
+  if (min.state !== 'OK' || lostMs === 0 || judge((totalMs ?? 0) + lostMs).state === 'OK') return min
   return server.report(
     'cannot-ask',
     say`${server.name} answers, but its speed is unknown, because ${overload.text}`,

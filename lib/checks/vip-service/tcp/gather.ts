@@ -28,17 +28,17 @@ export async function gatherTcp(
   // Every local user can read a command line, but the texts of a file may be secret.
   const hide =
     options['extra-opts'].length > 0 && (await import('../http/gather/redact.ts')).hideWords([send, quit])
-  const asking = (words: Partial<TcpRequest>) => async (target: Target, until: Deadline) => {
+  const neededProbes = (words: Partial<TcpRequest>) => async (target: Target, until: Deadline) => {
     const request = { target: { ...target, tls, proxyProtocol: proxyVersionOf(options) }, ...words }
     const attempt = await attemptTcp(request, probes, until)
     return hide && attempt.received ? { ...attempt, received: hide(attempt.received) } : attempt
   }
   if (options.protocol === undefined)
-    return probeService(options, vip, probes, deadline, asking(conversation), asking({}))
+    return probeService(options, vip, probes, deadline, neededProbes(conversation), neededProbes({}))
   const { hidePassword, readHandshakeRequest } = await import('../exchange/gather.ts')
   const exchange = await readHandshakeRequest(options.protocol, options, probes)
   if (!exchange.ok) return factsWithoutRequests(exchange)
-  const ask = asking({ exchange: { ...exchange.value, asksCondition: true } })
+  const ask = neededProbes({ exchange: { ...exchange.value, asksCondition: true } })
   const facts = await probeService(options, vip, probes, deadline, async (target, until) =>
     hidePassword(await ask(target, until), exchange.value),
   )

@@ -1,7 +1,7 @@
 /** Records what the checks of a host read, so that the agent can collect the settings without reading anything twice. */
 
 import type { CommandOutcome, FirewallSnapshot, Outcome, Probes } from '@lvs/checks/probe'
-import { storeGap } from '@lvs/plugin/runner'
+import { stateDirectoryGap } from '@lvs/plugin/runner'
 
 /** The commands whose output is reused. */
 const reused: RegExp = /(?:^|\/)(ip -j -d address show|ss -Hlntu|tc qdisc show|ipvsadm -L --timeout)$/
@@ -43,7 +43,7 @@ export class ProbeRecorder {
         this.outputs.get([program, ...argv].join(' ')) ?? probes.command(program, argv, deadline),
       share: (name, read) => this.#shared.getOrInsertComputed(name, read) as ReturnType<typeof read>,
       // A section has its own gap, which changes no result.
-      noteGap: gap => gap.kind === storeGap.kind && probes.noteGap?.(gap),
+      noteGap: gap => gap.kind === stateDirectoryGap.kind && probes.noteGap?.(gap),
     }
   }
 }

@@ -39,7 +39,7 @@ const longSeconds: number = (2 * slowMs) / 1000
 /** The kernel keeps a connection for so many seconds after its reset. */
 const recentSeconds: number = 10
 /** The minimum share of long or reset connections on an outlier. Its siblings must have at most a quarter of its share. */
-const leastShares = { long: 1 / 3, reset: 0.8 } as const
+const minShares = { long: 1 / 3, reset: 0.8 } as const
 const factor: number = 4
 /** The minimum statistical evidence for an outlier. Chance produces that much about once in 500 times. A known fault needs less. */
 const evidence = { ofNew: 7.5, ofKnown: 4 }
@@ -67,9 +67,9 @@ export function isSuspicious({ servers, isPinned }: PoolEntries): boolean {
     const ofSiblings: number = all.ended - ended
     if (ofSiblings < min.ofSiblings) return false
     const expected: number = ((all.open - open) * ended) / ofSiblings
-    const least: number = Math.max(ended / recentSeconds, min.open + factor * expected)
-    const isSlow: boolean = waiting >= min.open && open >= least
-    const share: number = Math.max(leastShares.reset / 2, (factor * (all.reset - reset)) / ofSiblings)
+    const minimum: number = Math.max(ended / recentSeconds, min.open + factor * expected)
+    const isSlow: boolean = waiting >= min.open && open >= minimum
+    const share: number = Math.max(minShares.reset / 2, (factor * (all.reset - reset)) / ofSiblings)
     return isSlow || (reset >= minFailures && reset / ended >= share)
   })
 }
@@ -88,8 +88,8 @@ export function compareLifetimes(
   if (last === undefined) return undefined
   const { key, servers, isPinned } = last.pool
   const all: ServerOutcomes[] = selectUsed(servers).map(server => {
-    const fates: ConnectionOutcome[] = listConnectionOutcomes(server, glimpses)
-    return { endpoint: server.endpoint, fates: isPinned ? keepUsualOfEachClient(fates) : fates }
+    const outcomes: ConnectionOutcome[] = listConnectionOutcomes(server, glimpses)
+    return { endpoint: server.endpoint, fates: isPinned ? keepUsualOfEachClient(outcomes) : outcomes }
   })
   const needed: number = isKnown ? evidence.ofKnown : evidence.ofNew
   const [slow, resetting] = [
@@ -149,20 +149,20 @@ function listConnectionOutcomes(
   )
 }
 
-function keepUsualOfEachClient(fates: readonly ConnectionOutcome[]): ConnectionOutcome[] {
-  return [...Map.groupBy(fates, ({ client }) => client).values()].flatMap(own => {
+function keepUsualOfEachClient(outcomes: readonly ConnectionOutcome[]): ConnectionOutcome[] {
+  return [...Map.groupBy(outcomes, ({ client }) => client).values()].flatMap(own => {
     const decided: ConnectionOutcome[] = selectDecided(own)
     const kinds = Map.groupBy(decided.length > 0 ? decided : own, ({ kind }) => kind)
     return [...kinds.values()].toSorted((one, other) => other.length - one.length)[0]?.at(-1) ?? []
   })
 }
 
-function selectDecided(fates: readonly ConnectionOutcome[]): ConnectionOutcome[] {
-  return fates.filter(({ kind }) => kind !== 'open')
+function selectDecided(outcomes: readonly ConnectionOutcome[]): ConnectionOutcome[] {
+  return outcomes.filter(({ kind }) => kind !== 'open')
 }
 
-function count(fates: readonly ConnectionOutcome[], kind: ConnectionOutcome['kind']): number {
-  return fates.filter(each => each.kind === kind).length
+function count(outcomes: readonly ConnectionOutcome[], kind: ConnectionOutcome['kind']): number {
+  return outcomes.filter(each => each.kind === kind).length
 }
 
 function findLifetimeOutliers(
@@ -171,22 +171,22 @@ function findLifetimeOutliers(
   needed: number,
 ): Set<ServerOutcomes> {
   const measure = (
-    fates: readonly ConnectionOutcome[],
+    outcomes: readonly ConnectionOutcome[],
   ): { readonly size: number; readonly share: number } => {
-    const size: number = selectDecided(fates).length
-    return { size, share: count(fates, kind) / size }
+    const size: number = selectDecided(outcomes).length
+    return { size, share: count(outcomes, kind) / size }
   }
-  const { suspects = [], siblings = [] } = Object.groupBy(all, ({ fates }) =>
-    measure(fates).share >= leastShares[kind] ? 'suspects' : 'siblings',
+  const { suspects = [], siblings = [] } = Object.groupBy(all, ({ fates: outcomes }) =>
+    measure(outcomes).share >= minShares[kind] ? 'suspects' : 'siblings',
   )
-  const ofSiblings: ConnectionOutcome[] = siblings.flatMap(({ fates }) => fates)
+  const ofSiblings: ConnectionOutcome[] = siblings.flatMap(({ fates: outcomes }) => outcomes)
   const rest = measure(ofSiblings)
-  const isOdd = ({ fates }: ServerOutcomes): boolean => {
-    const own = measure(fates)
+  const isOdd = ({ fates: outcomes }: ServerOutcomes): boolean => {
+    const own = measure(outcomes)
     if (Math.min(own.size, rest.size) < minFailures || own.share < factor * rest.share) return false
     // A restart of its application ends many old connections at once.
-    if (fates.filter(each => each.isNew && each.kind === kind).length < min.newAndLong) return false
-    const { share } = measure([...fates, ...ofSiblings])
+    if (outcomes.filter(each => each.isNew && each.kind === kind).length < min.newAndLong) return false
+    const { share } = measure([...outcomes, ...ofSiblings])
     return own.size * klDivergence(own.share, share) + rest.size * klDivergence(rest.share, share) >= needed
   }
   return new Set(suspects.filter(isOdd))
@@ -196,23 +196,23 @@ function findLifetimeOutliers(
  * True if the server would be no outlier even if all its young connections turned out long.
  * Clients that wait in step may all be silent for seconds.
  */
-function isClearlyNormal({ fates }: ServerOutcomes): boolean {
-  return count(fates, 'quick') >= Math.max(min.quick, fates.length * (1 - leastShares.long / 2))
+function isClearlyNormal({ fates: outcomes }: ServerOutcomes): boolean {
+  return count(outcomes, 'quick') >= Math.max(min.quick, outcomes.length * (1 - minShares.long / 2))
 }
 
 /**
  * Returns the median duration of the long connections in milliseconds.
  * For a connection that is still open, only a lower bound is known.
  */
-function measureLong(fates: readonly ConnectionOutcome[]): number {
-  const long: ConnectionOutcome[] = fates.filter(({ kind }) => kind === 'long')
+function measureLong(outcomes: readonly ConnectionOutcome[]): number {
+  const long: ConnectionOutcome[] = outcomes.filter(({ kind }) => kind === 'long')
   const old: ConnectionOutcome[] = long.filter(({ isNew }) => !isNew)
   const times = Float64Array.from(old.length > 0 ? old : long, ({ seconds }) => seconds).sort()
   return 1000 * Math.round(times[Math.floor(times.length / 2)] ?? 0)
 }
 
-function measureQuick(fates: readonly ConnectionOutcome[]): number | undefined {
-  const quick: ConnectionOutcome[] = fates.filter(({ kind }) => kind === 'quick')
-  if (quick.length === 0 || quick.length < fates.length * (1 - leastShares.long)) return undefined
+function measureQuick(outcomes: readonly ConnectionOutcome[]): number | undefined {
+  const quick: ConnectionOutcome[] = outcomes.filter(({ kind }) => kind === 'quick')
+  if (quick.length === 0 || quick.length < outcomes.length * (1 - minShares.long)) return undefined
   return Math.round((1000 * quick.reduce((sum, { seconds }) => sum + seconds, 0)) / quick.length)
 }

@@ -33,7 +33,7 @@ export interface ConnectionList {
 
 /** Milliseconds between two readings, and for all that follows the last one. */
 const interval: number = 1_000
-const reserve: number = 3_000
+const redundancy: number = 3_000
 const maxReadings: number = 7
 
 export async function followConnections(
@@ -77,9 +77,9 @@ async function followHandshakes(
   const aged: readonly PoolEntries[] = mayLackNew
     ? groupConnectionsByServer(services, connections, times)
     : pools
-  const { stretches, rates } = findCutOff(aged, memory.own?.rates, time, oneIn)
+  const { stretches: buckets, rates } = findCutOff(aged, memory.own?.rates, time, oneIn)
   const own: KeptHandshakes = { rates, times: rates.length > 0 ? Object.fromEntries(times) : {} }
-  return continueTraffic(memory, { source: 'handshakes', time, stretches, own })
+  return continueTraffic(memory, { source: 'handshakes', time, stretches: buckets, own })
 }
 
 /**
@@ -99,7 +99,11 @@ async function followLifetimes(
   )
   const buckets = new Map<string, TimeBucket[]>()
   const began: number = deadline.elapsed()
-  for (let at = 0; at < maxReadings && watched.size > 0 && remaining(deadline) > interval + reserve; at++) {
+  for (
+    let at = 0;
+    at < maxReadings && watched.size > 0 && remaining(deadline) > interval + redundancy;
+    at++
+  ) {
     if (at > 0) await pause(interval, deadline)
     const seconds: number = (deadline.elapsed() - began) / 1000
     const connections: readonly Connection[] | undefined = await readAgain()
@@ -162,11 +166,11 @@ function listConnectionBuckets(entries: readonly Entry[], reach: number): TimeBu
 }
 
 /** Returns the rate of connections before the clients were cut off, or undefined if they are not cut off. */
-function findLostRate(course: readonly TimeBucket[], remembered: number | undefined): number | undefined {
+function findLostRate(course: readonly TimeBucket[], saved: number | undefined): number | undefined {
   return course.flatMap((_, at) => {
     const since: TimeBucket = sumBuckets(course.slice(0, at + 1))
     const { requests, failed, seconds } = since
-    const usual: number | undefined = remembered ?? findCalmRate(course.slice(at + 1))
+    const usual: number | undefined = saved ?? findCalmRate(course.slice(at + 1))
     if (usual === undefined || failed < min.connections || shareOf(since) < shares.cutOff) return []
     const expected: number = usual * seconds
     return expected >= min.connections && requests - failed < expected / 4 ? usual : []

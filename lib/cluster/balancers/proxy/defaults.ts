@@ -24,15 +24,15 @@ export function listWithoutDefault(entrances: readonly ProxyListener[]): PortWit
     const place = { address: first.address, port: first.ports[0] }
     const websites = same.flatMap(each => each.websites)
     if (websites.length === 0) return place
-    const ways = websites.flatMap(({ names, routes, isDefault, access }) => {
+    const paths = websites.flatMap(({ names, routes, isDefault, access }) => {
       if (access?.obstacle === 'no answer') return []
       const isForAll: boolean = names.length === 0 || isDefault === true
       const name: string | undefined = isForAll ? undefined : names.find(each => !each.includes('*'))
       return isForAll || name !== undefined ? routes.map(route => ({ ...route, name })) : []
     })
-    if (ways.some(({ name, path }) => name === undefined && path === undefined)) return []
-    const toPools = ways.filter(({ pool }) => pool !== undefined)
-    const best = toPools.find(({ path }) => path === undefined) ?? toPools[0] ?? ways[0]
+    if (paths.some(({ name, path }) => name === undefined && path === undefined)) return []
+    const toPools = paths.filter(({ pool }) => pool !== undefined)
+    const best = toPools.find(({ path }) => path === undefined) ?? toPools[0] ?? paths[0]
     return best === undefined ? [] : { ...place, name: best.name, path: best.path }
   })
 }

@@ -8,7 +8,6 @@ import {
   defaultFailureThreshold,
   findImpact,
   findPeak,
-  type Harm,
   type HistoryBucket,
   hasImpact,
   hasReached,
@@ -24,6 +23,7 @@ import {
   sumPresent,
   type TimeBucket,
   type Traffic,
+  type TrafficImpact,
   type TrafficSource,
   type TrafficWindow,
   trafficSources,
@@ -88,11 +88,11 @@ export function judgePool(pool: Pool, question: TrafficQuestion): TrafficVerdict
  * True if no time bucket shows a failure, a delay or a denied request.
  * Most of a thousand virtual servers have none, and summing them would cost time.
  */
-function isHarmless({ stretches, past = [] }: Traffic): boolean {
-  return !stretches.some(each => hasImpact(each) || each.denied) && !past.some(hasImpact)
+function isHarmless({ stretches: buckets, past = [] }: Traffic): boolean {
+  return !buckets.some(each => hasImpact(each) || each.denied) && !past.some(hasImpact)
 }
 
-function roundCounts(impact: Harm): Harm {
+function roundCounts(impact: TrafficImpact): TrafficImpact {
   return { ...impact, requests: Math.round(impact.requests), failed: Math.round(impact.failed) }
 }
 
@@ -197,14 +197,14 @@ function compareFailures(
   whole: Traffic,
   limit: number,
 ): TrafficVerdict | undefined {
-  const find = ({ traffic, since }: ComparedServer, share?: number): Harm | undefined =>
+  const find = ({ traffic, since }: ComparedServer, share?: number): TrafficImpact | undefined =>
     findImpact(traffic, { limit, share, since })
   const { suspects, others, harm, siblings } = splitMembers(members, find)
   const rest: TimeBucket = sumBuckets(siblings.map(({ seen }) => seen))
   // Siblings with few requests may fail as often.
   const share: number = (factors.failed * (rest.failed + 0.5)) / (rest.requests + 1)
   const outliers = suspects.flatMap(each => {
-    const seen: Harm | undefined = find(each, share)
+    const seen: TrafficImpact | undefined = find(each, share)
     return seen === undefined ? [] : { server: each.server, seen }
   })
   // Each real server needs its own proof that a 4xx is a failure, and one of them has that proof before the others.
@@ -223,12 +223,12 @@ function compareDenials(members: readonly ComparedServer[], limit: number): Traf
   if (!members.some(({ traffic }) => traffic.stretches.some(({ denied }) => denied))) return undefined
   const recounted = members.map(({ traffic, ...member }): ComparedServer => {
     const failure = { kind: 'status', code: traffic.rejected?.code } as const
-    const stretches = traffic.stretches.map(each => ({
+    const buckets = traffic.stretches.map(each => ({
       ...each,
       failed: Math.min(each.requests, each.denied ?? 0),
       failure,
     }))
-    return { ...member, traffic: { ...traffic, stretches, past: undefined } }
+    return { ...member, traffic: { ...traffic, stretches: buckets, past: undefined } }
   })
   const verdict = compareFailures(
     recounted,
@@ -246,12 +246,12 @@ function compareDenials(members: readonly ComparedServer[], limit: number): Traf
 function compareTimes(members: readonly ComparedServer[], whole: Traffic): TrafficVerdict | undefined {
   const { source } = whole
   const enough: number = source === 'own requests' ? min.ofOwn : min.ofServer
-  const least: number = source === 'counters' || source === 'lifetimes' ? 2 * slowMs : slowMs
+  const minimum: number = source === 'counters' || source === 'lifetimes' ? 2 * slowMs : slowMs
   const find = (
     { traffic, since }: ComparedServer,
-    minMs: number = least,
+    minMs: number = minimum,
     share?: number,
-  ): Harm | undefined =>
+  ): TrafficImpact | undefined =>
     findImpact(traffic, {
       limit: defaultFailureThreshold,
       share,
@@ -261,11 +261,11 @@ function compareTimes(members: readonly ComparedServer[], whole: Traffic): Traff
   const { suspects, siblings } = splitMembers(members, find)
   const { ms, requests, late = 0 } = sumBuckets(siblings.map(({ seen }) => seen))
   if (ms === undefined || requests < enough) return undefined
-  const minMs: number = source === 'log' ? least + ms : Math.max(least, factors.slow * ms)
+  const minMs: number = source === 'log' ? minimum + ms : Math.max(minimum, factors.slow * ms)
   // Some pages are slow on each server, and one server may get several of them in a row.
   const share: number = (factors.failed * (late + (source === 'log' ? 0.5 : 0))) / (requests + 1)
   const outliers = suspects.flatMap(each => {
-    const seen: Harm | undefined = find(each, minMs, share)
+    const seen: TrafficImpact | undefined = find(each, minMs, share)
     const isRefuted: boolean = source === 'lifetimes' && hasQuickLog(each.server)
     return seen === undefined || isRefuted ? [] : { server: each.server, seen }
   })
@@ -294,7 +294,7 @@ interface Split {
 
 function splitMembers(
   members: readonly ComparedServer[],
-  find: (member: ComparedServer) => Harm | undefined,
+  find: (member: ComparedServer) => TrafficImpact | undefined,
 ): Split {
   const impacts = new Map(members.map(each => [each, find(each)]))
   const { suspects = [], others = [] } = Object.groupBy(members, each =>
@@ -314,9 +314,9 @@ function splitMembers(
  */
 function sumSibling(traffic: Traffic, seconds: number): TrafficWindow {
   const past = traffic.past?.map(each => {
-    const harmed: number = Math.max(each.failed, each.late ?? 0)
+    const affected: number = Math.max(each.failed, each.late ?? 0)
     const part: number = Math.min(1, Math.max(bucketRangeSeconds, seconds - each.age) / each.seconds)
-    return { ...each, requests: harmed + Math.ceil(part * (each.requests - harmed)) }
+    return { ...each, requests: affected + Math.ceil(part * (each.requests - affected)) }
   })
   return sumRecent({ ...traffic, past }, seconds)
 }
@@ -324,7 +324,7 @@ function sumSibling(traffic: Traffic, seconds: number): TrafficWindow {
 function describeOutliers(
   kind: TrafficVerdict['kind'],
   whole: Traffic,
-  outliers: readonly MeasuredServer<Harm>[],
+  outliers: readonly MeasuredServer<TrafficImpact>[],
   siblings: readonly MeasuredServer[],
 ): TrafficVerdict | undefined {
   if (outliers.length === 0) return undefined
@@ -334,7 +334,7 @@ function describeOutliers(
     const all: TrafficWindow = sumRecent(whole, sum.age + sum.seconds - 0.5)
     return shareOf(all) > 0 || kind === 'slow' ? all : sum
   }
-  const impact: Harm = {
+  const impact: TrafficImpact = {
     ...sumWhole([own]),
     failure: own.failure,
     ms: own.ms,

@@ -8,7 +8,7 @@ export function mayBeTestRequests({ failed, seconds, visitors }: TrafficWindow):
 }
 
 /** Failures must last so many seconds before they trigger a notification. Two snapshots in a row prove that. */
-export const minSecondsForMail: number = 45
+export const minSecondsForNotification: number = 45
 
 /** The thresholds for the share of retransmitted segments, by the evidence that confirms the loss. */
 export const resentLimits = { withPings: 0.03, withPeers: 0.04 } as const

@@ -1,6 +1,6 @@
 /** The result of judging traffic, and the thresholds for comparing servers. */
 
-import type { Harm, Server, TimeBucket, TrafficSource } from '@lvs/checks/balancers'
+import type { Server, TimeBucket, TrafficImpact, TrafficSource } from '@lvs/checks/balancers'
 
 /** A server and the traffic that was measured for it. */
 export interface MeasuredServer<Seen extends TimeBucket = TimeBucket> {
@@ -12,14 +12,14 @@ export interface TrafficVerdict {
   readonly kind: 'failed' | 'slow'
   readonly source: TrafficSource
   /** The impact on the whole pool, website or program. */
-  readonly harm: Harm
+  readonly harm: TrafficImpact
   /** A response counts as slow from so many milliseconds. */
   readonly minMs?: number | undefined
   readonly usualMs?: number | undefined
   /** Only this share of the requests is slow. */
   readonly slowShare?: number | undefined
   /** The servers that differ from their siblings. Empty if all are alike, or unknown. */
-  readonly outliers: readonly MeasuredServer<Harm>[]
+  readonly outliers: readonly MeasuredServer<TrafficImpact>[]
   readonly siblings: readonly MeasuredServer[]
   /** Present if the source covers only these servers, which are this share of all. Not every real server has an agent and a log. */
   readonly part?: { readonly servers: readonly Server[]; readonly share: number } | undefined

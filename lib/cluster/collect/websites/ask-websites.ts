@@ -55,9 +55,9 @@ type Answers = Map<string, WebsiteAnswer>
 export async function askWebsites(
   gathered: UntimedSnapshot,
   plan: Plan,
-  asking: AgentContext,
+  context: AgentContext,
 ): Promise<Websites | undefined> {
-  const { site, options, probes, deadline } = asking
+  const { site, options, probes, deadline } = context
   const { planned: offered, missing, ...rest } = planVisits(listWebPorts(gathered, plan, site), site)
   if (offered.length + missing.length === 0)
     return rest.skipped.length === 0 ? undefined : { ...rest, visits: [] }
@@ -74,7 +74,7 @@ export async function askWebsites(
   const lost: PlannedVisit[] = missing.filter(({ visit }) => answers.get(identifyVisit(visit))?.isProven)
   const planned: PlannedVisit[] = [...offered, ...lost].slice(0, clusterLimits.visits)
   const began: number = deadline.today()
-  const failed: Unreached[] = await sendDue(planned, answers, asking)
+  const failed: Unreached[] = await sendDue(planned, answers, context)
   if (answers.values().some(({ time }) => time >= began))
     await file.save([...answers].slice(-2 * clusterLimits.visits))
   return {
@@ -95,9 +95,9 @@ function addAnswer(planned: PlannedVisit, answers: Answers): PlannedVisit {
 async function sendDue(
   planned: readonly PlannedVisit[],
   answers: Answers,
-  asking: AgentContext,
+  context: AgentContext,
 ): Promise<Unreached[]> {
-  const now: number = asking.deadline.today()
+  const now: number = context.deadline.today()
   const all: PlannedVisit[] = planned
     .filter(({ visit }) => !visit.isPaused)
     .map(each => addAnswer(each, answers))
@@ -107,7 +107,7 @@ async function sendDue(
   )
   const isBad = ({ visit }: PlannedVisit): boolean => isBadVisit(visit)
   const due: PlannedVisit[] = all
-    .filter(each => isBad(each) || isDue(each.visit, now, isService(asking.options)))
+    .filter(each => isBad(each) || isDue(each.visit, now, isService(context.options)))
     .flatMap(each => spareRefused(each, now))
     .toSorted(orderBy(({ visit }) => visit.answer?.time ?? 0))
   const byPort = Map.groupBy(due, ({ address, visit }) => `${address} ${visit.port}`)
@@ -115,7 +115,7 @@ async function sendDue(
   const unreached = new Map<string, Unreached>()
   const send = async (each: PlannedVisit): Promise<boolean> => {
     const { service, standby } = each.visit
-    const sent = await sendVisit(each, asking)
+    const sent = await sendVisit(each, context)
     if (sent.ok) answers.set(identifyVisit(each.visit), joinAnswers(each, sent.value))
     else unreached.set(`${service} ${standby}`, { service, standby, reason: sent.text })
     // The website has answered, so an earlier failure no longer holds.
@@ -206,9 +206,9 @@ function joinAnswers({ visit, url }: PlannedVisit, sent: WebsiteAnswer): Website
  * The timeout for a response in seconds, as in check_vip_service.
  * The name of a website only goes into SNI and the Host header. The request goes to the address of a VIP or a director.
  */
-const patience: number = 10
+const maxWait: number = 10
 /** Seconds that the rest of the run needs. */
-const reserve: number = 4
+const redundancy: number = 4
 /** Milliseconds for a connection. The kernel repeats a lost SYN after one second. */
 const connectMs: number = 1_300
 /** How often a failing request is sent. A pool with one broken server fails now and then, so only an error that repeats counts. */
@@ -241,7 +241,7 @@ async function sendOnce(
   { probes, deadline }: Context,
 ): Promise<Outcome<WebsiteAnswer>> {
   const { visit, address, url, usesTls, usesProxyHeader } = planned
-  const seconds: number = Math.min(patience, secondsLeft(deadline) - reserve)
+  const seconds: number = Math.min(maxWait, secondsLeft(deadline) - redundancy)
   if (seconds < 1) return noTime
   const signal: AbortableSignal = AbortableSignal.within(seconds * 1000 + 100, deadline.signal)
   const timer = limitWaiting(connectMs, () => signal.abort())
@@ -276,7 +276,7 @@ async function sendOnce(
   if (reply.ok) return success({ ...common, status: reply.value.status })
   if (reply.kind === 'over-limit') return { ...reply, text: `${visit.name}: ${reply.text}` }
   if (connection === undefined) return reply.kind === 'timeout' ? failure('timeout', 'no connection') : reply
-  if (reply.kind === 'timeout' && seconds < patience) return noTime
+  if (reply.kind === 'timeout' && seconds < maxWait) return noTime
   return success({ ...common, failure: shorten(clean(reply.text), 200) })
 }
 

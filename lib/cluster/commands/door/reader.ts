@@ -40,7 +40,7 @@ import {
 import { type Deadline, exitCodes, type Signal } from '@lvs/plugin'
 import { type Result, run } from '@lvs/plugin/runner'
 import { clean, formatSize, quote, quoteWord, shorten } from '@lvs/plugin/text'
-import { admitCall, type CheckLoaders } from '../ssh/allowed.ts'
+import { authorizeCall, type CheckLoaders } from '../ssh/allowed.ts'
 import { findRights } from './fixed-commands.ts'
 import type { Reply } from './orders.ts'
 
@@ -66,7 +66,7 @@ export async function runHelperWorker(
     const byRoot: string[] = readAllowed(user) ?? []
     if (byRoot.length > 0) probes.door?.demandRoot(`${helperSettings}/${user}`)
     const allowed: string[] = byRoot.filter(option => keyAllows?.includes(option) ?? true)
-    const { check, argv } = await admitCall(words, allowed, 'the privileged helper', checks, probes)
+    const { check, argv } = await authorizeCall(words, allowed, 'the privileged helper', checks, probes)
     if (isNrpe) process.env.NRPE_PROGRAMVERSION = '4'
     return await run(check, argv, signal, { ...surroundings, probes, colour, isTerminal })
   } catch (error) {

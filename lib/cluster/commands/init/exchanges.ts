@@ -70,11 +70,11 @@ export function chooseCheckByHandshake({ protocol, outcome }: HandshakeAttempt):
   if (kind === 'rejects clients')
     return { value: { check: protocol }, note: `It rejects clients: ${quote(words)}.` }
   if (kind !== 'serves') {
-    const way: string =
+    const path: string =
       protocol === 'postgresql'
         ? "Add 'host postgres lvs_checks ADDRESS/32 scram-sha-256' at the top of pg_hba.conf"
         : 'Let it accept this host'
-    return keep(`It refuses the check: ${quote(words, 120)}. ${way}, then`)
+    return keep(`It refuses the check: ${quote(words, 120)}. ${path}, then`)
   }
   if (isReadOnly === undefined && protocol !== 'smtp') return { value: { check: protocol }, note: aboutLogin }
   if (!isReadOnly) return { value: { check: protocol } }

@@ -49,8 +49,8 @@ export async function detectService(door: ServiceEndpoint, context: Context): Pr
     return { kind: 'exchange', ...tried }
   if (notForHttp.has(door.port)) return { kind: 'tcp' }
   if (door.port !== 80 && door.port !== 443) {
-    const patience: number = Math.max(seconds.greeting, findPortConvention(door.port).greetingMs / 1000)
-    const heard = await probes.tcp({ target, expect: ['\n'] }, withinSeconds(patience, deadline))
+    const maxWait: number = Math.max(seconds.greeting, findPortConvention(door.port).greetingMs / 1000)
+    const heard = await probes.tcp({ target, expect: ['\n'] }, withinSeconds(maxWait, deadline))
     if (heard.ok && heard.value.bytes > 0) {
       const protocol: Protocol | undefined = guessByGreeting(heard.value.received)
       if (protocol === undefined) return { kind: heard.value.received.startsWith('SSH-') ? 'ssh' : 'tcp' }

@@ -228,7 +228,7 @@ function append(result: Result, text: string): Result {
 
 /** Returns the options with which check_lvs_cluster finds the same cluster, from any working directory. */
 function listClusterOptions(options: ObjectsOptions, sources: readonly DirectorSource[]): Call['options'] {
-  const { site, cluster, config, 'config-id': ids, ssh, 'ssh-option': way, 'check-nrpe': program } = options
+  const { site, cluster, config, 'config-id': ids, ssh, 'ssh-option': path, 'check-nrpe': program } = options
   const directors = config.map((word, at) => {
     const { given, copy } = sources[at] ?? {}
     return copy === undefined
@@ -242,7 +242,7 @@ function listClusterOptions(options: ObjectsOptions, sources: readonly DirectorS
     ...(ids.length === 0 ? {} : { 'config-id': ids }),
     ...(options['no-keepalived'] && { 'no-keepalived': true }),
     ...(ssh ? { ssh } : {}),
-    ...(way.length === 0 ? {} : { 'ssh-option': way }),
+    ...(path.length === 0 ? {} : { 'ssh-option': path }),
     ...(program === undefined ? {} : { 'check-nrpe': program.includes('/') ? resolve(program) : program }),
   }
 }

@@ -22,11 +22,11 @@ function watchOldObjects(bytes: number): void {
   const { getHeapSpaceStatistics } = process.getBuiltinModule('node:v8')
   const measure = () =>
     getHeapSpaceStatistics().find(each => each.space_name === 'old_space')?.space_used_size ?? 0
-  let least = measure()
+  let min = measure()
   setInterval(() => {
-    least = Math.min(least, measure())
-    if (measure() < least + bytes) return
+    min = Math.min(min, measure())
+    if (measure() < min + bytes) return
     collectGarbage()
-    least = measure()
+    min = measure()
   }, 5_000).unref()
 }

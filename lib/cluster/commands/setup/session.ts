@@ -35,7 +35,7 @@ export interface Step {
 }
 
 const fileLimit: number = 4_000_000
-const askingSeconds: number = 120
+const querySeconds: number = 120
 /** The start of each script that runs on this host. Those for other hosts begin with `hostScriptPrelude`. */
 const localStart: string = `set -e; umask 022; PATH=$PATH:/usr/sbin:/sbin
 trap '[ $? = 0 ] || echo "failed step: $step"' EXIT
@@ -85,7 +85,7 @@ export class SetupSession implements Disposable {
   }
 
   readonly readSshConfig: SshConfigReader = async host => {
-    using deadline = startDeadline(askingSeconds, this.signal)
+    using deadline = startDeadline(querySeconds, this.signal)
     return await readSshConfig(host, this.program.probes, deadline)
   }
 
@@ -160,8 +160,8 @@ export class SetupSession implements Disposable {
         if (machine === undefined) return failure('denied', 'it is not on the command line')
         try {
           // A query must leave no file there.
-          const withoutStore = `export LVS_CHECKS_CACHE=/dev/null; ${line}`
-          return success(await this.runAsRoot(machine, { line: withoutStore, signal: ended.signal }))
+          const withoutStateDirectory = `export LVS_CHECKS_CACHE=/dev/null; ${line}`
+          return success(await this.runAsRoot(machine, { line: withoutStateDirectory, signal: ended.signal }))
         } catch (error) {
           if (error instanceof UserError) return failure('denied', error.message, error.hint)
           throw error
@@ -169,7 +169,7 @@ export class SetupSession implements Disposable {
       },
     }
     const ended = new AbortController()
-    using deadline = startDeadline(askingSeconds, this.signal)
+    using deadline = startDeadline(querySeconds, this.signal)
     return await work({ checks: this.program.loaders, probes, deadline }).finally(() => ended.abort())
   }
 }

@@ -21,7 +21,7 @@ export interface AgentCall {
  * Parses a call and verifies that it is allowed; throws RangeError if not.
  * `subject` names the refusing party in the message, such as "this key".
  */
-export async function admitCall(
+export async function authorizeCall(
   words: readonly string[],
   allowed: readonly string[],
   subject: string,

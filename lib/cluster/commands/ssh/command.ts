@@ -4,7 +4,7 @@ import { exitCodes, type Signal } from '@lvs/plugin'
 import { containsFlag, type Result, renderLine } from '@lvs/plugin/runner'
 import { parseCommand } from '#core/command.ts'
 import { sshService } from '#core/ssh-call.ts'
-import { admitCall, type CheckLoaders } from './allowed.ts'
+import { authorizeCall, type CheckLoaders } from './allowed.ts'
 import { splitCommand } from './forward.ts'
 import { sshCommandHelp, sshCommandOptions } from './options.ts'
 
@@ -25,7 +25,7 @@ export async function runSshCommand(
   if (!parsed.ok) return refuse(parsed.problem)
   try {
     const words: string[] = splitCommand(process.env.SSH_ORIGINAL_COMMAND ?? '')
-    const admitted = await admitCall(words, parsed.values.allow, 'this key', checks, surroundings.probes)
+    const admitted = await authorizeCall(words, parsed.values.allow, 'this key', checks, surroundings.probes)
     process.env[sshVariable] = 'user'
     return await runViaHelperIfAvailable(admitted.check, admitted.argv, signal, surroundings, unanswered)
   } catch (error) {

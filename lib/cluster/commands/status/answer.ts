@@ -32,46 +32,46 @@ export interface StatusContext extends MonitoringHostContext {
 export async function takeSnapshots(
   options: ClusterOptions,
   signal: AbortSignal,
-  asking: StatusContext,
+  context: StatusContext,
 ): Promise<SavedSnapshot | string> {
   const isNamed = namesCluster(options) || options.call.length > 0
-  const found = isNamed ? undefined : await listSiteFiles(asking.siteFolder, asking.probes)
+  const found = isNamed ? undefined : await listSiteFiles(context.siteFolder, context.probes)
   if (found === undefined || (found.ok && found.value.length === 0))
-    return takeSingleSnapshot(options, [], signal, asking)
+    return takeSingleSnapshot(options, [], signal, context)
   // These options have no meaning for a single host.
   const isForSites = options.ssh || options.cluster !== undefined
-  if (!isForSites && (await hasOwnChecks(options, signal, asking)))
-    return takeSingleSnapshot(options, found.ok ? [mentionSiteFiles(found.value)] : [], signal, asking)
+  if (!isForSites && (await hasOwnChecks(options, signal, context)))
+    return takeSingleSnapshot(options, found.ok ? [mentionSiteFiles(found.value)] : [], signal, context)
   if (!found.ok) return { look: describeUnreadable(found), others: [] }
   const paths =
     options.cluster === undefined
       ? found.value
-      : await chooseSiteFiles(options.cluster, found.value, asking.probes)
-  return typeof paths === 'string' ? paths : takeSiteSnapshots(paths, options, signal, asking)
+      : await chooseSiteFiles(options.cluster, found.value, context.probes)
+  return typeof paths === 'string' ? paths : takeSiteSnapshots(paths, options, signal, context)
 }
 
 async function takeSingleSnapshot(
   options: ClusterOptions,
   remarks: readonly string[],
   signal: AbortSignal,
-  asking: StatusContext,
+  context: StatusContext,
 ): Promise<SavedSnapshot | string> {
   const problem = validateCommon(options) ?? validateCluster(options)
   if (problem !== undefined) return problem
-  return { look: await gather(options, signal, asking), remarks }
+  return { look: await gather(options, signal, context), remarks }
 }
 
 async function takeSiteSnapshots(
   paths: readonly string[],
   options: ClusterOptions,
   signal: AbortSignal,
-  asking: StatusContext,
+  context: StatusContext,
 ): Promise<SavedSnapshot | string> {
   const problem = validateCommon(options) ?? validateCluster({ ...options, site: paths[0] })
   if (problem !== undefined) return problem
   // Each cluster takes its own hosts from a list of downtimes, but would refuse the others in --planned.
   const shared = { ...options, cluster: undefined, planned: [], downtimes: options.planned }
-  const all = await Promise.all(paths.map(site => gather({ ...shared, site }, signal, asking)))
+  const all = await Promise.all(paths.map(site => gather({ ...shared, site }, signal, context)))
   const stranger = describeUnknownPlannedHost(options, all)
   if (stranger !== undefined) return stranger
   const [snapshot, ...others] = nameClusters(all, paths)
@@ -117,15 +117,15 @@ function describeUnreadable({ text, kind, hint }: Failure): Snapshot {
 async function gather(
   options: ClusterOptions,
   signal: AbortSignal,
-  asking: StatusContext,
+  context: StatusContext,
 ): Promise<Snapshot> {
-  const snapshot = await gatherInTime(options, signal, asking)
-  const { recording, probes } = asking
+  const snapshot = await gatherInTime(options, signal, context)
+  const { recording, probes } = context
   if (recording === undefined || signal.aborted || !namesCluster(options)) return snapshot
   const { recordSnapshot } = await import('#history.ts')
   const pause = recording.interval ?? (await findTimerInterval(options, probes))
-  const { watchStore } = await import('#collect/unstored.ts')
-  return watchStore(probes, false, async watched => {
+  const { watchStateDirectory } = await import('#collect/unstored.ts')
+  return watchStateDirectory(probes, false, async watched => {
     await recordSnapshot(snapshot, options, watched, {
       recorder: 'status',
       interval: Math.max(pause, options.timeout),

@@ -121,12 +121,12 @@ async function findSnapshots(
   values: StatusOptions,
   options: ClusterOptions,
   signal: AbortSignal,
-  asking: StatusContext,
+  context: StatusContext,
   now: number,
 ): Promise<SavedSnapshot | string> {
   return (
-    (await loadSnapshots(values, options, asking, now).catch(formatRefusal)) ??
-    withProgress(values.output, progress => takeSnapshots(options, signal, { ...asking, progress }))
+    (await loadSnapshots(values, options, context, now).catch(formatRefusal)) ??
+    withProgress(values.output, progress => takeSnapshots(options, signal, { ...context, progress }))
   )
 }
 

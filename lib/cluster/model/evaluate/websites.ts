@@ -178,7 +178,7 @@ function reportFailure(own: Group, parts: ClusterParts): Problem {
     ...servers,
     ...parts.index.findServices(service).flatMap(each => parts.index.serversOf(each)),
   ])
-  const way: string =
+  const path: string =
     names.length === 0 ? '' : `. ${holder ?? 'The director'} sends the clients to ${joinWords(names, 3)}`
   const next: Action =
     names.length > 0 || log === undefined
@@ -193,7 +193,7 @@ function reportFailure(own: Group, parts: ClusterParts): Problem {
     rule: 'website-failed',
     variant: describeFailure(first),
     state: isRejected ? 'WARNING' : 'CRITICAL',
-    text: `${withVerb(pages, 'fails', 'fail', 2)} at ${formatEndpoint(vip, port)} (${describeFailure(first)})${way}`,
+    text: `${withVerb(pages, 'fails', 'fail', 2)} at ${formatEndpoint(vip, port)} (${describeFailure(first)})${path}`,
     clients: isRejected ? 'some fail' : 'all fail',
     values: { reason: status === undefined ? 'broken-off' : 'status', status },
     actions: kind === 'listed' ? [next] : [next, orElse(declare)],

@@ -25,7 +25,7 @@ import {
 import { unique } from '@lvs/checks/core'
 import { chooseTraffic } from '#balancers/traffic/select.ts'
 import type { DirectorTree } from '../parts.ts'
-import { listPoolTraffic, listSeen } from '../traffic.ts'
+import { listPoolTraffic, listTreeTraffic } from '../traffic.ts'
 import { type EvidenceEntry, isSuspicious, type KeyedEntry } from './evidence.ts'
 
 /** What the entries of one tree have in common. */
@@ -69,7 +69,7 @@ function rateTraffic(
   context: TrafficContext,
   maxWindow: number,
 ): Pick<EvidenceEntry, 'result' | 'reason'> {
-  const { source, rejected, stretches } = traffic
+  const { source, rejected, stretches: buckets } = traffic
   const present: TimeBucket = sumPresent(traffic)
   if (present.age >= presentSeconds) return { result: 'unknown', reason: 'expired' }
   if (present.requests > testRequestsPerRun && isFailing(present)) return { result: 'fails' }
@@ -85,7 +85,7 @@ function rateTraffic(
   const ownPerMinute: number =
     source === 'counters' ? 3 * testRequestsPerRun + context.visits : testRequestsPerRun
   const { age } = sumBusy(traffic)
-  const isRecent: boolean = age <= freshSeconds && Number(stretches[countIdle(traffic)]?.seconds) <= maxWindow
+  const isRecent: boolean = age <= freshSeconds && Number(buckets[countIdle(traffic)]?.seconds) <= maxWindow
   if (succeeded <= ownPerMinute * Math.max(1, present.seconds / 60) || !isRecent)
     return { result: 'unknown', reason: 'no visitors' }
   return age > (context.loadAge ?? age) ? { result: 'unknown', reason: 'expired' } : { result: 'works' }
@@ -114,7 +114,7 @@ export function measureSilence(all: readonly Traffic[]): number {
  * The sum of a service may hide a small part that fails, or that no source shows. Such a part adds an unknown entry.
  */
 export function listServiceTraffic(tree: DirectorTree, context: TrafficContext): KeyedEntry[] {
-  const seen = listSeen(tree)
+  const seen = listTreeTraffic(tree)
   const sums = new Set<Traffic>(seen.map(({ traffic }) => traffic))
   const listSuspicious = (all: readonly Traffic[] = []): EvidenceEntry[] =>
     all

@@ -23,7 +23,7 @@ import { findCertificateLoss, intervals, ratePage } from '#wire/website-answers.
 import type { WebsiteAnswer, WebsiteRequest } from '#wire/websites.ts'
 import { findProgramOfTree } from '../hosts.ts'
 import type { ClusterParts, DirectorTree, Service, Vip } from '../parts.ts'
-import { findTrafficThresholds, listActiveTrees, listSeen } from '../traffic.ts'
+import { findTrafficThresholds, listActiveTrees, listTreeTraffic } from '../traffic.ts'
 import {
   listServiceTraffic,
   listWebsiteTraffic,
@@ -56,7 +56,8 @@ export function collectEvidence(snapshot: Snapshot, parts: ClusterParts): Eviden
     list: (tree: DirectorTree, context: TrafficContext) => KeyedEntry[],
   ): KeyedEntry[] => trees.flatMap(tree => list(tree, makeContext(tree, snapshot, parts)))
   // After a failover, only the former director has seen the clients.
-  const hasStopped: boolean = measureSilence(parts.trees.flatMap(listSeen).map(each => each.traffic)) > 0
+  const hasStopped: boolean =
+    measureSilence(parts.trees.flatMap(listTreeTraffic).map(each => each.traffic)) > 0
   const readService = (service: Service): KeyedEntry[] => {
     const { key, vip } = service
     const place = { director: findVipOwner(vip), time }

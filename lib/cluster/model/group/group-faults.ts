@@ -30,8 +30,8 @@ export function groupFaults(problems: readonly Problem[], parts: ClusterParts): 
     const consequences = explained.filter(each => origins.get(each)?.causes.isDisjointFrom(own) === false)
     if (hasTrait(cause.rule, 'guess') && consequences.length === 0) return []
     const felt = alike.some(isWebsiteInDowntime) ? [] : [...alike, ...consequences]
-    const hurting = felt.filter(each => affectsClients(each, consequences, parts))
-    const hurtsUsers = hurting.length > 0
+    const affecting = felt.filter(each => affectsClients(each, consequences, parts))
+    const hurtsUsers = affecting.length > 0
     const { planned = [], others = [] } = Object.groupBy(alike, each =>
       !hurtsUsers && isExpected(each) ? 'planned' : 'others',
     )
@@ -45,10 +45,10 @@ export function groupFaults(problems: readonly Problem[], parts: ClusterParts): 
         uncertain,
         hasOthersOnItsWay: alike.some(each => origins.get(each)?.hasOthersOnItsWay),
         state: stateOf(cause, consequences),
-        clients: findImpact(hurting) ?? (cause.clients === 'unknown' ? 'unknown' : 'nothing yet'),
-        hurting,
+        clients: findImpact(affecting) ?? (cause.clients === 'unknown' ? 'unknown' : 'nothing yet'),
+        hurting: affecting,
         hurtsUsers,
-        isUnproven: hurtsUsers && hurting.every(each => uncertain.has(each)),
+        isUnproven: hurtsUsers && affecting.every(each => uncertain.has(each)),
         isPlanned: planned.length > 0,
       },
     ]
@@ -137,9 +137,9 @@ function keyOf(problem: Problem): string {
 }
 
 /** Returns the worst impact on clients. What the checks of services have seen counts more than what other checks expect. */
-function findImpact(hurting: readonly Problem[]): Impact | undefined {
-  const seen = hurting.filter(({ place }) => place === 'service')
-  return worstImpact(seen.length > 0 ? seen : hurting)
+function findImpact(affecting: readonly Problem[]): Impact | undefined {
+  const seen = affecting.filter(({ place }) => place === 'service')
+  return worstImpact(seen.length > 0 ? seen : affecting)
 }
 
 /**

@@ -1,30 +1,30 @@
-import type { ClientTarget, Fault, Harm } from '../fault.ts'
+import type { ClientImpact, ClientTarget, Fault } from '../fault.ts'
 import type { ClusterParts } from '../parts.ts'
 import { isOfWebsite, type Problem } from '../problem.ts'
 import { listTestedServices } from '../services.ts'
 
 /** Lists the worst impact of a fault on each target. What a request has shown comes before what a check expects. */
 export function listImpacts(
-  { hurting, alike, consequences }: Omit<Fault, 'harms'>,
+  { hurting: affecting, alike, consequences }: Omit<Fault, 'harms'>,
   parts: ClusterParts,
-): Harm[] {
-  const { seen = [], expected = [] } = Object.groupBy(hurting, ({ place }) =>
+): ClientImpact[] {
+  const { seen = [], expected = [] } = Object.groupBy(affecting, ({ place }) =>
     place === 'service' ? 'seen' : 'expected',
   )
-  const impacts = new Map<ClientTarget, Harm>()
-  const findPart = (target: ClientTarget, problem: Problem): Harm['part'] => {
+  const impacts = new Map<ClientTarget, ClientImpact>()
+  const findPart = (target: ClientTarget, problem: Problem): ClientImpact['part'] => {
     if (isOfWebsite(problem)) return { websites: problem.about.websites }
     const isEmptyPool = ({ rule, services }: Problem): boolean =>
       rule === 'no-back-end' && typeof target !== 'string' && services?.has(target) === true
-    const { websites, pools } = hurting.find(isEmptyPool)?.about ?? {}
+    const { websites, pools } = affecting.find(isEmptyPool)?.about ?? {}
     return (websites ?? pools) && { websites, pools }
   }
-  const add = (problem: Problem, state: Harm['state'] = problem.harm?.state ?? 'WARNING'): void => {
+  const add = (problem: Problem, state: ClientImpact['state'] = problem.harm?.state ?? 'WARNING'): void => {
     const isSeen: boolean = problem.place === 'service'
     for (const target of problem.harm?.targets ?? []) {
       // If its failed request is not among those of this fault, another fault explains it.
       if (!isSeen && seen.length > 0 && typeof target !== 'string' && !target.answers.or(true)) continue
-      const known: Harm | undefined = impacts.get(target)
+      const known: ClientImpact | undefined = impacts.get(target)
       if (known === undefined || (known.isSeen === isSeen && state === 'CRITICAL' && known.state !== state))
         impacts.set(target, { target, state, problem, isSeen, part: findPart(target, problem) })
     }

@@ -122,10 +122,10 @@ function mayExplain(cause: Problem, finding: TrafficFinding, impact: Problem): b
   const { tree, pool, outliers } = finding
   const { place, host, state, about, servers, services } = cause
   // No health check watches a real server that keepalived.conf lacks.
-  const mayHurt: boolean =
+  const mayAffect: boolean =
     doClientsNotice(cause) ||
     (cause.rule === 'real-server-stray' && outliers.some(({ server }) => server.isStray))
-  if (state === 'UNKNOWN' || place === 'service' || !mayHurt) return false
+  if (state === 'UNKNOWN' || place === 'service' || !mayAffect) return false
   if (services?.size && services.isDisjointFrom(impact.services ?? new Set())) return false
   if (pool !== undefined && about.pools?.includes(pool.name) === false) return false
   const suspects = findOutliers(finding) ?? pool?.servers ?? []

@@ -89,10 +89,12 @@ function correctEvent(failover: Failover, cluster: Cluster): Failover {
 }
 
 function hasLoggedStop({ from, vips, time }: Failover, { findVip, began, ended }: Cluster): boolean {
-  const { upsets = [] } = findVip(vips[0]).instances.get(from)?.past ?? {}
+  const { upsets: disruptions = [] } = findVip(vips[0]).instances.get(from)?.past ?? {}
   // The agent has measured each age at some moment of this run.
   const blur: number = ended - began + 5 * logPrecisionMs
-  return upsets.some(({ kind, seconds }) => kind === 'stop' && Math.abs(ended - seconds * 1000 - time) < blur)
+  return disruptions.some(
+    ({ kind, seconds }) => kind === 'stop' && Math.abs(ended - seconds * 1000 - time) < blur,
+  )
 }
 
 /**
@@ -106,13 +108,13 @@ function updateFailover(failover: Failover, cluster: Cluster, isSettled: boolean
   if (failover.vips.some(vip => findVipOwner(vip, cluster) !== to)) return { ...failover, isOpen: undefined }
   const vips = new Set<string | undefined>(failover.vips)
   const services: Service[] = cluster.services.filter(({ vip }) => vips.has(vip))
-  const hurting: Problem[] = cluster.faults.flatMap(each => [
+  const affecting: Problem[] = cluster.faults.flatMap(each => [
     ...each.hurting,
     ...each.harms.map(({ problem }) => problem),
   ])
   const fails = (service: Service): boolean =>
     !service.answers.or(true) ||
-    hurting.some(each =>
+    affecting.some(each =>
       each.services?.size ? each.services.has(service) : !each.vips?.size || each.vips.has(service.vip ?? ''),
     )
   const failed = new Set([...failover.failed, ...services.filter(fails).map(({ key }) => key)])

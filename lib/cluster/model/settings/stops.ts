@@ -18,12 +18,12 @@ export function listStops(
   others: readonly SectionDifference[],
   readJournal: () => readonly Change[],
 ): SectionDifference[] {
-  const lastLook: number = Math.max(...old.map(({ seen = 0 }) => seen))
+  const lastSnapshot: number = Math.max(...old.map(({ seen = 0 }) => seen))
   // A user with fewer rights may not see the process either.
   const hasLostPort: boolean = others.some(({ kind, after }) => kind === 'listener' && after === undefined)
   return old.flatMap(({ name: section, seen }): SectionDifference | [] => {
     const isRunning: boolean = present.some(({ name }) => name === section)
-    if (!section.startsWith(prefix) || isRunning === (seen === lastLook)) return []
+    if (!section.startsWith(prefix) || isRunning === (seen === lastSnapshot)) return []
     const setting = {
       section,
       kind: 'program',

@@ -11,7 +11,7 @@ import { formatCount, joinWords, type Phrase, plural, say } from '@lvs/plugin/te
 import { hasTrait } from '#rules/rule-index.ts'
 import type { EvidenceEntry } from '../evidence/evidence.ts'
 import type { Facts } from '../facts.ts'
-import type { Harm } from '../fault.ts'
+import type { ClientImpact } from '../fault.ts'
 import type { ClusterParts } from '../parts.ts'
 import { findBasis, type Problem } from '../problem.ts'
 import {
@@ -58,7 +58,7 @@ function rateImpact(
   { rule, state, clients, place }: Problem,
   basis: EvidenceBasis,
   chosen: State | undefined,
-): Harm['state'] {
+): ClientImpact['state'] {
   if (chosen === 'WARNING') return chosen
   // A request or a pool shows how many clients fail. A setting or a ping does not.
   const isCounted: boolean = basis === 'observed' && (place === 'service' || hasTrait(rule, 'of backend'))

@@ -9,12 +9,12 @@ export interface LoadControl {
 
 /** Parses the response of the query handler to `core loadctl`. */
 export function parseLoadControl(answer: string): LoadControl | undefined {
-  const [most, least, limit, options] = ['jobs_max', 'jobs_min', 'jobs_limit', 'options'].map(
+  const [max, min, limit, options] = ['jobs_max', 'jobs_min', 'jobs_limit', 'options'].map(
     name => new RegExp(`(?:^|;)${name}=(\\d{1,10});`).exec(answer)?.[1],
   )
-  if ([most, least, limit, options].includes(undefined)) return undefined
+  if ([max, min, limit, options].includes(undefined)) return undefined
   const enabled = Number(options) & 1
   // The settings before that pause are unknown. By default, Nagios has no load control.
-  if (enabled === 1 && limit === '0') return { isPaused: true, usual: `jobs_limit=${most};enabled=0` }
-  return { isPaused: false, usual: `jobs_min=${least};jobs_limit=${limit};enabled=${enabled}` }
+  if (enabled === 1 && limit === '0') return { isPaused: true, usual: `jobs_limit=${max};enabled=0` }
+  return { isPaused: false, usual: `jobs_min=${min};jobs_limit=${limit};enabled=${enabled}` }
 }

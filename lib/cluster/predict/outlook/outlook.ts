@@ -81,7 +81,7 @@ function identify({ concern, isPlanned }: PredictedConcern): string {
   ])
 }
 
-function join(occurrences: NonEmpty<PredictedConcern>): Weakness {
+function join(occurrences: NonEmpty<PredictedConcern>): FailoverRisk {
   const [first] = occurrences
   const conditions = unique(occurrences.map(({ prediction }) => prediction.condition))
   const about = joinAbout(unique(occurrences.map(({ concern }) => concern.about)))
@@ -107,12 +107,12 @@ export interface FailoverOutlook {
   /** The longest time in seconds for which no director has a VIP, among the failures after which one has it again. */
   readonly longestGap?: number
   /** The failover risks, worst first. */
-  readonly weaknesses: readonly Weakness[]
+  readonly weaknesses: readonly FailoverRisk[]
   readonly unseen: readonly Gap[]
 }
 
 /** A failover risk: one reason why some single failures are not safe. Its text is that of the first failure. */
-export interface Weakness extends Concern {
+export interface FailoverRisk extends Concern {
   readonly rule: FailoverRule
   /** The first few failures that show the risk, such as `chk_haproxy fails on lvs1`. */
   readonly conditions: readonly string[]
@@ -124,7 +124,7 @@ export interface Weakness extends Concern {
 }
 
 /** The result if all directors are down. No failure is left to simulate, but that is not safe. */
-const allDown: Weakness = {
+const allDown: FailoverRisk = {
   ...unpredictable,
   conditions: [],
   failures: 0,

@@ -73,8 +73,8 @@ export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): S
 
   const follow = (service: Service | undefined, vip: string | undefined): ServicePath['hops'] => {
     const [move, seen] = [moveOf.get(vip), cluster.findVip(vip)]
-    const isHurt: boolean = hasAffectedClients(cluster, service, vip)
-    const isAnswered: boolean = !isHurt && service?.answers.or(undefined) !== undefined
+    const isAffected: boolean = hasAffectedClients(cluster, service, vip)
+    const isAnswered: boolean = !isAffected && service?.answers.or(undefined) !== undefined
     if (afterEvent === undefined && (isAnswered || (service?.answers ?? seen.answersPing).or(false)))
       return open
     const course = service && courseOf.get(service.key)
@@ -106,7 +106,7 @@ export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): S
       isProven: isAnswered && isPresent,
     }
     // `judgePresent` reports the problems that already affect clients.
-    const isStillHurt: boolean = isHurt && from.includes(director.name)
+    const isStillAffected: boolean = isAffected && from.includes(director.name)
     // A check that has found the same setting has the better advice.
     const network: Hop = objected('service')?.is === 'no' ? yes : checkNetwork(visit)
     const decide = (hop: HopName, ...evidence: readonly Hop[]): Hop =>
@@ -118,10 +118,14 @@ export function followClients(cluster: Cluster, afterEvent?: StateAfterEvent): S
       yes
     return {
       holder: decide('holder', files),
-      address: decide('address', address, isStillHurt ? yes : checkSources('address', visit)),
-      filter: decide('filter', checkDrop(visit), isStillHurt ? yes : checkFilter(visit), network),
-      service: decide('service', isStillHurt ? yes : checkService(visit, course)),
-      server: decide('server', checkMethod(visit), isStillHurt ? alreadyFailing : checkServer(visit, course)),
+      address: decide('address', address, isStillAffected ? yes : checkSources('address', visit)),
+      filter: decide('filter', checkDrop(visit), isStillAffected ? yes : checkFilter(visit), network),
+      service: decide('service', isStillAffected ? yes : checkService(visit, course)),
+      server: decide(
+        'server',
+        checkMethod(visit),
+        isStillAffected ? alreadyFailing : checkServer(visit, course),
+      ),
     }
   }
 
@@ -228,7 +232,7 @@ function vouch(hop: Hop, { isVouched }: Cluster, service: Service | undefined, v
  * Caches the affected services and VIPs, because each simulated failure needs them.
  * `all` stands for a fault that names neither.
  */
-const knownHurt = new WeakMap<Cluster['problems'], ReadonlySet<Service | string | undefined>>()
+const knownAffected = new WeakMap<Cluster['problems'], ReadonlySet<Service | string | undefined>>()
 
 function hasAffectedClients(
   cluster: Cluster,
@@ -237,11 +241,11 @@ function hasAffectedClients(
 ): boolean {
   const listTargets = ({ services, vips }: Problem): (Service | string)[] =>
     services?.size ? [...services] : vips?.size ? [...vips] : ['all']
-  const hurt = knownHurt.getOrInsertComputed(
+  const affected = knownAffected.getOrInsertComputed(
     cluster.problems,
     () => new Set(listClientProblems(cluster).flatMap(listTargets)),
   )
-  return hurt.has('all') || hurt.has(service) || hurt.has(vip)
+  return affected.has('all') || affected.has(service) || affected.has(vip)
 }
 
 /**

@@ -10,8 +10,8 @@ import type { HopReason } from './hop.ts'
 
 /** Returns the concerns of a prediction about the paths of the clients. Paths that end for the same reason share one. */
 export function judgeServicePaths(cluster: Cluster, afterEvent: StateAfterEvent): Concern[] {
-  const { ways, objections } = followClients(cluster, afterEvent)
-  const ends = ways.flatMap(path => {
+  const { ways: paths, objections } = followClients(cluster, afterEvent)
+  const ends = paths.flatMap(path => {
     const hop = findEnd(path)
     const { is, reason } = hop === undefined ? {} : path.hops[hop]
     return reason === undefined ? [] : { ...path, hop, is, reason }

@@ -101,9 +101,9 @@ function findFailing(
   const { host, rule, check, values } = problem
   if (rule === 'standby-unready') return 'all'
   if (rule === 'standby-failed') {
-    const hurts = ({ direct }: Service): boolean =>
+    const affects = ({ direct }: Service): boolean =>
       direct.some(each => each.host === host && each.problem?.doesHurt)
-    return (values.isHarmful ?? concerned.some(hurts)) ? 'all' : 'none'
+    return (values.isHarmful ?? concerned.some(affects)) ? 'all' : 'none'
   }
   if (hasTrait(rule, 'of own host')) return 'none'
   // The health checks have removed these servers, and the simulation judges those that remain.

@@ -53,13 +53,13 @@ function judgeProblems(all: readonly Readiness[], loader: ReloadingDirector): Co
     const [{ name, problem, delay }] = same
     const services = same.map(({ server }) => server.service)
     // The check takes a server without its service and its VIP for one that gets no clients.
-    const hurts: boolean = isHarmful(problem) || problem.rule === 'drained'
-    const text: string = hurts
+    const affects: boolean = isHarmful(problem) || problem.rule === 'drained'
+    const text: string = affects
       ? `${delay}clients of ${nameServices(services)} go to ${name}, which is not ready for them`
       : `${name} has a problem as a new server of ${nameServices(services)}`
     return {
       rule: 'new-server-not-ready',
-      state: hurts && delay === '' ? 'CRITICAL' : 'WARNING',
+      state: affects && delay === '' ? 'CRITICAL' : 'WARNING',
       text,
       because: describeProblem(problem, name),
       actions: listFixes(problem).map((each, at) => (at === 0 ? moveTo(name, each) : elsewhere(each))),

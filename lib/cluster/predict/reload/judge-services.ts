@@ -197,15 +197,15 @@ function* judgeAdmission(service: ServicePlan, { isActive }: ReloadContext): Sha
   const isWaiting = (server: ServerPlan) => server.isNew && hasAlpha(server)
   if (before === undefined || members.length === 0 || !members.every(isWaiting)) return
   if (!isActive(service) || predictOutcome(before).outcome !== 'served') return
-  const { most = Number.POSITIVE_INFINITY } = timeToAdmit(members, 'warmup') ?? {}
-  const seconds = Number.isFinite(most) ? formatSeconds(most) : undefined
+  const { most: max = Number.POSITIVE_INFINITY } = timeToAdmit(members, 'warmup') ?? {}
+  const seconds = Number.isFinite(max) ? formatSeconds(max) : undefined
   const describe = ({ services }: Group) => ({
     text: `clients of ${services} get ${after?.block.sorryServer ? 'the sorry server' : 'no answer'} ${seconds ? `for up to ${seconds}` : 'until a health check has passed'}`,
     because:
       'keepalived takes all its real servers for new, and with alpha they must pass their checks first',
     actions: [fix('Add the new real servers with one reload and remove the old ones later, or lower warmup')],
   })
-  const state = most > usualGap ? 'CRITICAL' : 'WARNING'
+  const state = max > usualGap ? 'CRITICAL' : 'WARNING'
   yield { rule: 'servers-would-wait', state, kind: seconds, members, mark: after?.block.mark, describe }
 }
 
@@ -224,8 +224,8 @@ function* judgeDeparture(service: ServicePlan, { isActive, isLive }: ReloadConte
 }
 
 function describeWait(members: readonly SimulatedServer[]): string {
-  const { most } = timeToNotice(members, 'warmup') ?? {}
-  return most === undefined ? 'until a health check notices' : `for up to ${formatSeconds(most)}`
+  const { most: max } = timeToNotice(members, 'warmup') ?? {}
+  return max === undefined ? 'until a health check notices' : `for up to ${formatSeconds(max)}`
 }
 
 const addAlpha = fix('Add alpha to the virtual server, so that a real server must pass its checks first')
@@ -256,16 +256,16 @@ function* judgeHealth(service: ServicePlan, { isActive, health, host }: ReloadCo
     if (failure === undefined || (!member.isAlive && returns === undefined)) continue
     const { text, isFromDirector } = failure
     const isTrusted = (isNew && !hasAlpha(member)) || returns === 'surely'
-    const isHurting = isTrusted && isServing(member) && isActive(service) && service.before !== undefined
+    const isAffecting = isTrusted && isServing(member) && isActive(service) && service.before !== undefined
     const describe = ({ services, servers, members }: Group) => ({
-      text: isHurting
+      text: isAffecting
         ? `some clients of ${services} go to ${servers} ${describeWait(members)}, although it fails its health check`
         : `${host} ${isFromDirector ? 'does' : 'may'} not use ${servers} for ${services}`,
       because: `the ${isNew ? '' : 'changed '}check fails from ${isFromDirector ? host : `this host (not run on ${host})`}: ${text}`,
       actions: [fix('Repair the real server, or correct its health check'), ...(isTrusted ? [addAlpha] : [])],
     })
-    const state = isHurting && isFromDirector ? 'CRITICAL' : 'WARNING'
-    const kind = [isHurting, text]
+    const state = isAffecting && isFromDirector ? 'CRITICAL' : 'WARNING'
+    const kind = [isAffecting, text]
     const mark = untried[0]?.mark
     yield { rule: 'health-check-would-fail', state, kind, members: [member], mark, describe }
   }

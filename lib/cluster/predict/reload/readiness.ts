@@ -66,14 +66,14 @@ export function findReadiness(
     server,
     evidence,
   )
-  const way = server.method === 'NAT' ? judgeReturnPath(server, results, found, working) : undefined
+  const path = server.method === 'NAT' ? judgeReturnPath(server, results, found, working) : undefined
   const absent: SentProblem[] = judgeAbsence(server, evidence).filter(
     ({ rule }) => !found.some(each => each.rule === rule || each.rule === 'drained'),
   )
-  const all = [...absent, ...(way?.problems ?? found)].map(each => doubtGuessedVip(each, server))
+  const all = [...absent, ...(path?.problems ?? found)].map(each => doubtGuessedVip(each, server))
   const problems = all.filter(({ state }) => state === 'WARNING' || state === 'CRITICAL')
   const unknown: string | undefined = all.find(({ state }) => state === 'UNKNOWN')?.text
-  const unseen: string | undefined = unknown ?? findUnchecked(server, results, evidence) ?? way?.doubt
+  const unseen: string | undefined = unknown ?? findUnchecked(server, results, evidence) ?? path?.doubt
   const isProven: boolean = server.servesAlready || server.isLocal
   const doubt = (isProven ? undefined : unseen) ?? doubtPorts(server, evidence)
   const known = { server, name, problems, isMaster: holdsVip(server, evidence) }

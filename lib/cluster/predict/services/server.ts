@@ -168,12 +168,12 @@ function describeRemoval(
   if (own.length === 0) return `${name} gets no new clients anyway`
   const seconds: number = findLongestNotice(own)
   const counts = own.map(({ after, outcome }) => (outcome === 'sorry server' ? 0 : after.length))
-  const least = counts.reduce((one, other) => Math.min(one, other))
-  const each = counts.some(number => number > least) ? (least > 0 ? 'at least ' : undefined) : ''
+  const min = counts.reduce((one, other) => Math.min(one, other))
+  const each = counts.some(number => number > min) ? (min > 0 ? 'at least ' : undefined) : ''
   const rest =
     each === undefined
       ? 'some services have no real server left'
-      : `${each}${count(least, 'real server')} ${least === 1 ? 'remains' : 'remain'}`
+      : `${each}${count(min, 'real server')} ${min === 1 ? 'remains' : 'remain'}`
   return Number.isFinite(seconds)
     ? `health checks remove ${name} within ${formatSeconds(seconds)}, and ${rest}`
     : rest

@@ -59,26 +59,26 @@ export function listClusterSamples(summary: Summary): ClusterSample[] {
 
 function listVerdictSamples(summary: Summary, forAlerts: Summary): ClusterSample[] {
   const { began, ended, planned, failure } = summary.cluster
-  const { clients, reserve, causes } = findVerdicts(forAlerts)
-  const weaknesses = new Set(causes).difference(new Set(forAlerts.causes))
+  const { clients, reserve: redundancy, causes } = findVerdicts(forAlerts)
+  const risks = new Set(causes).difference(new Set(forAlerts.causes))
   return [
     ...listKnown(
       {},
       {
         lvs_cluster_state: exitCodes[summary.state],
         lvs_cluster_clients_state: exitCodes[clients.state],
-        lvs_cluster_redundancy_state: exitCodes[reserve.state],
+        lvs_cluster_redundancy_state: exitCodes[redundancy.state],
         lvs_cluster_last_run_timestamp_seconds: ended / 1000,
         lvs_cluster_run_duration_seconds: (ended - began) / 1000,
       },
     ),
-    ...Object.entries({ clients, redundancy: reserve }).flatMap(([question, { title, isQualified }]) =>
+    ...Object.entries({ clients, redundancy }).flatMap(([question, { title, isQualified }]) =>
       listKnown({ question, verdict: title, qualified: `${isQualified}` }, { lvs_cluster_verdict_info: 1 }),
     ),
     ...summary.causes.flatMap(({ alike, state }) =>
       alike.flatMap(({ host, rule }) => listKnown({ host, rule }, { lvs_cluster_cause: exitCodes[state] })),
     ),
-    ...[...weaknesses]
+    ...[...risks]
       .map(identifyCause)
       .flatMap(({ rule, about: { host = '' } }) =>
         listKnown({ host, rule }, { lvs_cluster_weakness_info: 1 }),

@@ -3,7 +3,7 @@
 import { type Action, inspect, type NonEmpty, unique } from '@lvs/checks/core'
 import { type State, state } from '@lvs/plugin'
 import { count, formatPhrase, isContinuation, upperFirst } from '@lvs/plugin/text'
-import type { Harm } from '#model/fault.ts'
+import type { ClientImpact } from '#model/fault.ts'
 import type { Finding } from '#rules/findings.ts'
 import { nameCluster, writeCommandLine } from '#site/options/command-line.ts'
 import { type ClusterOptions, isBrief } from '#site/options/options.ts'
@@ -27,7 +27,7 @@ import {
   selectKeys,
 } from './causes.ts'
 import { holdAlarm, holdState } from './hold.ts'
-import { fitMail, sanitizeForNotification, writeStep, writeStepLines } from './mail.ts'
+import { fitNotification, sanitizeForNotification, writeStep, writeStepLines } from './mail.ts'
 import { type AlarmAssignment, assignAlarms, listNotified } from './news.ts'
 import { type AlarmReport, describeMove, listImpacts, listLevels, reportClientAlarms } from './questions.ts'
 import { explainUnknownRedundancy, reportRedundancyAlarms } from './redundancy.ts'
@@ -128,11 +128,11 @@ function reportAlarms(
   const others = ranked.slice(1)
   const [cause] = first.keys()
   const [who, ...more] = writer.describeWho(first, notified)
-  const impacts: Harm[] = listImpacts(first)
+  const impacts: ClientImpact[] = listImpacts(first)
   const words: CauseWords = focus(cause, impacts, writer.summary)
-  const listHurt = (some: readonly Harm[]) => new Set(some.map(({ target }) => target))
-  const hurt = [...listHurt(listImpacts(others, notified)).difference(listHurt(impacts))]
-  const which = hurt.length === 0 ? '' : `, for ${listTargets(hurt)}`
+  const listAffected = (some: readonly ClientImpact[]) => new Set(some.map(({ target }) => target))
+  const affected = [...listAffected(listImpacts(others, notified)).difference(listAffected(impacts))]
+  const which = affected.length === 0 ? '' : `, for ${listTargets(affected)}`
   const ends: string[] =
     others.length === 0 ? [] : [which, ''].map(each => ` (and ${count(others.length, 'more fault')}${each})`)
   const reportOther = ([other, levels]: [Cause | undefined, AlarmLevels]): Finding => {
@@ -189,7 +189,7 @@ function reportAlarms(
       ...makeLines('planned', listFaultsWithoutAlarm(writer)).map(protect),
     ]
     // These remarks only help somebody who already searches, and `status` shows them.
-    return { ...head, explanation: fitMail(lines.filter(({ kind }) => kind !== 'remark')), children }
+    return { ...head, explanation: fitNotification(lines.filter(({ kind }) => kind !== 'remark')), children }
   }
   return {
     ...head,
@@ -210,7 +210,7 @@ function reportAlarms(
  * Returns the text for the cause of these failures.
  * If only connections show it, the text must not name those of an older outage.
  */
-function focus(cause: Cause | undefined, impacts: readonly Harm[], summary: Summary): CauseWords {
+function focus(cause: Cause | undefined, impacts: readonly ClientImpact[], summary: Summary): CauseWords {
   const whole: CauseWords = explainCause(cause, summary)
   if (!isFault(cause) || cause.shared) return whole
   const shown = new Set(impacts.map(({ problem }) => problem))

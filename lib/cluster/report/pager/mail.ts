@@ -28,7 +28,7 @@ function removeFragile(text: string): string {
 export const maxBodyLines: number = 3
 
 /** Chooses and orders the lines below the first one. At most one of them comes before the step. */
-export function fitMail(lines: readonly Line[]): string[] {
+export function fitNotification(lines: readonly Line[]): string[] {
   const kept: Line[] = fitLines(lines, maxBodyLines)
   const [first, second, step] = kept
   if (first === undefined || second === undefined || step?.kind !== 'step') return listTexts(kept)
@@ -42,7 +42,7 @@ export function fitMail(lines: readonly Line[]): string[] {
     'evidence',
     after.standalone ? [sanitizeForNotification(after.standalone)] : [],
   )
-  return fitMail([...lines.filter(each => each !== after), ...moved])
+  return fitNotification([...lines.filter(each => each !== after), ...moved])
 }
 
 export function writeStepLines(steps: readonly NextStep[], status: string): Line[] {

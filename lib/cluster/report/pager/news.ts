@@ -57,17 +57,17 @@ export function assignAlarms(
 
   const before = memory?.seen ?? new Map<string, State>()
   const lasting = joinLevels([before, levels])
-  const told = keepWorse(followed.told.map(each => lowerImprovedAlarms(each, lasting, isHidden)))
-  const all = joinLevels(told)
+  const notified = keepWorse(followed.told.map(each => lowerImprovedAlarms(each, lasting, isHidden)))
+  const all = joinLevels(notified)
   const left = [...joinLevels(known).keys()].filter(key => !all.has(key))
   const ended = unique([...(memory?.ended ?? []), ...left]).filter(key => !levels.has(key))
 
-  const numbered = [...told.keys()].slice(1)
-  const isBusy = (at: number) => told[at]?.size !== 0
+  const numbered = [...notified.keys()].slice(1)
+  const isBusy = (at: number) => notified[at]?.size !== 0
   const hasNotified = (at: number) => states[at] !== 'OK'
   const release = (at: number, turn: NumberedServiceAction) => {
-    told[0] = joinLevels([told[0], told[at]])
-    told[at] = new Map()
+    notified[0] = joinLevels([notified[0], notified[at]])
+    notified[at] = new Map()
     turns[at] = turn
   }
   for (const at of numbered) turns[at] = isBusy(at) ? 'alarm' : known[at]?.size ? 'ended' : 'idle'
@@ -84,7 +84,7 @@ export function assignAlarms(
   const news = new Map([...levels].filter(([key, level]) => isNew(key, level) && isNew(key, before.get(key))))
   const free = numbered.find(at => turns[at] === 'idle' && !hasNotified(at))
   if (news.size > 0 && free !== undefined) {
-    told[free] = news
+    notified[free] = news
     turns[free] = 'alarm'
   } else if (news.size > 0 && numbered.every(at => isBusy(at) && hasNotified(at))) release(1, 'moved')
 
@@ -92,35 +92,44 @@ export function assignAlarms(
   const [over, open] = turns.includes('ended') ? [ended, []] : [[], followed.hasLeftover ? [] : ended]
   const isChanging =
     levels.size !== before.size || [...levels].some(([key, level]) => before.get(key) !== level)
-  return { ...now, ...(isChanging && { isChanging }), state, told, ended: open, turns: turns.slice(1), over }
+  return {
+    ...now,
+    ...(isChanging && { isChanging }),
+    state,
+    told: notified,
+    ended: open,
+    turns: turns.slice(1),
+    over,
+  }
 }
 
 /** Returns the alarms that each service has notified about. Without saved state, every alarm is new. */
 export function listNotified({ memory, stamp, isHard, states }: PreviousResults): AlarmLevels[] {
-  const told = Array.from({ length: alarmCount }, (_, at): AlarmLevels => memory?.told[at] ?? new Map())
-  if (memory === undefined || !isHard || states[0] === 'OK') return told
+  const notified = Array.from({ length: alarmCount }, (_, at): AlarmLevels => memory?.told[at] ?? new Map())
+  if (memory === undefined || !isHard || states[0] === 'OK') return notified
   const [[change], [earlier, ...repeats]] = [stamp.split('/'), memory.stamp.split('/')]
   const hasReachedAll = change !== '' && change !== earlier && !repeats.includes(`${states[0]}`)
-  if (memory.told.length > 0 && !hasReachedAll) return told
-  const others = joinLevels(told.slice(1))
+  if (memory.told.length > 0 && !hasReachedAll) return notified
+  const others = joinLevels(notified.slice(1))
   const own = [...memory.seen].filter(([key, state]) => rankLevel(state) > rankLevel(others.get(key)))
-  return told.with(0, joinLevels([told[0], own]))
+  return notified.with(0, joinLevels([notified[0], own]))
 }
 
 /** Removes a key from a numbered service once the main service has notified about it at the same or a worse level. */
-function keepWorse(told: readonly AlarmLevels[]): AlarmLevels[] {
-  const isWorse = ([key, level]: readonly [string, State]) => rankLevel(level) > rankLevel(told[0]?.get(key))
-  return told.map((each, at) => (at === 0 ? each : new Map([...each].filter(isWorse))))
+function keepWorse(notified: readonly AlarmLevels[]): AlarmLevels[] {
+  const isWorse = ([key, level]: readonly [string, State]) =>
+    rankLevel(level) > rankLevel(notified[0]?.get(key))
+  return notified.map((each, at) => (at === 0 ? each : new Map([...each].filter(isWorse))))
 }
 
 /** Lowers or removes the notified alarms that have improved, so that they notify again if they come back. */
 function lowerImprovedAlarms(
-  told: AlarmLevels,
+  notified: AlarmLevels,
   lasting: AlarmLevels,
   isHidden: CurrentAlarms['isHidden'],
 ): AlarmLevels {
   return new Map(
-    [...told].flatMap(([key, state]): [string, State][] => {
+    [...notified].flatMap(([key, state]): [string, State][] => {
       const now = lasting.get(key)
       if (isHidden(key) || now === 'UNKNOWN' || rankLevel(now) >= rankLevel(state)) return [[key, state]]
       return now === undefined ? [] : [[key, now]]
@@ -204,9 +213,9 @@ function identifyPart({ shared }: Fault): string | undefined {
  */
 function isLeftover({ cause }: Fault, traces: readonly (LostKey | undefined)[], now: number): boolean {
   if (hasTrait(cause.rule, 'of traffic') || !traces.some(each => each?.began !== undefined)) return false
-  const manner = findFailureLocation(cause)
+  const location = findFailureLocation(cause)
   const answers: boolean =
-    (manner === 'port' || manner === 'program' || cause.rule === 'service-down') &&
+    (location === 'port' || location === 'program' || cause.rule === 'service-down') &&
     cause.values.defect !== 'recovering'
   return traces.every(each => each?.left !== undefined && (answers || now - each.left >= maxLagMs))
 }
@@ -216,13 +225,13 @@ function isLeftover({ cause }: Fault, traces: readonly (LostKey | undefined)[], 
  * are worse.
  */
 function addFollowers(
-  told: readonly AlarmLevels[],
+  notified: readonly AlarmLevels[],
   levels: AlarmLevels,
   fresh: readonly string[],
 ): AlarmLevels[] {
-  const all: AlarmLevels = joinLevels(told)
-  const first: AlarmLevels | undefined = told.find(each => fresh.some(key => each.has(key)))
+  const all: AlarmLevels = joinLevels(notified)
+  const first: AlarmLevels | undefined = notified.find(each => fresh.some(key => each.has(key)))
   const max: number = fresh.reduce((worst, key) => Math.max(worst, rankLevel(first?.get(key))), 0)
   const followers = [...levels].filter(([key, level]) => !all.has(key) && rankLevel(level) <= max)
-  return told.map(each => (each === first ? joinLevels([each, followers]) : each))
+  return notified.map(each => (each === first ? joinLevels([each, followers]) : each))
 }

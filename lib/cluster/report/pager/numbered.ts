@@ -13,7 +13,7 @@ import { sanitizeForNotification } from './mail.ts'
  * The output while a numbered service and its main service are OK.
  * It promises nothing, because a service is also OK before its first check.
  */
-export const noNews: string = 'No further alarm: the main service has no alarm'
+export const noFurtherAlarm: string = 'No further alarm: the main service has no alarm'
 /** The output when the alarm has ended. A numbered service has no evidence of its own, so it claims nothing about clients. */
 const recovery: string = 'This alarm has ended, and the main service has none'
 
@@ -25,7 +25,7 @@ export function judgeNumbered(number: number, { states, memory, receipt }: Previ
       explanation: notice.lines?.map(sanitizeForNotification),
     })
   const isOk: boolean = states[number - 1] === 'OK'
-  if (states[0] === 'OK') return state('OK', isOk ? noNews : recovery)
+  if (states[0] === 'OK') return state('OK', isOk ? noFurtherAlarm : recovery)
   if (memory === undefined && receipt !== undefined)
     return state(
       'UNKNOWN',

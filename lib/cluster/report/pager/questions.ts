@@ -6,7 +6,7 @@
 import { type NonEmpty, unique } from '@lvs/checks/core'
 import { joinWords, mentionGaps } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
-import type { ClientTarget, Fault, Harm } from '#model/fault.ts'
+import type { ClientImpact, ClientTarget, Fault } from '#model/fault.ts'
 import { isDoubt } from '#model/group/harms.ts'
 import { hostsOf, isOfWebsite, type Problem, problemsOf } from '#model/problem.ts'
 import { listTestedServices } from '#model/services.ts'
@@ -109,20 +109,20 @@ function listUncheckedHosts(cluster: Cluster): string[] {
 export function listClientAlarms({ cluster, causes, planned, explain }: Summary): LevelsByCause {
   const alarms: LevelsByCause = dropEmpty(
     [...causes, ...planned].map(fault => {
-      const impacts: readonly Harm[] = fault.isPlanned ? [] : fault.harms
+      const impacts: readonly ClientImpact[] = fault.isPlanned ? [] : fault.harms
       return [fault, joinLevels([...impacts.map(levelsOfImpact), toLevels(listDoubtKeys(fault), 'UNKNOWN')])]
     }),
   )
   if (alarms.size > 0) return alarms
   const fault = causes.find(({ state }) => state === 'UNKNOWN')
   const doubt: AlarmLevels = toLevels([wholeCluster], 'UNKNOWN')
-  const { ways } = followClients(cluster)
-  if (ways.some(({ service, vip }) => !service && !vip))
+  const { ways: paths } = followClients(cluster)
+  if (paths.some(({ service, vip }) => !service && !vip))
     return new Map([[reportUndescribed(fault, explain), doubt]])
-  return new Map(hasClientEvidence(ways, cluster) ? [] : [[fault, doubt]])
+  return new Map(hasClientEvidence(paths, cluster) ? [] : [[fault, doubt]])
 }
 
-function levelsOfImpact({ target, state, part, problem, isSeen }: Harm): AlarmLevels {
+function levelsOfImpact({ target, state, part, problem, isSeen }: ClientImpact): AlarmLevels {
   const key: string = keyOfTarget(target)
   const { clients, values } = problem
   // Some clients accept any certificate.
@@ -143,7 +143,7 @@ function listDoubtKeys(fault: Fault): string[] {
 export function listImpacts(
   alarms: Iterable<readonly [Cause | undefined, AlarmLevels]>,
   notified?: AlarmLevels,
-): Harm[] {
+): ClientImpact[] {
   return [...alarms].flatMap(([cause, levels]) => {
     if (!isFault(cause) || cause.isPlanned) return []
     const own = selectKeys(new Map(cause.harms.map(impact => [impact, levelsOfImpact(impact)])), levels)
@@ -176,8 +176,8 @@ function hasClientEvidence(
 
 /** Lists the services and VIPs with a hop that lacks evidence. They cause no notification, but an OK result does not cover them. */
 export function listUnproven(cluster: Cluster): ClientTarget[] {
-  const { ways } = followClients(cluster)
-  return ways.flatMap(path => (findEnd(path) === undefined ? [] : (path.service ?? path.vip ?? [])))
+  const { ways: paths } = followClients(cluster)
+  return paths.flatMap(path => (findEnd(path) === undefined ? [] : (path.service ?? path.vip ?? [])))
 }
 
 export function describeMove(who: string): string {

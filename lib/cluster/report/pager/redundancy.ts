@@ -17,7 +17,7 @@ import type { Summary } from '../summary.ts'
 import { describePendingImpact, noLastingFault } from '../words/clients.ts'
 import { mentionUnchecked } from '../words/gaps.ts'
 import { mentionUntestedStandbys } from '../words/local-services.ts'
-import { adviseWeakness, describeWeakness } from '../words/outlook.ts'
+import { adviseOnFailoverRisk, describeFailoverRisk } from '../words/outlook.ts'
 import { type Cause, dropEmpty, type LevelsByCause } from './causes.ts'
 import { type AlarmReport, describeAffectedClients, listClientAlarms, listLevels } from './questions.ts'
 
@@ -61,7 +61,7 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
   const due: Fault[] = causes.filter(each => !traces.has(each) && !waiting.has(each))
   const alarms: LevelsByCause = dropEmpty([
     ...due.map(each => [each, levelsOf(each)] as const),
-    ...listWeaknesses(summary, notified),
+    ...listFailoverRisks(summary, notified),
   ])
   const unchecked = mentionUnchecked(cluster, outlook?.unseen)
   const silent = [...cluster.directors, ...cluster.realServers].flatMap(({ name, agent, isPlanned }) =>
@@ -88,7 +88,7 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
     held: [
       ...(outlook?.weaknesses ?? [])
         .filter(({ keys }) => !keys.some(key => isDue(key, outlook, notified)))
-        .map(each => `no alarm yet: ${describeWeakness(each)}`),
+        .map(each => `no alarm yet: ${describeFailoverRisk(each)}`),
       ...[...waiting].map(each => `no alarm yet: ${explain(each).reason[0]}`),
     ],
     traces: [...traces].map(each => `part of an earlier incident: ${explain(each).reason[0]}`),
@@ -177,26 +177,31 @@ function isNewPause(problem: Problem, cluster: Cluster, notified: AlarmLevels): 
 }
 
 /** The key prefix of a failover risk. It names no host, because the risk stays the same if the roles change. */
-const ofWeakness = '\tweakness '
+const ofFailoverRisk = '\tweakness '
 
 /**
  * Lists the alarms for failover risks. An open alarm (a key in `notified`) does not end while a fault may hide the risk:
  * each fault would cause two more notifications.
  */
-function listWeaknesses({ outlook, cluster }: Summary, notified: AlarmLevels): [Cause, AlarmLevels][] {
+function listFailoverRisks({ outlook, cluster }: Summary, notified: AlarmLevels): [Cause, AlarmLevels][] {
   const command = writeCommandLine('what-if', cluster.naming)
-  const { weaknesses, undecided = [] } = outlook ?? { weaknesses: [], undecided: 'all' as const }
-  const found = weaknesses
+  const { weaknesses: risks, undecided = [] } = outlook ?? { weaknesses: [], undecided: 'all' as const }
+  const found = risks
     .filter(({ keys }) => keys.some(key => isDue(key, outlook, notified)))
     .map((each): [Cause, AlarmLevels] => {
       const keys: string[] = each.keys
         .filter(key => isDue(key, outlook, notified))
-        .map(key => ofWeakness + key)
-      const actions: Action[] = adviseWeakness(each, command)
-      return [{ ...each, state: 'WARNING', text: describeWeakness(each), actions }, toLevels(keys, 'WARNING')]
+        .map(key => ofFailoverRisk + key)
+      const actions: Action[] = adviseOnFailoverRisk(each, command)
+      return [
+        { ...each, state: 'WARNING', text: describeFailoverRisk(each), actions },
+        toLevels(keys, 'WARNING'),
+      ]
     })
   const isUndecided = (key: string) =>
-    undecided === 'all' ? key.startsWith(ofWeakness) : undecided.some(each => ofWeakness + each === key)
+    undecided === 'all'
+      ? key.startsWith(ofFailoverRisk)
+      : undecided.some(each => ofFailoverRisk + each === key)
   const kept = [...notified.keys()].filter(key => isUndecided(key) && !found.some(([, own]) => own.has(key)))
   const unknown: Cause = {
     rule: 'cannot-predict',
@@ -210,7 +215,7 @@ function listWeaknesses({ outlook, cluster }: Summary, notified: AlarmLevels): [
 
 /** True if a failover risk should alarm. A new risk waits while somebody works on a director. */
 function isDue(key: string, outlook: FailoverRisks | undefined, notified: AlarmLevels): boolean {
-  return !outlook?.isChanging || notified.has(ofWeakness + key)
+  return !outlook?.isChanging || notified.has(ofFailoverRisk + key)
 }
 
 /**

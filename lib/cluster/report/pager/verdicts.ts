@@ -5,7 +5,7 @@ import { joinAbout, sumOf, unique } from '@lvs/checks/core'
 import type { State } from '@lvs/plugin'
 import { count, withVerb } from '@lvs/plugin/text'
 import { type Cluster, hasConfiguration } from '#model/cluster.ts'
-import type { Harm } from '#model/fault.ts'
+import type { ClientImpact } from '#model/fault.ts'
 import { findRole } from '#model/hosts.ts'
 import type { Service, ServiceBranch } from '#model/parts.ts'
 import { lacksPool } from '#model/problem.ts'
@@ -48,13 +48,13 @@ const titles: Readonly<Record<HealthClaim['strength'], string>> = {
 
 export function findVerdicts(summary: Summary, forecasts: readonly Forecast[] = []): Verdicts {
   const aboutClients = reportClientAlarms(summary)
-  const aboutReserve = reportRedundancyAlarms(summary, new Map())
+  const aboutRedundancy = reportRedundancyAlarms(summary, new Map())
   const clients = judgeClients(aboutClients, summary)
-  const weaknesses = [...aboutReserve.alarms.keys()].flatMap(cause => cause ?? [])
+  const risks = [...aboutRedundancy.alarms.keys()].flatMap(cause => cause ?? [])
   return {
     clients,
-    reserve: judgeReserve(aboutReserve, clients, summary, forecasts),
-    causes: unique([...summary.causes, ...weaknesses]),
+    reserve: judgeRedundancy(aboutRedundancy, clients, summary, forecasts),
+    causes: unique([...summary.causes, ...risks]),
   }
 }
 
@@ -78,7 +78,7 @@ function judgeClients(answer: AlarmReport, summary: Summary): Verdict {
   return { state, isQualified: false, title: nameImpact(listImpacts(alarms), asked), text }
 }
 
-function nameImpact(impacts: readonly Harm[], asked: readonly Harm['target'][]): string {
+function nameImpact(impacts: readonly ClientImpact[], asked: readonly ClientImpact['target'][]): string {
   const { websites = [], pools = [] } = joinAbout(impacts.map(({ part }) => part))
   const down: number = websites.length || pools.length
   if (impacts.every(({ part, problem }) => part !== undefined && !isMeasured(problem)) && down > 0)
@@ -92,7 +92,7 @@ function nameImpact(impacts: readonly Harm[], asked: readonly Harm['target'][]):
   return asked.every(each => lost.has(each)) ? 'Clients are not served' : 'Some requests fail'
 }
 
-function judgeReserve(
+function judgeRedundancy(
   answer: AlarmReport,
   clients: Verdict,
   summary: Summary,

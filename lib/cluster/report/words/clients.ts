@@ -5,7 +5,7 @@ import type { Trait } from '@lvs/checks/rules'
 import { type State, severity } from '@lvs/plugin'
 import { count, formatPhrase, joinWords, plural, withVerb } from '@lvs/plugin/text'
 import type { Cluster } from '#model/cluster.ts'
-import type { ClientTarget, Harm } from '#model/fault.ts'
+import type { ClientImpact, ClientTarget } from '#model/fault.ts'
 import { nameService } from '#model/names.ts'
 import type { Service } from '#model/parts.ts'
 import type { Problem } from '#model/problem.ts'
@@ -29,14 +29,14 @@ export interface ClientSentence {
 }
 
 /** Describes what clients get, in one sentence for each kind of impact. The worst comes first. */
-export function describeImpacts(impacts: readonly Harm[]): ClientSentence[] {
+export function describeImpacts(impacts: readonly ClientImpact[]): ClientSentence[] {
   const ranked = impacts.toSorted(
     orderBy(
       each => severity(each.state),
       each => !each.isSeen,
     ),
   )
-  const identify = (impact: Harm) =>
+  const identify = (impact: ClientImpact) =>
     isTotalAndShared(impact) ? impact.allWebsites : `${describeEffect(impact)} ${impact.part === undefined}`
   return groupAlike(ranked, identify).map(own => {
     const isPlain: boolean = own.every(each => !each.part && describeEffect(each) === describeEffect(own[0]))
@@ -71,7 +71,7 @@ export function describeImpacts(impacts: readonly Harm[]): ClientSentence[] {
  * True if a shared cause takes down a whole service, website or pool.
  * Its other impacts, such as a sorry server, keep their own sentences.
  */
-function isTotalAndShared({ allWebsites, state, part, problem }: Harm): boolean {
+function isTotalAndShared({ allWebsites, state, part, problem }: ClientImpact): boolean {
   return (
     allWebsites !== undefined &&
     state === 'CRITICAL' &&
@@ -83,7 +83,7 @@ function isTotalAndShared({ allWebsites, state, part, problem }: Harm): boolean 
  * Describes the impacts of a shared cause in one sentence: `Clients get errors from all 5 websites and 192.0.2.11:6379`.
  * A pool without a website of its own serves the unknown names.
  */
-function describeSharedImpacts(impacts: NonEmpty<Harm>): ClientSentence {
+function describeSharedImpacts(impacts: NonEmpty<ClientImpact>): ClientSentence {
   const [{ state, allWebsites = new Set() }] = impacts
   const pools: string[] = impacts.flatMap(({ part }) => (part?.websites ? [] : (part?.pools ?? [])))
   const names = new Set([
@@ -101,7 +101,7 @@ function describeSharedImpacts(impacts: NonEmpty<Harm>): ClientSentence {
   const parts: string[] = [...names].filter(each => !isPathOfOther(each))
   const counted: string = `${isAll && parts.length > 2 ? 'all ' : ''}${count(parts.length, allWebsites.size > 0 ? 'website' : 'pool')}`
   const named: string[] = parts.length <= 2 ? parts : [isAll ? counted : joinWords(parts, 2)]
-  const plain: Harm | undefined = impacts.find(({ problem }) => !isMeasured(problem))
+  const plain: ClientImpact | undefined = impacts.find(({ problem }) => !isMeasured(problem))
   const isUniform: boolean = new Set(impacts.map(describeEffect)).size === 1
   const effect: string =
     (parts.length === 0 || isUniform) && plain ? describeEffect(plain) : 'Clients get errors from'
@@ -123,7 +123,7 @@ export function isMeasured({ rule, place }: Problem): boolean {
   return place === 'service' && hasTrait(rule, 'of traffic')
 }
 
-function describeEffect({ problem, isSeen, part }: Harm): string {
+function describeEffect({ problem, isSeen, part }: ClientImpact): string {
   const { rule, clients, values, state } = problem
   if (isMeasured(problem)) return formatPhrase(problem.text)
   if (rule === 'commits-hang') return clients === 'slow' ? 'Writes may hang at' : 'Writes hang at'

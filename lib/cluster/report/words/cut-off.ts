@@ -7,10 +7,10 @@ import type { CutOff, SignOfLife } from '#diagnose/details.ts'
 /** Returns the advice to check firewalls and routes. It replaces the advice to check whether these hosts are running. */
 export function adviseCutOff({ hosts, from, sign }: CutOff, addresses: readonly string[] = []): Action {
   const [first = ''] = hosts
-  const way = `the firewalls and routes between ${from ?? 'the monitoring host'} and ${joinWords(hosts, 3)}`
+  const path = `the firewalls and routes between ${from ?? 'the monitoring host'} and ${joinWords(hosts, 3)}`
   const packets: string =
     from === undefined || addresses[0] === undefined ? 'icmp or icmp6' : `host ${addresses[0]}`
-  const text = `Check ${way}. ${first} is running: ${describeSign(sign)}. On ${first}, watch what arrives`
+  const text = `Check ${path}. ${first} is running: ${describeSign(sign)}. On ${first}, watch what arrives`
   return elsewhere(inspect(text, `tcpdump -c 20 -ni any ${packets}`))
 }
 

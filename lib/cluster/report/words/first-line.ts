@@ -24,17 +24,17 @@ export function writeFirstLine(
   who: readonly string[],
   cause: NonEmpty<string>,
   ends: readonly string[] = [],
-  room = usualFreeLength,
+  capacity = usualFreeLength,
 ): Folded {
   const [whole, ...shorter] = cause
   const { length } = splitSentences(whole)[0] ?? ''
   const shortest: number = (who.at(-1)?.length ?? -2) + 2 + length
-  const end: string = ends.find(each => shortest + each.length <= room) ?? ends.at(-1) ?? ''
+  const end: string = ends.find(each => shortest + each.length <= capacity) ?? ends.at(-1) ?? ''
   const start: string | undefined =
-    who.find(each => each.length + 2 + length + end.length <= room) ?? who.at(-1)
-  const left: number = room - end.length - (start === undefined ? 0 : start.length + 2)
+    who.find(each => each.length + 2 + length + end.length <= capacity) ?? who.at(-1)
+  const left: number = capacity - end.length - (start === undefined ? 0 : start.length + 2)
   if (start !== undefined && left < Math.min(minFreeLength, length)) {
-    const { line, rest } = fold([start], room - end.length)
+    const { line, rest } = fold([start], capacity - end.length)
     return { line: line + end, rest: [...rest, ...splitSentences(whole)].map(beginSentence) }
   }
   const { line, rest } = fold([whole, ...shorter], left)

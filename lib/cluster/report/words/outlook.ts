@@ -5,7 +5,7 @@ import type { Gap } from '@lvs/plugin'
 import { count, formatHint } from '@lvs/plugin/text'
 import type { FailoverRisks } from '#diagnose/failover-risks.ts'
 import type { Cluster } from '#model/cluster.ts'
-import type { Weakness } from '#predict/outlook/outlook.ts'
+import type { FailoverRisk } from '#predict/outlook/outlook.ts'
 import { writeCommandLine } from '#site/options/command-line.ts'
 import { type Line, makeLines } from './budget.ts'
 import { describeGap } from './gaps.ts'
@@ -17,15 +17,15 @@ export function describeFailoverRisks(
   { naming, faults, gaps, directors }: Cluster,
 ): Line[] {
   if (outlook === undefined) return []
-  const { weaknesses, unseen } = outlook
+  const { weaknesses: risks, unseen } = outlook
   const command = writeCommandLine('what-if', naming)
-  const rest = weaknesses.length - maxShown
+  const rest = risks.length - maxShown
   const more = rest > 0 ? `${count(rest, 'more failover risk', 'more failover risks')} and ` : ''
-  const describe = (weakness: Weakness): string => {
-    const urgent: Action[] = adviseWeakness(weakness, command).filter(({ isLasting }) => !isLasting)
-    return `not safe: ${describeWeakness(weakness)}. ${formatHint(urgent)}`
+  const describe = (risk: FailoverRisk): string => {
+    const urgent: Action[] = adviseOnFailoverRisk(risk, command).filter(({ isLasting }) => !isLasting)
+    return `not safe: ${describeFailoverRisk(risk)}. ${formatHint(urgent)}`
   }
-  const isNews = ({ actions }: Gap): boolean => {
+  const isNew = ({ actions }: Gap): boolean => {
     // Without an action, the reason is a fault or planned work, which the reader has just seen.
     if (actions.length === 0) return faults.length === 0
     const isListed: boolean =
@@ -34,21 +34,21 @@ export function describeFailoverRisks(
     return !isListed && !faults.some(({ hurtsUsers }) => hurtsUsers)
   }
   return [
-    ...makeLines('failover risk', weaknesses.slice(0, maxShown).map(describe)),
-    ...makeLines('remark', weaknesses.length === 0 ? [] : [`see ${more}each failure: ${command}`]),
-    ...unseen.map((gap): Line => ({ kind: isNews(gap) ? 'gap' : 'detail', text: describeGap(gap) })),
+    ...makeLines('failover risk', risks.slice(0, maxShown).map(describe)),
+    ...makeLines('remark', risks.length === 0 ? [] : [`see ${more}each failure: ${command}`]),
+    ...unseen.map((gap): Line => ({ kind: isNew(gap) ? 'gap' : 'detail', text: describeGap(gap) })),
   ]
 }
 
 /** Describes a failover risk: `if chk_haproxy fails on lvs1, 192.0.2.10 stays there, and clients get no answer. The reason: …` */
-export function describeWeakness({ conditions, failures, text, because }: Weakness): string {
+export function describeFailoverRisk({ conditions, failures, text, because }: FailoverRisk): string {
   if (conditions.length === 0) return text
   const more = failures > 1 ? ` (and in ${count(failures - 1, 'more failure')})` : ''
   return `if ${conditions[0]}${more}, ${text}${because === undefined ? '' : `. The reason: ${because}`}`
 }
 
 /** Returns one or two actions for a failover risk, never none. `command` is the call of `lvs-checks what-if` for this cluster. */
-export function adviseWeakness({ actions, location }: Weakness, command: string): Action[] {
+export function adviseOnFailoverRisk({ actions, location }: FailoverRisk, command: string): Action[] {
   const placed = actions.map((action, at) =>
     elsewhere(
       at > 0 || location === undefined ? action : { ...action, text: `${action.text} (${location})` },

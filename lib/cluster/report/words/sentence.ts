@@ -209,10 +209,10 @@ export function describeFullDisks(fault: Fault, cluster: Cluster): string[] {
     .slice(0, 2)
 }
 
-function isSymptom({ cause, hurting }: Fault): boolean {
+function isSymptom({ cause, hurting: affecting }: Fault): boolean {
   return (
     cause.place === 'service' &&
-    hurting.includes(cause) &&
+    affecting.includes(cause) &&
     Boolean(cause.values.symptom) &&
     cause.rule !== 'wrong-source'
   )

@@ -41,11 +41,11 @@ export function describeShared(
 }
 
 function describeLoss(
-  { kind, name, manner, directors, servers }: SharedCause,
+  { kind, name, manner: location, directors, servers }: SharedCause,
   noun: string,
 ): [whole: string, brief: string] {
   const reach: string = withVerb(directors, 'reaches', 'reach', 3)
-  const cannot: string = `${joinWords(directors, 3)} cannot ${manner === 'way' ? 'reach' : manner === 'name' ? 'resolve' : 'use'}`
+  const cannot: string = `${joinWords(directors, 3)} cannot ${location === 'way' ? 'reach' : location === 'name' ? 'resolve' : 'use'}`
   const brief: string = `${cannot} ${count(servers.length, noun)}`
   switch (kind) {
     case 'all':

@@ -18,7 +18,7 @@ import { listTestedServices } from '#model/services.ts'
 import {
   listActiveTrees,
   listPoolTraffic,
-  listSeen,
+  listTreeTraffic,
   mergeServiceTraffic,
   type ServiceTraffic,
 } from '#model/traffic.ts'
@@ -31,7 +31,7 @@ import { listTargets } from './clients.ts'
  */
 export function describeTrafficEvidence(cluster: Cluster, isLimitKnown: boolean = false): string[] {
   const { ofAnswers = [], ofConnections = [] } = Object.groupBy(
-    mergeServiceTraffic(listActiveTrees(cluster).flatMap(listSeen)),
+    mergeServiceTraffic(listActiveTrees(cluster).flatMap(listTreeTraffic)),
     each => (each.traffic.source === 'connections' ? 'ofConnections' : 'ofAnswers'),
   )
   const [requests, connections] = [sum(ofAnswers), sum(ofConnections)]
@@ -76,7 +76,7 @@ interface ClientSilence {
  * All directors count, because after a failover only the former one has seen the clients.
  */
 function findSilence(parts: ClusterParts): ClientSilence | undefined {
-  const ofAll: number = measureSilence(parts.trees.flatMap(listSeen).map(({ traffic }) => traffic))
+  const ofAll: number = measureSilence(parts.trees.flatMap(listTreeTraffic).map(({ traffic }) => traffic))
   if (ofAll > 0) return { seconds: ofAll, names: [] }
   const silent = listActiveTrees(parts).flatMap(({ pools, websites }) =>
     pools.flatMap((pool): ClientSilence | [] => {
@@ -97,13 +97,13 @@ function describeSilence({ seconds, names }: ClientSilence): string {
 function describeRejected(all: readonly ServiceTraffic[], { requests }: TimeBucket): string[] {
   const weigh = ({ traffic }: ServiceTraffic): number =>
     (traffic.rejected?.share ?? 0) * sumPresent(traffic).requests
-  const [most] = [...Map.groupBy(all, ({ traffic }) => traffic.rejected?.code)]
+  const [max] = [...Map.groupBy(all, ({ traffic }) => traffic.rejected?.code)]
     .map(([code, own]) => ({ code, share: sumOf(own, weigh) / requests }))
     .sort((one, other) => other.share - one.share)
   const isWide: boolean = all.some(({ traffic }) => traffic.rejected?.isWide)
-  return most && (most.share >= defaultFailureThreshold || (isWide && most.share > 0))
+  return max && (max.share >= defaultFailureThreshold || (isWide && max.share > 0))
     ? [
-        `${Math.max(1, Math.round(100 * most.share))} % got status ${most.code}, which has not counted as a failure`,
+        `${Math.max(1, Math.round(100 * max.share))} % got status ${max.code}, which has not counted as a failure`,
       ]
     : []
 }

@@ -269,7 +269,7 @@ type Losses = Pick<PredictedServiceImpact, 'broken' | 'young' | 'loss'>
 type Uncopied = Readonly<Record<'idle' | 'busy', number>>
 
 /** The minimum number of ended connections that shows a failing sync. Single copies can get lost. */
-const leastEnded = 3
+const minEnded = 3
 /** The share by which the counters of two directors may differ, because they are not read at the same moment. */
 const tolerance = 0.1
 
@@ -310,7 +310,7 @@ function countUncopied(old: DirectorPool, next: DirectorPool, isStarting: boolea
  */
 function isSyncFailing({ kernel: sender }: Director, { kernel: receiver }: Director): boolean {
   if (sender?.settings.sync_persist_mode === 1) return false
-  return (sender?.sample?.ended ?? 0) >= leastEnded && receiver?.sample?.endedCopies === 0
+  return (sender?.sample?.ended ?? 0) >= minEnded && receiver?.sample?.endedCopies === 0
 }
 
 function findLacking(old: DirectorPool, next: DirectorPool): Uncopied | undefined {

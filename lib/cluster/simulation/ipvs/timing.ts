@@ -17,9 +17,9 @@ export function timeToNotice(
   for (const { real } of members) {
     const times = (real?.checkers ?? []).flatMap(each => timeToFail(each, each[first]) ?? [])
     if (times.length === 0) return undefined
-    const least = times.reduce((all, each) => Math.min(all, each.least), Infinity)
+    const min = times.reduce((all, each) => Math.min(all, each.least), Infinity)
     const max = times.reduce((all, each) => Math.min(all, each.most), Infinity)
-    if (last === undefined || max > last.most) last = { least, most: max }
+    if (last === undefined || max > last.most) last = { least: min, most: max }
   }
   return last
 }

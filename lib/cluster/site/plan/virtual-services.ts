@@ -35,9 +35,9 @@ export function callService(
   given: SiteService = {},
   general: SiteOptions = {},
 ): Call | undefined {
-  const asking = makeDnsOrUdpCall(service, endpoint, given, general)
-  if (asking !== undefined)
-    return { ...asking, options: { ...chooseTargets(service, endpoint, given), ...asking.options } }
+  const context = makeDnsOrUdpCall(service, endpoint, given, general)
+  if (context !== undefined)
+    return { ...context, options: { ...chooseTargets(service, endpoint, given), ...context.options } }
   const isTcp: boolean = service.service.kind === 'fwmark' || service.block.protocol === 'TCP'
   return isTcp && given.check !== 'udp' ? callOverTcp(service, endpoint, given, general) : undefined
 }

@@ -11,7 +11,7 @@ import {
   stopped,
   tracking,
 } from '../../../cluster/lvs-failover/cluster.ts'
-import { troubled } from './host-scenes.ts'
+import { withProblems } from './host-scenes.ts'
 import type { World } from './observe.ts'
 import type { Scene } from './search.ts'
 import { configOf, worldOf } from './worlds.ts'
@@ -69,7 +69,7 @@ export const clusterScenes: Readonly<Record<string, Scene>> = {
       { site: siteFile },
       { config, about: 'redundancy', previous: `HARD,0,OK,WARNING,OK,${receipt}` },
     ],
-    worlds: [...worlds, troubled(0, 0)],
+    worlds: [...worlds, withProblems(0, 0)],
     samples: {
       ...samples,
       state: `${Object.keys(clusterRules)[0]}=critical`,

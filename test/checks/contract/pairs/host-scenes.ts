@@ -40,7 +40,7 @@ const fromOutside = (['answers', 'refuses'] as const).map(
 )
 
 /** keepalived has restarted a child, has not loaded its file, and has logged so many changes and errors. */
-export function troubled(events: number, connections: number): World {
+export function withProblems(events: number, connections: number): World {
   const line = (text: string, ago = 60_000) =>
     `${new Date(now - ago).toISOString()} d1 Keepalived_vrrp[47]: ${text}\n`
   const log = Array.from({ length: events }, (_, at) => [
@@ -155,7 +155,7 @@ export const hostScenes: Readonly<Record<string, Scene>> = {
   },
   check_lvs_director: {
     bases: [{}, { hostname: 'lvs1' }],
-    worlds: [troubled(6, 85), troubled(30, 92), troubled(0, 0), ...fromOutside],
+    worlds: [withProblems(6, 85), withProblems(30, 92), withProblems(0, 0), ...fromOutside],
     samples: {
       log: '/var/log/vrrp.log',
       role: 'backup',

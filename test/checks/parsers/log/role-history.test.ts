@@ -14,8 +14,8 @@ function tell(lines: readonly LogLine[], instance = 'VI_1'): string[] {
   const steps = buildRoleHistories(lines).get(instance)?.steps ?? []
   return steps
     .filter(({ cause }) => cause.kind !== 'start')
-    .map(({ to, cause: { text, detail }, isUpset }) =>
-      [isUpset ? '!' : [], `${to ?? 'stays'}:`, text, detail ? `(${detail})` : []].flat().join(' '),
+    .map(({ to, cause: { text, detail }, isUpset: isDisruption }) =>
+      [isDisruption ? '!' : [], `${to ?? 'stays'}:`, text, detail ? `(${detail})` : []].flat().join(' '),
     )
 }
 

@@ -1,8 +1,8 @@
 import { mkdirSync, symlinkSync } from 'node:fs'
-import { makeFolder, type TemporaryFolder } from '../../../support/temporary.ts'
+import { makeFolder, type TemporaryDirectory } from '../../../support/temporary.ts'
 
 /** A folder with all kinds of names and files. */
-export function makeTree(): TemporaryFolder {
+export function makeTree(): TemporaryDirectory {
   const folder = makeFolder()
   for (const name of ['b', 'B', 'a', '10', '9', '.dot', 'a b', 'é', '[x]']) folder.write(`${name}.conf`, '')
   mkdirSync(`${folder.path}/sub.conf`)

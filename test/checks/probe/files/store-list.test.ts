@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { expect, test, vi } from 'vitest'
-import { diskStore } from '../../../../lib/checks/probe/files/disk-store.ts'
+import { diskStateDirectory } from '../../../../lib/checks/probe/files/disk-store.ts'
 import type { StateFileProbes } from '../../../../lib/checks/probe/files/stored-file.ts'
 import { clusterFiles, listKeys } from '../../../../lib/cluster/probe/stored-files.ts'
 import { makeFolder } from '../../../support/temporary.ts'
@@ -12,9 +12,9 @@ test('a directory that cannot be listed is a gap, but a missing one is not', asy
   using folder = makeFolder()
   process.env.LVS_CHECKS_CACHE = folder.path
   const gaps: string[] = []
-  const probes: StateFileProbes = { store: diskStore, noteGap: gap => gaps.push(gap.reason) }
+  const probes: StateFileProbes = { store: diskStateDirectory, noteGap: gap => gaps.push(gap.reason) }
   await listKeys(clusterFiles.history, '', probes)
-  await diskStore.write('history.a', 'text')
+  await diskStateDirectory.write('history.a', 'text')
   vi.mocked(readdirSync).mockImplementationOnce(() => {
     throw Object.assign(new Error(), { code: 'EIO' })
   })

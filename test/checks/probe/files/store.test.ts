@@ -2,10 +2,10 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync, readdirSync, statSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
-import { makeFolder, type TemporaryFolder } from '../../../support/temporary.ts'
+import { makeFolder, type TemporaryDirectory } from '../../../support/temporary.ts'
 
 const { store } = realProbes
-let folder: TemporaryFolder
+let folder: TemporaryDirectory
 let own: string
 
 beforeEach(() => {

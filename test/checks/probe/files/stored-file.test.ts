@@ -1,12 +1,12 @@
 import { expect, test, vi } from 'vitest'
-import type { Store } from '../../../../lib/checks/probe/files/store.ts'
+import type { StateDirectory } from '../../../../lib/checks/probe/files/store.ts'
 import { makeReadOnly, openStored } from '../../../../lib/checks/probe/files/stored-file.ts'
 import { storedFiles } from '../../../../lib/checks/probe/files/stored-files.ts'
 import { failure } from '../../../../lib/checks/probe/outcome.ts'
 import { clusterFiles } from '../../../../lib/cluster/probe/stored-files.ts'
-import { makeStore, makeTimedStore, probesThatAnswer } from '../../../support/probes.ts'
+import { makeStateDirectory, makeTimedStateDirectory, probesThatAnswer } from '../../../support/probes.ts'
 
-function openCounters(store: Store) {
+function openCounters(store: StateDirectory) {
   const gaps: string[] = []
   return {
     gaps,
@@ -15,7 +15,7 @@ function openCounters(store: Store) {
 }
 
 test('the first run has no gap, and the next one loads its value', async () => {
-  const { file, gaps } = openCounters(makeStore())
+  const { file, gaps } = openCounters(makeStateDirectory())
   expect(await file.load()).toBeUndefined()
   await file.save([['drops', 1, [[1, 2, 3]]]])
   expect(await file.load()).toEqual([['drops', 1, [[1, 2, 3]]]])
@@ -31,7 +31,7 @@ test.each([
   '[["drops",1e999,[]]]',
   '[["drops",1,[[1,2]]]]',
 ])('the damaged content %s is a gap in one run', async text => {
-  const { file, gaps } = openCounters(makeStore(new Map([['a', text]])))
+  const { file, gaps } = openCounters(makeStateDirectory(new Map([['a', text]])))
   expect(await file.load()).toBeUndefined()
   await file.load()
   expect(gaps).toEqual(['the stored file a was damaged'])
@@ -45,25 +45,27 @@ test.each(['load', 'save', 'remove'] as const)('a failure to %s is a gap', async
 })
 
 test('a value that no run could load is not saved', async () => {
-  const { file, gaps } = openCounters(makeStore())
+  const { file, gaps } = openCounters(makeStateDirectory())
   expect(await file.save('x'.repeat(1_000_000))).toBe(false)
   expect(gaps).toEqual([expect.stringContaining('would exceed the limit')])
 })
 
 test('a store that is switched off leaves no gap', async () => {
-  const { file, gaps } = openCounters(makeReadOnly(makeStore()))
+  const { file, gaps } = openCounters(makeReadOnly(makeStateDirectory()))
   expect(await file.save([])).toBe(false)
   expect(gaps).toEqual([])
 })
 
 test('root loads a description of the monitoring system, but not its command', async () => {
-  const store: Store = makeTimedStore(new Map([['a', { text: 'text', time: 0, isForeign: true }]]))
+  const store: StateDirectory = makeTimedStateDirectory(
+    new Map([['a', { text: 'text', time: 0, isForeign: true }]]),
+  )
   expect(await openStored(clusterFiles.description, 'a', { store }).load()).toBe('text')
   expect(await openStored(clusterFiles.objectsCommand, 'a', { store }).load()).toBeUndefined()
 })
 
 test('an entry expires after its lifetime, and if the clock has been set back', () => {
-  const { file } = openCounters(makeStore())
+  const { file } = openCounters(makeStateDirectory())
   expect([-2_000, 0, 3_600_000, 3_600_001].map(now => file.isFresh(0, now))).toEqual([
     false,
     true,
@@ -74,7 +76,7 @@ test('an entry expires after its lifetime, and if the clock has been set back', 
 
 test('a store that is switched off is a gap if it hides lost real servers', async () => {
   const subjects: string[] = []
-  const store: Store = makeReadOnly(makeStore())
+  const store: StateDirectory = makeReadOnly(makeStateDirectory())
   await openStored(storedFiles.ipvsEntries, '', { store, noteGap: gap => subjects.push(gap.subject) }).save(
     'text',
   )
@@ -83,7 +85,9 @@ test('a store that is switched off is a gap if it hides lost real servers', asyn
 
 test('a damaged file of the monitoring system does not make root remove its own', async () => {
   const remove = vi.fn()
-  const store: Store = makeTimedStore(new Map([['a', { text: '[', time: 0, isForeign: true }]]))
+  const store: StateDirectory = makeTimedStateDirectory(
+    new Map([['a', { text: '[', time: 0, isForeign: true }]]),
+  )
   const { file, gaps } = openCounters({ ...store, remove })
   await file.load()
   expect(gaps).toHaveLength(1)

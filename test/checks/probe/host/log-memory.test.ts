@@ -3,7 +3,7 @@ import type { LogLine, LogReadResult } from '../../../../lib/checks/parsers/log/
 import type { Keepalived } from '../../../../lib/checks/probe/host/keepalived-process.ts'
 import { addDeletedLines } from '../../../../lib/checks/probe/host/log-memory.ts'
 import { failure, success } from '../../../../lib/checks/probe/outcome.ts'
-import { makeStore } from '../../../support/probes.ts'
+import { makeStateDirectory } from '../../../support/probes.ts'
 import { line } from '../../parsers/log/support.ts'
 
 const day = 86_400_000
@@ -20,7 +20,7 @@ const logged: readonly LogLine[] = [start, 'Sending gratuitous ARP', failed].map
 function makeHost(cache: { text?: string; isForeign?: boolean } = {}) {
   const probes = {
     store: {
-      ...makeStore(),
+      ...makeStateDirectory(),
       write: async (_: string, text: string) => {
         cache.text = text
         return success('')

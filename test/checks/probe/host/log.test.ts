@@ -223,12 +223,12 @@ describe('the journal', () => {
   })
 
   test('the messages of systemd about the unit are included', async () => {
-    const told = entry('keepalived.service: Failed with result', minute, {
+    const notified = entry('keepalived.service: Failed with result', minute, {
       UNIT: 'keepalived.service',
       _PID: '1',
       SYSLOG_IDENTIFIER: 'systemd',
     })
-    expect(await read({ journal: { stdout: `${told}\n${journal.stdout}` }, kernel })).toMatchObject({
+    expect(await read({ journal: { stdout: `${notified}\n${journal.stdout}` }, kernel })).toMatchObject({
       value: { lines: [{}, { source: 'keepalived' }, { source: 'systemd' }] },
     })
   })
@@ -286,10 +286,10 @@ describe('a journal that this user cannot read', () => {
 })
 
 describe('files', () => {
-  const told = syslog(1, 'Keepalived_vrrp[31]', '(VI_1) Entering MASTER STATE')
+  const notified = syslog(1, 'Keepalived_vrrp[31]', '(VI_1) Entering MASTER STATE')
 
   test('keepalived from its own file, the kernel from dmesg', async () => {
-    const files = { '/var/log/keepalived.log': syslog(60, 'Keepalived[30]', 'Startup complete') + told }
+    const files = { '/var/log/keepalived.log': syslog(60, 'Keepalived[30]', 'Startup complete') + notified }
     const dmesg = {
       stdout: `${new Date(now - minute).toISOString().replace('Z', '+00:00')} eth0: Link is Down\n`,
     }
@@ -304,7 +304,7 @@ describe('files', () => {
   })
 
   test('if only the lines of the kernel cannot be read, the others are', async () => {
-    const files = { '/var/log/keepalived.log': told }
+    const files = { '/var/log/keepalived.log': notified }
     expect(await read({ files })).toMatchObject({
       ok: true,
       value: { unread: [{ what: "the kernel's log", hint: advisePermissions() }] },
@@ -314,7 +314,7 @@ describe('files', () => {
 
   test('after a rotation, the previous file is read too', async () => {
     const before = syslog(60, 'cron', 'x') + syslog(10, 'Keepalived[30]', 'Starting Keepalived v2.2.7')
-    const files = { '/var/log/syslog': told, '/var/log/syslog.1': before }
+    const files = { '/var/log/syslog': notified, '/var/log/syslog.1': before }
     expect(await read({ files })).toMatchObject({
       ok: true,
       value: {
@@ -327,7 +327,7 @@ describe('files', () => {
 
   test('the previous file may have a date in its name', async () => {
     const files = {
-      '/var/log/messages': told,
+      '/var/log/messages': notified,
       '/var/log/messages-20261125': syslog(60, 'Keepalived[30]', 'Startup complete'),
     }
     const names = ['messages', 'messages-20261118', 'messages-20261125', 'messages-20261125.gz']
@@ -337,13 +337,13 @@ describe('files', () => {
   })
 
   test('a log that begins too late is complete since its beginning', async () => {
-    const outcome = await read({ files: { '/var/log/messages': told } })
+    const outcome = await read({ files: { '/var/log/messages': notified } })
     expect(outcome).toMatchObject({ value: { completeSince: now - minute } })
   })
 
   test('if the end is too short, more is read, up to a limit', async () => {
     const noise = syslog(1, 'app[1]', 'x'.repeat(200)).repeat(2000)
-    const files = { '/var/log/syslog': syslog(60, 'Keepalived[30]', 'Startup complete') + noise + told }
+    const files = { '/var/log/syslog': syslog(60, 'Keepalived[30]', 'Startup complete') + noise + notified }
     const { probes, asked } = host({ files })
     expect(await readLog(request, probes, deadline)).toMatchObject({
       value: { completeSince: request.since, knowsKeepalived: true },
@@ -361,7 +361,7 @@ describe('files', () => {
   })
 
   test('with a requested file, no other log is read', async () => {
-    const { probes, asked } = host({ files: { '/srv/k.log': told } })
+    const { probes, asked } = host({ files: { '/srv/k.log': notified } })
     const named = { ...request, file: '/srv/k.log' }
     expect(await readLog(named, probes, deadline)).toMatchObject({ value: { from: '/srv/k.log' } })
     expect(asked.every(each => each.startsWith('/srv/k.log'))).toBe(true)

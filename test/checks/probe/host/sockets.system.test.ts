@@ -36,17 +36,17 @@ need('netstat', 'ipv6')('ss, netstat and /proc/net', () => {
   })
 
   test('show the same sockets', async () => {
-    const told = (await within(10, deadline => readSocketsWithNetstat(realProbes, deadline))) ?? []
+    const notified = (await within(10, deadline => readSocketsWithNetstat(realProbes, deadline))) ?? []
     const read = await readProcNet(realProbes)
     const mine = (sockets: readonly Socket[]) =>
       sockets
         .filter(({ port }) => ports.includes(port))
         .map(({ ipv6Only: _, ...each }) => JSON.stringify(each))
         .toSorted()
-    expect(mine(told)).toHaveLength(6)
-    expect(mine(read.ok ? read.value : [])).toEqual(mine(told))
+    expect(mine(notified)).toHaveLength(6)
+    expect(mine(read.ok ? read.value : [])).toEqual(mine(notified))
     const shown = await within(10, deadline => readSocketsWithSs(realProbes, deadline))
-    expect(mine(shown.ok ? shown.value : [])).toEqual(mine(told))
+    expect(mine(shown.ok ? shown.value : [])).toEqual(mine(notified))
   })
 
   test('ss counts only the connections of the given ports', async () => {

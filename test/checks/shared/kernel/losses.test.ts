@@ -8,7 +8,7 @@ import type { Probes } from '../../../../lib/checks/probe/probes.ts'
 import type { KernelLosses } from '../../../../lib/checks/shared/kernel/facts.ts'
 import { findLosses } from '../../../../lib/checks/shared/kernel/losses.ts'
 import { makeManualDeadline } from '../../../support/deadline.ts'
-import { makeTimedStore, probesThatAnswer } from '../../../support/probes.ts'
+import { makeTimedStateDirectory, probesThatAnswer } from '../../../support/probes.ts'
 import { decode, readRecordings } from '../../readers/recording.ts'
 
 /** What the kernel shows in one run. */
@@ -52,7 +52,7 @@ async function play(
       ...probesThatAnswer(missing),
       readFile: async path => success(Buffer.from(path === '/proc/uptime' ? uptime : counters)),
       describeFile: async () => success({ inode: namespace } as FileFacts),
-      store: makeTimedStore(files, () => time),
+      store: makeTimedStateDirectory(files, () => time),
     }
     losses = await findLosses(links, success(limit), probes, { ...makeManualDeadline(), today: () => time })
   }

@@ -14,7 +14,7 @@ import type { TrafficVerdict } from '../../../../lib/cluster/balancers/traffic/v
 import { AbortableSignal } from '../../../../lib/plugin/run/signal.ts'
 import { makePool } from '../../../checks/balancers/trees.ts'
 import { makeRandom } from '../../../oracle/predictions/random.ts'
-import { deafProbes, makeStore } from '../../../support/probes.ts'
+import { deafProbes, makeStateDirectory } from '../../../support/probes.ts'
 import { judgeBoth } from '../traffic/clients.ts'
 
 export interface Visit {
@@ -45,7 +45,7 @@ export async function lookAt(
 ): Promise<{ readonly sent: ServerTraffic[]; readonly verdict: TrafficVerdict | undefined }> {
   const time: number = Date.now()
   const describeFile = async () => success({ inode: 1 }) as never
-  const probes = { ...deafProbes, store: makeStore(files), describeFile }
+  const probes = { ...deafProbes, store: makeStateDirectory(files), describeFile }
   const deadline = {
     signal: new AbortableSignal(),
     seconds: 24,

@@ -18,7 +18,7 @@ import type { TrafficVerdict } from '../../../../lib/cluster/balancers/traffic/v
 import { AbortableSignal } from '../../../../lib/plugin/run/signal.ts'
 import { makePool } from '../../../checks/balancers/trees.ts'
 import { makeRandom } from '../../../oracle/predictions/random.ts'
-import { deafProbes, makeStore } from '../../../support/probes.ts'
+import { deafProbes, makeStateDirectory } from '../../../support/probes.ts'
 
 export type Source = 'counters' | 'log' | 'logs of real servers'
 
@@ -89,7 +89,7 @@ export class Clients {
 
   async #read(): Promise<Map<string, Traffic>> {
     const describeFile = async () => success({ inode: 1 }) as never
-    const probes = { ...deafProbes, store: makeStore(this.files), describeFile }
+    const probes = { ...deafProbes, store: makeStateDirectory(this.files), describeFile }
     const deadline = {
       signal: new AbortableSignal(),
       seconds: 30,

@@ -7,7 +7,7 @@ import { sumPresent, type TimeBucket } from '../../../../lib/checks/balancers/tr
 import { failure, success } from '../../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../../lib/checks/probe/probes.ts'
 import { makeManualDeadline } from '../../../support/deadline.ts'
-import { makeStore, probesThatAnswer } from '../../../support/probes.ts'
+import { makeStateDirectory, probesThatAnswer } from '../../../support/probes.ts'
 
 const [wwwServer, shopServer] = ['192.0.2.21:80', '192.0.2.22:80']
 const www = `upstream www { server ${wwwServer}; } upstream shop { server ${shopServer}; }
@@ -30,7 +30,7 @@ type Visit = (number: number) => Line | Line[]
 class Nginx {
   /** All clients have this address. */
   cdn: number | undefined
-  readonly #store = makeStore(new Map())
+  readonly #store = makeStateDirectory(new Map())
   readonly #hasHost: boolean
   #now: number = Date.UTC(2027, 0, 2)
   #loaded: number = this.#now

@@ -11,7 +11,7 @@ import { emptySite, type Site } from '../../../../lib/cluster/site/file/site.ts'
 import type { Result } from '../../../../lib/plugin/output/print.ts'
 import { runBinary } from '../../../support/binary.ts'
 import { startSite } from '../../../support/http-server.ts'
-import { makeStore } from '../../../support/probes.ts'
+import { makeStateDirectory } from '../../../support/probes.ts'
 import { makeFolder } from '../../../support/temporary.ts'
 
 const stack = new AsyncDisposableStack()
@@ -45,7 +45,7 @@ const probes: Probes = {
   readFile: async (path, ...rest) =>
     path === '/etc/hosts' ? success(Buffer.from(hosts)) : realProbes.readFile(path, ...rest),
   // An earlier answer of a silent director must not count.
-  store: { ...makeStore(), read: async () => success({ text: description, time: Date.now() }) },
+  store: { ...makeStateDirectory(), read: async () => success({ text: description, time: Date.now() }) },
   findProgram: async () => failure('missing', 'not installed'),
 }
 

@@ -10,7 +10,7 @@ import { renderText } from '../../../../lib/plugin/output/render.ts'
 import { exitCodes, type State } from '../../../../lib/plugin/result/state.ts'
 import { within } from '../../../support/deadline.ts'
 import { checks, pair, planOf } from '../../../support/plan.ts'
-import { makeFolder, type TemporaryFolder } from '../../../support/temporary.ts'
+import { makeFolder, type TemporaryDirectory } from '../../../support/temporary.ts'
 
 // The wording is that on a Debian without a monitoring system, whatever this host has.
 vi.mock(import('../../../../lib/cluster/commands/objects/publish/verification.ts'), async load => {
@@ -29,7 +29,7 @@ interface Situation {
   /** The site file, which the call then uses. */
   readonly site?: string
   /** Steps before the call. `run` calls `lvs-checks objects` too. */
-  readonly before?: (folder: TemporaryFolder, run: (call: string) => Promise<unknown>) => unknown
+  readonly before?: (folder: TemporaryDirectory, run: (call: string) => Promise<unknown>) => unknown
   /** The result of check_keepalived_config. Default: OK. */
   readonly check?: string
   readonly state: State
@@ -477,7 +477,11 @@ const verifications: Readonly<
 }
 
 /** Runs `lvs-checks objects` on files in a folder. */
-async function call(words: string, folder: TemporaryFolder, check = 'KEEPALIVED CONFIG OK'): Promise<string> {
+async function call(
+  words: string,
+  folder: TemporaryDirectory,
+  check = 'KEEPALIVED CONFIG OK',
+): Promise<string> {
   const argv = words.replaceAll('DIR', folder.path).split(' ')
   const exitCode = check.includes(' CRITICAL ') ? exitCodes.CRITICAL : exitCodes.OK
   const runCheck = async () => ({ exitCode, stdout: `${check}\n` })

@@ -5,20 +5,20 @@ import { success } from '../../../../lib/checks/probe/outcome.ts'
 import { realProbes } from '../../../../lib/checks/runtime/real-probes.ts'
 import { cacheFiles } from '../../../../lib/cluster/commands/serve/runner/unchanged-files.ts'
 import { startDeadline } from '../../../../lib/plugin/run/clock.ts'
-import { makeFolder, type TemporaryFolder } from '../../../support/temporary.ts'
+import { makeFolder, type TemporaryDirectory } from '../../../support/temporary.ts'
 
 beforeEach(() => vi.useFakeTimers({ toFake: ['Date', 'performance'] }))
 afterEach(() => vi.useRealTimers())
 
 /** Waits for the next tick of the file system's clock, so that a change leaves a trace. Then all files seem old. */
-async function letFilesAge(folder: TemporaryFolder): Promise<void> {
+async function letFilesAge(folder: TemporaryDirectory): Promise<void> {
   const touch = () => statSync(folder.write('clock', 'tick')).ctimeMs
   const last = touch()
   await expect.poll(touch).toBeGreaterThan(last)
   vi.setSystemTime(last + 2_100)
 }
 
-const changes: Record<string, (folder: TemporaryFolder) => unknown> = {
+const changes: Record<string, (folder: TemporaryDirectory) => unknown> = {
   'the file changes': folder => folder.write('main', 'include *.conf\n#\n'),
   'an included file changes, but not its size': folder => folder.write('a.conf', '# b\n'),
   'an included file is added': folder => folder.write('b.conf', ''),

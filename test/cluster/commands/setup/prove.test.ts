@@ -6,7 +6,7 @@ import {
   awaitResults,
   verifyAgents,
 } from '../../../../lib/cluster/commands/setup/proof/prove.ts'
-import { deafProbes, makeStore } from '../../../support/probes.ts'
+import { deafProbes, makeStateDirectory } from '../../../support/probes.ts'
 
 test('only a new OK proves an agent', async () => {
   const now: number = Math.floor(Date.now() / 1000)
@@ -35,7 +35,7 @@ test('only a new OK proves an agent', async () => {
 })
 
 test('an earlier result that cannot be removed fails the proof', async () => {
-  const store = { ...makeStore(), remove: async () => failure('denied', 'read-only') }
+  const store = { ...makeStateDirectory(), remove: async () => failure('denied', 'read-only') }
   const { failures } = await verifyAgents(
     {
       format: 'nagios',

@@ -9,7 +9,7 @@ import { runWhatIf } from '../../../../lib/cluster/commands/what-if/command.ts'
 import { type RecordOptions, recordSnapshot } from '../../../../lib/cluster/history.ts'
 import { historyLimits } from '../../../../lib/cluster/wire/history.ts'
 import type { Snapshot } from '../../../../lib/cluster/wire/snapshot.ts'
-import { makeStore, probesThatAnswer } from '../../../support/probes.ts'
+import { makeStateDirectory, probesThatAnswer } from '../../../support/probes.ts'
 import { makeFolder } from '../../../support/temporary.ts'
 import { type Director, pair, probesOf, siteFile, stopped, tracking } from '../../lvs-failover/cluster.ts'
 
@@ -50,7 +50,7 @@ const nothing = probesThatAnswer(failure('missing', 'it does not exist'))
 
 /** A monitoring host. Its checks record, and root asks. */
 function makeHost(files: Map<string, string> = new Map()) {
-  const store = makeStore(files)
+  const store = makeStateDirectory(files)
   const root: Probes = { ...nothing, storesOfMonitoring: async () => [store] }
   const add = (snapshot: Snapshot, time: number, site = siteFile, recording?: RecordOptions) =>
     recordSnapshot(
@@ -136,7 +136,7 @@ describe('recording', () => {
 
   test('the metrics record, but a person who asks once does not', async () => {
     const files = new Map<string, string>()
-    const probes = { ...probesOf(pair(config, {}, stopped)), store: makeStore(files) }
+    const probes = { ...probesOf(pair(config, {}, stopped)), store: makeStateDirectory(files) }
     const count = () => [...files.keys()].filter(name => name.startsWith('history.')).length
     await run(runStatus, probes, '--site', siteFile)
     expect(count()).toBe(0)

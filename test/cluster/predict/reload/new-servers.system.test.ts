@@ -8,7 +8,7 @@ import type { Host } from '../../../support/hosts/host.ts'
 import { namespaces } from '../../../support/hosts/namespaces.ts'
 import { Network } from '../../../support/hosts/network.ts'
 import { need } from '../../../support/need.ts'
-import { makeStore } from '../../../support/probes.ts'
+import { makeStateDirectory } from '../../../support/probes.ts'
 import { sceneNeeds } from '../../../support/scene.ts'
 import { add, type Change, predict, type Scene, vip } from './support.ts'
 
@@ -41,7 +41,7 @@ function reach(host: Host, transport: 'ssh' | 'nrpe', without?: string): Scene {
     command,
     tcp: async () => failure('refused', ''),
     findProgram: async path => success(path),
-    store: makeStore(),
+    store: makeStateDirectory(),
     describeFile: missing,
     environment: () => failure('missing', ''),
   }

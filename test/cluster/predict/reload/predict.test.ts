@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { failure, success } from '../../../../lib/checks/probe/outcome.ts'
 import type { Probes } from '../../../../lib/checks/probe/probes.ts'
-import { makeStore } from '../../../support/probes.ts'
+import { makeStateDirectory } from '../../../support/probes.ts'
 import { section } from '../../settings/support.ts'
 import {
   add,
@@ -404,7 +404,7 @@ describe('new health checks', () => {
         probes: {
           tcp: refused,
           findProgram: async (path: string) => success(path),
-          store: makeStore(),
+          store: makeStateDirectory(),
           command: absent,
         },
       },

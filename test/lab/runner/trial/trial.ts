@@ -51,9 +51,12 @@ export function listCommands(tasks: readonly Task[]): string[] {
 async function tryFixes(session: Session, user: User, done: readonly string[] = []): Promise<Followed> {
   const { tasks, unfixed, mayGoOn } = planFixes(session.look, session.names, user)
   if (tasks.length === 0) return follow(session.look, session, user)
-  const hurting = unfixed.find(({ hurtsUsers }) => hurtsUsers)
-  if (hurting !== undefined)
-    return { outcome: 'not tried', note: `${hurting.cause.rule} hurts the clients, but has no fix to paste` }
+  const affecting = unfixed.find(({ hurtsUsers }) => hurtsUsers)
+  if (affecting !== undefined)
+    return {
+      outcome: 'not tried',
+      note: `${affecting.cause.rule} hurts the clients, but has no fix to paste`,
+    }
   const remains: string[] = [...(user.remains ?? []), ...unfixed.map(({ cause }) => cause.rule)]
   const commands: string[] = [...done, ...listCommands(tasks)]
   const followed: Followed = { ...(await runFixes(tasks, session, { ...user, remains })), commands }

@@ -52,8 +52,8 @@ export async function playDesign(design: Design | PoolsDesign): Promise<Result> 
   // A busy machine may delay a failover or a page, so a contradiction must last.
   for (let round = 0; contradicts() && (round < 5 || Date.now() < began + times.longest); round++)
     harm = await measure()
-  const isHurt = harm.length > 0
-  const wrong = isHurt ? 'false all-clear' : 'false alarm'
+  const isAffected = harm.length > 0
+  const wrong = isAffected ? 'false all-clear' : 'false alarm'
   const report = [
     JSON.stringify(design),
     `before: ${before.join(', ') || 'all are served'}`,
@@ -70,7 +70,7 @@ export async function playDesign(design: Design | PoolsDesign): Promise<Result> 
         : contradicts()
           ? wrong
           : 'right'
-  return { design, verdict, isHurt, judgement, report }
+  return { design, verdict, isHurt: isAffected, judgement, report }
 }
 
 /**
@@ -114,7 +114,7 @@ export function describeResults(results: readonly Result[]): string {
     among.filter(each => each.judgement === judgement).length
   const healthy = results.filter(({ design }) => !design.fault && !design.blindSpot)
   return [
-    `${results.length} events, of which ${results.filter(({ isHurt }) => isHurt).length} have affected clients`,
+    `${results.length} events, of which ${results.filter(({ isHurt: isAffected }) => isAffected).length} have affected clients`,
     `${count('right')} right, ${count('false all-clear')} false all-clears, ${count('false alarm')} false alarms, ${count('cannot tell')} cannot tell`,
     `${results.filter(({ design }) => 'proxy' in design).length} with a proxy, ${results.filter(({ design }) => design.blindSpot).length} with a hidden source`,
     `cannot tell in healthy clusters: ${count('cannot tell', healthy)} of ${healthy.length}`,

@@ -29,7 +29,9 @@ need(
     // "Cannot tell" is never false, and neither is "safe" if no event hurts.
     const right = results.filter(({ judgement }) => judgement === 'right')
     expect(right.length, summary).toBeGreaterThan(24)
-    expect(new Set(right.map(({ isHurt }) => isHurt)), summary).toEqual(new Set([true, false]))
+    expect(new Set(right.map(({ isHurt: isAffected }) => isAffected)), summary).toEqual(
+      new Set([true, false]),
+    )
   })
 
   test.concurrent('agree that the kernel removes a VIP with the first one of its subnet', {

@@ -70,8 +70,8 @@ function selectClear(
     joinServers(', '),
     redirected,
   ]
-  const unclear: LogFormatPart[] = requests.flatMap(spell => {
-    const written: string[] = parts.map(spell)
+  const unclear: LogFormatPart[] = requests.flatMap(format => {
+    const written: string[] = parts.map(format)
     let next: number = 0
     const values: Values = pattern.exec(text.replace(variableName, () => written[next++] ?? '')) ?? []
     for (const run of runs) splitRun(run, values)
@@ -79,7 +79,7 @@ function selectClear(
       (part, at) => !isReadBack(part, written[at] ?? '', values[part.group]),
     )
     // A request that passes two pools is rare. It must count, but it may lack its server.
-    return spell === redirected ? lost.filter(({ needsProof, shape }) => needsProof && !shape?.isList) : lost
+    return format === redirected ? lost.filter(({ needsProof, shape }) => needsProof && !shape?.isList) : lost
   })
   return parts.filter(each => !unclear.includes(each))
 }

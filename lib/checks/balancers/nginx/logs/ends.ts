@@ -47,7 +47,7 @@ const minBytes: number = 4_096
 /** The seconds that a run reads of the busiest log (`least`), and of one with failures (`most`). */
 const reach = { least: 2, most: 65 }
 /** The minimum of free bytes on the disk of a log. With less, nginx may have lost lines. */
-const leastSpace: number = 65_536
+const minSpace: number = 65_536
 
 /**
  * Chooses the logs to read. A request may be in several logs, but must only count once.
@@ -111,7 +111,7 @@ async function selectLive(
   const directories = new Map<string, Promise<boolean>>()
   const isFull = async (directory: string): Promise<boolean> => {
     const space = await probes.describeSpace(directory)
-    return space.ok && space.value.total > 0 && space.value.available < leastSpace
+    return space.ok && space.value.total > 0 && space.value.available < minSpace
   }
   const isClosed = prepareOpenFiles(worker, probes)
   const live: UsableLog[] = []

@@ -24,7 +24,7 @@ import { attachTraffic, keyOfAll, keyOfServer } from '../../traffic/memory.ts'
 import { hasImpact } from '../../traffic/past.ts'
 import { followRequests, type ParsedAccessLog } from '../../traffic/requests.ts'
 import { bucketRangeSeconds, slowMs, type Traffic } from '../../traffic/traffic.ts'
-import { type EarlierVisits, isHarmed, loadVisits } from '../../traffic/visitors/visits.ts'
+import { type EarlierVisits, isAffected, loadVisits } from '../../traffic/visitors/visits.ts'
 import { listPoolNames, type Website } from '../../tree.ts'
 import { chooseLogs, type EndsRequest, type LogEnd, readLogEnds, type UsableLog } from './ends.ts'
 import {
@@ -58,8 +58,8 @@ function formatUpstream({ address }: ListedServer): string {
   return address.startsWith('/') ? `unix:${address}` : address
 }
 
-function listPoolNamesInLog(pools: readonly ConfiguredPool[], spell = formatUpstream): PoolNames {
-  return new Map(pools.map(({ name, servers }) => [name, new Set([name, ...servers.map(spell)])]))
+function listPoolNamesInLog(pools: readonly ConfiguredPool[], format = formatUpstream): PoolNames {
+  return new Map(pools.map(({ name, servers }) => [name, new Set([name, ...servers.map(format)])]))
 }
 
 function findOnly<Each>(all: readonly (Each | undefined)[]): Each | undefined {
@@ -216,16 +216,16 @@ async function followLogs(
   const entries: Entry[] = ends.flatMap(end => listEntries(end, read, bySubject, request))
   const since = new Map<string, number>([...bySubject].map(([key, own]) => [key, findStart(own)]))
   // An outage causes silence, so earlier failures stay visible in an idle log.
-  const harmed = new Set(isReadable ? earlier.visits.filter(isHarmed).flatMap(({ keys }) => keys) : [])
+  const affected = new Set(isReadable ? earlier.visits.filter(isAffected).flatMap(({ keys }) => keys) : [])
   const ofIdle: number = Math.max(earlier.start, ...ends.map(each => each.since))
-  for (const key of harmed)
+  for (const key of affected)
     for (const each of [key, ...request.listSiblings(key)]) since.getOrInsert(each, ofIdle)
   if (since.size === 0) return new Map()
   const errors: readonly ErrorLine[] = await request.readErrors()
   const findEnding = prepareEndings(errors)
   const findBreak = prepareBreaks(errors)
-  const endings = entries.map(({ line, ways }) =>
-    isServerError(line) ? findEnding(line, ways) : findBreak(line),
+  const endings = entries.map(({ line, ways: paths }) =>
+    isServerError(line) ? findEnding(line, paths) : findBreak(line),
   )
   const ofLimit = isLimitTight(entries, endings) ? 'proxy' : 'deliberate'
   const latest: number = since.values().reduce((one, other) => Math.max(one, other))

@@ -8,16 +8,19 @@ import { namePage } from './page.ts'
  * A page with failed or slow requests: the checksum of its name, the time of the last one in milliseconds since the epoch,
  * and their number.
  */
-export type HarmedPage = readonly [checksum: number, time: number, harms: number]
+export type AffectedPage = readonly [checksum: number, time: number, harms: number]
 
 /** The number of failed or slow requests that makes a page broken. Nobody may ever again request a page with fewer. */
 const minImpacts: number = 3
 const maxPages: number = 100
 
 /** Adds the failed or slow requests that no earlier run has counted. The pages of an earlier fault drop out. */
-export function countImpacts(earlier: readonly HarmedPage[], harmed: readonly LoggedRequest[]): HarmedPage[] {
-  const all = new Map<number, HarmedPage>(earlier.map(each => [each[0], each]))
-  const pages = [...Map.groupBy(harmed, namePage)].sort(([, one], [, other]) => other.length - one.length)
+export function countImpacts(
+  earlier: readonly AffectedPage[],
+  affected: readonly LoggedRequest[],
+): AffectedPage[] {
+  const all = new Map<number, AffectedPage>(earlier.map(each => [each[0], each]))
+  const pages = [...Map.groupBy(affected, namePage)].sort(([, one], [, other]) => other.length - one.length)
   for (const [name, own] of pages.slice(0, maxPages)) {
     const id: number = checksum(name)
     const [, counted = 0, harms = 0] = all.get(id) ?? []
@@ -31,11 +34,11 @@ export function countImpacts(earlier: readonly HarmedPage[], harmed: readonly Lo
     .slice(0, maxPages)
 }
 
-export function findLastBreak(pages: readonly HarmedPage[]): number {
+export function findLastBreak(pages: readonly AffectedPage[]): number {
   return pages.reduce((max, [, time, harms]) => Math.max(max, harms < minImpacts ? 0 : time), 0)
 }
 
-export function matchBroken(pages: readonly HarmedPage[]): (name: string) => boolean {
+export function matchBroken(pages: readonly AffectedPage[]): (name: string) => boolean {
   const broken = new Set(pages.flatMap(([id, , harms]) => (harms < minImpacts ? [] : id)))
   return name => broken.size > 0 && broken.has(checksum(name))
 }

@@ -220,7 +220,7 @@ function withoutRenamed(all: readonly Denial[], pages: readonly Page[]): readonl
   const unreplaced = [...Map.groupBy(missing, ({ page }) => script.test(page.name))].flatMap(
     ([isScript, own]) => {
       const end: number = own.reduce(
-        (least, { page }) => Math.min(least, findLastSuccess(page)),
+        (min, { page }) => Math.min(min, findLastSuccess(page)),
         Number.POSITIVE_INFINITY,
       )
       const successors: Page[] = pages.filter(
@@ -328,7 +328,7 @@ function countPaths(some: readonly LostPageRequest[]): number {
 }
 
 function findFirst(some: readonly LostPageRequest[]): number {
-  return some.reduce((least, { request }) => Math.min(least, request.time), Number.POSITIVE_INFINITY)
+  return some.reduce((min, { request }) => Math.min(min, request.time), Number.POSITIVE_INFINITY)
 }
 
 /**

@@ -112,7 +112,7 @@ export function findLastSuccess({ known, served }: Page): number {
  */
 export function selectPagesToSave(
   pages: readonly Page[],
-  harmed: ReadonlySet<Page>,
+  affected: ReadonlySet<Page>,
   isQuick: ReadonlyMap<Page, boolean>,
   known: readonly SavedPage[],
   now: number,
@@ -121,15 +121,15 @@ export function selectPagesToSave(
   const describe = (page: Page): SavedPage => {
     const { name, served, known: earlier } = page
     const present: number = served.filter(({ time }) => now - time < presentSeconds * 1000).length
-    const isLost: boolean = harmed.has(page) && Number(page.unserved.at(-1)?.time) > findLastSuccess(page)
+    const isLost: boolean = affected.has(page) && Number(page.unserved.at(-1)?.time) > findLastSuccess(page)
     return {
       checksum: checksum(name),
       scopes: page.scopes.slice(0, max.scopes),
-      time: harmed.has(page) && !isLost ? (earlier?.time ?? now) : findLastSuccess(page) || now,
+      time: affected.has(page) && !isLost ? (earlier?.time ?? now) : findLastSuccess(page) || now,
       first: findFirstSuccess(page),
       isLost: isLost || undefined,
       size: config?.size,
-      busy: harmed.has(page) || present >= minRequestsOfBusyPage ? now : earlier?.busy,
+      busy: affected.has(page) || present >= minRequestsOfBusyPage ? now : earlier?.busy,
       isQuick: isQuick.get(page),
       isSlowByDesign: isQuick.get(page) === false || undefined,
     }
@@ -139,7 +139,7 @@ export function selectPagesToSave(
     return name !== '' && scopes.length > 0 && served.length > 10 * rejected
   }
   const working: Page[] = pages.filter(works).sort((one, other) => other.served.length - one.served.length)
-  const all: SavedPage[] = [...[...harmed, ...working].slice(0, max.pages / 2).map(describe), ...known]
+  const all: SavedPage[] = [...[...affected, ...working].slice(0, max.pages / 2).map(describe), ...known]
   return groupAlike(all, each => each.checksum)
     .map(([first]) => first)
     .slice(0, max.pages)

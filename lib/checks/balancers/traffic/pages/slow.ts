@@ -147,7 +147,7 @@ function wasPageFast({ known }: Page, own: readonly Series[]): boolean | undefin
 function countKinds(own: readonly Series[]): { readonly late: number; readonly quick: number } {
   const { late = [], quick = [] } = Object.groupBy(own, each => (each.late.length > 0 ? 'late' : 'quick'))
   const first: number = late.reduce(
-    (least, each) => Math.min(least, Number(each.late[0]?.time)),
+    (min, each) => Math.min(min, Number(each.late[0]?.time)),
     Number.POSITIVE_INFINITY,
   )
   const isMeanwhile = ({ page, answers }: Series): boolean =>

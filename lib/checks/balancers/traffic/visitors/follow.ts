@@ -6,7 +6,7 @@
 import { checksum } from '#core/checksum.ts'
 import type { LoggedRequest } from '../logged-request.ts'
 import { keyOfAll, poolOf } from '../memory.ts'
-import { countImpacts, findLastBreak, type HarmedPage, matchBroken } from '../pages/broken.ts'
+import { type AffectedPage, countImpacts, findLastBreak, matchBroken } from '../pages/broken.ts'
 import { namePage, type Page, type SavedPage } from '../pages/page.ts'
 import { memoizeByItems } from '../share-results.ts'
 import {
@@ -34,7 +34,7 @@ import {
   countRequests,
   type EarlierVisits,
   identifyVisitor,
-  isHarmed,
+  isAffected,
   saveVisits,
   splitIntoSlots,
   type Visit,
@@ -59,7 +59,7 @@ export async function followVisitors(log: RatedLog, now: number): Promise<Map<st
   const older: Visit[] = earlier.visits.filter(
     ({ time, keys }) => time < (since.get(keys.at(-1) ?? keyOfAll) ?? earlier.start),
   )
-  const pages: HarmedPage[] = countImpacts(
+  const pages: AffectedPage[] = countImpacts(
     earlier.pages,
     requests.filter(each => each.failure || slow.has(each)),
   )
@@ -79,7 +79,7 @@ export async function followVisitors(log: RatedLog, now: number): Promise<Map<st
     byKey.entries().map(([key, own]) => {
       // With persistence, a crawler may bring most requests of one server.
       const ofPool: readonly Visit[] = byKey.get(poolOf(key)) ?? own
-      return [key, count(own, own.some(isHarmed) ? findShares(ofPool) : undefined)]
+      return [key, count(own, own.some(isAffected) ? findShares(ofPool) : undefined)]
     }),
   )
 }
@@ -173,32 +173,32 @@ class VisitorTally {
     this.#harm = impact
     this.#context = context
     for (const slot of slots) {
-      const hurt = new Set(slot.filter(({ outcome }) => outcome === impact).map(({ visitor }) => visitor))
-      for (const visitor of hurt) this.#everHurt.add(visitor)
+      const affected = new Set(slot.filter(({ outcome }) => outcome === impact).map(({ visitor }) => visitor))
+      for (const visitor of affected) this.#everHurt.add(visitor)
       if (this.#allHarms >= lastImpacts) continue
-      for (const visitor of hurt) this.#harms.set(visitor, (this.#harms.get(visitor) ?? 0) + 1)
-      this.#allHarms += hurt.size
+      for (const visitor of affected) this.#harms.set(visitor, (this.#harms.get(visitor) ?? 0) + 1)
+      this.#allHarms += affected.size
     }
   }
 
   add({ visitor, outcome, requests, isOfBrokenPage }: Visit): void {
     const vote: Vote = this.#votes.getOrInsert(visitor, { requests: 0, harmed: 0, counts: false })
-    const harmed: number = outcome === this.#harm ? requests : 0
+    const affected: number = outcome === this.#harm ? requests : 0
     const earlier: number | undefined = this.#harms.get(visitor)
     if (earlier !== undefined) {
       this.#returned.requests += requests
-      this.#returned.failed += harmed
+      this.#returned.failed += affected
       if (vote.requests === 0) this.#returned.harms += earlier
       if (vote.requests === 0 && earlier > 1) this.#returned.regulars++
     }
     if (isOfBrokenPage) {
       this.#brokenPages.requests += requests
-      this.#brokenPages.failed += harmed
+      this.#brokenPages.failed += affected
     }
-    if (harmed > 0 && vote.harmed === 0) this.#hurt.push(vote)
+    if (affected > 0 && vote.harmed === 0) this.#hurt.push(vote)
     this.#weigh(vote, -1)
     vote.requests += requests
-    vote.harmed += harmed
+    vote.harmed += affected
     vote.counts ||= outcome !== 'rejected'
     this.#weigh(vote, 1)
   }
@@ -211,9 +211,13 @@ class VisitorTally {
 
   summarize(): VisitorCounts {
     const count: number = this.#count
-    const hurt: number = this.#hurt.length
+    const affected: number = this.#hurt.length
     if (this.#allHarms === 0)
-      return { count, hurt, brokenPages: this.#context.hasBrokenPages ? { ...this.#brokenPages } : undefined }
+      return {
+        count,
+        hurt: affected,
+        brokenPages: this.#context.hasBrokenPages ? { ...this.#brokenPages } : undefined,
+      }
     const { requests, failed, harms, regulars } = this.#returned
     // Most affected visitors may never come again. Several that were affected repeatedly show as much.
     const areBack: boolean = harms > this.#allHarms / 2 || regulars > maxLone
@@ -221,7 +225,7 @@ class VisitorTally {
     const rejected: number | undefined = this.#votes.size - count || undefined
     return {
       count,
-      hurt,
+      hurt: affected,
       rejected,
       returned,
       brokenPages: { ...this.#brokenPages },

@@ -12,7 +12,7 @@ import {
   presentSeconds,
   testRequestsPerRun,
 } from '../traffic.ts'
-import { countRequests, isHarmed, minSlotMs, unknownVisitor, type Visit } from './visits.ts'
+import { countRequests, isAffected, minSlotMs, unknownVisitor, type Visit } from './visits.ts'
 
 /** The shares of the main addresses in the usual traffic. */
 export type MainAddressShares = ReadonlyMap<number, number>
@@ -56,18 +56,18 @@ function isServed({ outcome }: Visit): boolean {
  * A visitor earns none while it is affected.
  */
 export function addMinutes(visits: readonly FreshVisit[]): Visit[] {
-  const hurtSince = new Map<number, number>()
-  const hurt = collectHarmed(visits)
-  const ofHurt: Visit[] = visits.filter(({ visitor }) => hurt.has(visitor))
-  for (const [visitor, own] of Map.groupBy(ofHurt, each => each.visitor)) {
-    const impacts: Visit[] = own.filter(isHarmed)
+  const affectedSince = new Map<number, number>()
+  const affected = collectAffected(visits)
+  const ofAffected: Visit[] = visits.filter(({ visitor }) => affected.has(visitor))
+  for (const [visitor, own] of Map.groupBy(ofAffected, each => each.visitor)) {
+    const impacts: Visit[] = own.filter(isAffected)
     if (impacts.length < defaultFailureThreshold * own.length) continue
-    const first: number = impacts.reduce((least, { time }) => Math.min(least, time), Number.POSITIVE_INFINITY)
+    const first: number = impacts.reduce((min, { time }) => Math.min(min, time), Number.POSITIVE_INFINITY)
     const hadPast: boolean = own.filter(({ time }) => time < first).length >= minFailures
-    hurtSince.set(visitor, hadPast ? first : 0)
+    affectedSince.set(visitor, hadPast ? first : 0)
   }
   const isHealthy = (each: Visit): boolean =>
-    isServed(each) && each.time < (hurtSince.get(each.visitor) ?? Number.POSITIVE_INFINITY)
+    isServed(each) && each.time < (affectedSince.get(each.visitor) ?? Number.POSITIVE_INFINITY)
   return groupAlike(visits, scopeOf)
     .flatMap(own => groupAlike(own, ({ time }) => Math.floor(time / minSlotMs)))
     .flatMap(slot => {
@@ -79,11 +79,11 @@ export function addMinutes(visits: readonly FreshVisit[]): Visit[] {
 }
 
 export function findSuspectedCrawlers(visits: readonly FreshVisit[]): SuspectedCrawlers {
-  const hurt = collectHarmed(visits)
+  const affected = collectAffected(visits)
   const strangers = new Set<number>()
-  if (hurt.size > maxJudged) return strangers
+  if (affected.size > maxJudged) return strangers
   for (const [visitor, own] of Map.groupBy(
-    visits.filter(each => hurt.has(each.visitor)),
+    visits.filter(each => affected.has(each.visitor)),
     each => each.visitor,
   )) {
     if (own.filter(({ isUsual }) => isUsual).length >= own.length / 2) continue
@@ -105,17 +105,17 @@ export function findMainAddresses(
 ): MainAddressShares {
   const visits: readonly Visit[] = selectSinceMove(all)
   const weights = new Map<number, number>()
-  const hurt = new Set<number>()
+  const affected = new Set<number>()
   let left: number = maxMinutes
   for (const visit of visits) {
     const { visitor, minutes } = visit
-    if (isHarmed(visit)) hurt.add(visitor)
+    if (isAffected(visit)) affected.add(visitor)
     if (minutes > 0) weights.set(visitor, (weights.get(visitor) ?? 0) + minutes)
     left -= minutes
     if (left < 0) break
   }
   // During a fault, nobody earns time. A crawler is still one among many then.
-  const { size: others } = hurt.difference(weights)
+  const { size: others } = affected.difference(weights)
   const earned: number = maxMinutes - left
   const bonus: number = isEstablished(weights, earned) ? 0 : minutesOfVisitor
   const total: number = earned + (weights.size + others) * bonus
@@ -123,9 +123,9 @@ export function findMainAddresses(
   const shares = new Map<number, number>([[unknownVisitor, 1]])
   for (const [visitor, minutes] of weights) {
     const weight: number = minutes + bonus
-    const least: number = isFew && !strangers.has(visitor) ? minMainShare : 0
+    const min: number = isFew && !strangers.has(visitor) ? minMainShare : 0
     if (weight >= minShare * total && visitor !== unknownVisitor)
-      shares.set(visitor, Math.max(least, weight / total))
+      shares.set(visitor, Math.max(min, weight / total))
   }
   for (const [visitor, share] of findSoleVisitors(visits, strangers, hasOwn))
     if (share >= minShare) shares.set(visitor, Math.max(share, shares.get(visitor) ?? 0))
@@ -156,7 +156,7 @@ function selectSinceMove(visits: readonly Visit[]): readonly Visit[] {
       .map(({ visitor }) => visitor),
   )
   const after: Visit[] = visits.slice(0, end).filter(({ visitor }) => !before.has(visitor))
-  return before.size >= move.minBefore && span >= move.minMs && after.some(isHarmed) ? after : visits
+  return before.size >= move.minBefore && span >= move.minMs && after.some(isAffected) ? after : visits
 }
 
 /**
@@ -170,28 +170,28 @@ function findSoleVisitors(
 ): [visitor: number, share: number][] {
   const newest: number = visits[0]?.time ?? 0
   const recent: Visit[] = visits.filter(({ time }) => newest - time < bucketRangeSeconds * 1000)
-  const hurt = collectHarmed(recent)
-  const others: Visit[] = recent.filter(each => isServed(each) && !hurt.has(each.visitor))
-  const ofHurt: Visit[] = recent.filter(({ visitor }) => hurt.has(visitor))
-  const requests: number = countRequests(ofHurt)
-  const { size } = new Set(visits.filter(isServed).map(({ visitor }) => visitor)).difference(hurt)
+  const affected = collectAffected(recent)
+  const others: Visit[] = recent.filter(each => isServed(each) && !affected.has(each.visitor))
+  const ofAffected: Visit[] = recent.filter(({ visitor }) => affected.has(visitor))
+  const requests: number = countRequests(ofAffected)
+  const { size } = new Set(visits.filter(isServed).map(({ visitor }) => visitor)).difference(affected)
   const isAlone: boolean = size <= Number(hasOwn)
   const isBusy: boolean = requests >= 2 * minFailures
   const isSole: boolean =
     (isAlone || isBusy) &&
     size <= monitors.maxCount &&
-    hurt.size <= monitors.maxCount + maxRegulars &&
+    affected.size <= monitors.maxCount + maxRegulars &&
     countRequests(others.filter(({ time }) => newest - time < presentSeconds * 1000)) <=
       monitors.maxPerMinute &&
     countRequests(others) <= monitors.maxShare * requests + (hasOwn ? testRequestsPerRun : 0)
   if (!isSole) return []
   // A CDN only requests the pages that its cache lacks, and an API may have one path. So both may look like crawlers.
-  return [...Map.groupBy(ofHurt, each => each.visitor)]
+  return [...Map.groupBy(ofAffected, each => each.visitor)]
     .filter(([visitor]) => !strangers.has(visitor) || (isAlone && isBusy))
     .map(([visitor, own]) => [visitor, countRequests(own) / requests])
 }
 
 /** The visitors who have had a failed or slow request. */
-function collectHarmed(visits: readonly Visit[]): Set<number> {
-  return new Set(visits.filter(isHarmed).map(({ visitor }) => visitor))
+function collectAffected(visits: readonly Visit[]): Set<number> {
+  return new Set(visits.filter(isAffected).map(({ visitor }) => visitor))
 }

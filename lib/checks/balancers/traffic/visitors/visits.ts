@@ -9,7 +9,7 @@ import type { StoredFile } from '#probe/files/stored-file.ts'
 import { storedFiles } from '#probe/files/stored-files.ts'
 import type { Probes } from '#probe/probes.ts'
 import { openOfNamespace } from '../memory.ts'
-import type { HarmedPage } from '../pages/broken.ts'
+import type { AffectedPage } from '../pages/broken.ts'
 import { scopeOf } from '../pages/page.ts'
 import { bucketRangeSeconds, maxPastSeconds, type RequestFailure } from '../traffic.ts'
 
@@ -48,13 +48,13 @@ interface Group extends Kind {
 interface VisitsFileContent {
   readonly time: number
   readonly groups: readonly Group[]
-  readonly pages: readonly HarmedPage[]
+  readonly pages: readonly AffectedPage[]
 }
 
 export interface EarlierVisits {
   readonly file: StoredFile<VisitsFileContent> | undefined
   readonly visits: readonly Visit[]
-  readonly pages: readonly HarmedPage[]
+  readonly pages: readonly AffectedPage[]
   /** The time from which this run needs the log lines, in milliseconds since the epoch. */
   readonly start: number
 }
@@ -80,7 +80,7 @@ export function countRequests(visits: readonly Visit[]): number {
   return visits.reduce((sum, each) => sum + each.requests, 0)
 }
 
-export function isHarmed({ outcome }: Pick<Visit, 'outcome'>): boolean {
+export function isAffected({ outcome }: Pick<Visit, 'outcome'>): boolean {
   return outcome === 'failed' || outcome === 'slow'
 }
 
@@ -104,7 +104,7 @@ export function* splitIntoSlots(
   now: number,
   findBegin?: (time: number) => number | undefined,
 ): Generator<Visit[]> {
-  const lastImpact: number = visits.findIndex(isHarmed)
+  const lastImpact: number = visits.findIndex(isAffected)
   for (let first = 0; first < visits.length; ) {
     const { time } = visits[first] as Visit
     const begin: number = findBegin?.(time) ?? findSlot(time, now)
@@ -160,7 +160,7 @@ export async function saveVisits(
 ): Promise<void> {
   // The small pools come first, and leave their unused rows to the others.
   const pools: Visit[][] = groupAlike(visits, scopeOf).sort((one, other) => one.length - other.length)
-  const weigh = (own: readonly Visit[]): number => (own.some(isHarmed) ? weightOfImpact : 1)
+  const weigh = (own: readonly Visit[]): number => (own.some(isAffected) ? weightOfImpact : 1)
   let weights: number = pools.reduce((sum, own) => sum + weigh(own), 0)
   const kept: Visit[] = []
   for (const own of pools) {

@@ -29,15 +29,15 @@ function judgeTimeouts({ timeouts: expected }: ExpectedFacts, { timeouts: found 
 }
 
 /** The kernel gives a backup daemon at least this maxlen (start_sync_thread in ip_vs_sync.c). */
-const leastBackupLength = 1024
+const minBackupLength = 1024
 
 function judgeDaemon(daemon: SyncDaemon, found: RunningDaemon): Finding[] {
   const { role } = found
-  const least = role === 'backup' ? leastBackupLength : 1
+  const min = role === 'backup' ? minBackupLength : 1
   const expected = {
     interface: daemon.interface,
     id: daemon.id,
-    maxlen: daemon.maxlen && Math.max(daemon.maxlen, least),
+    maxlen: daemon.maxlen && Math.max(daemon.maxlen, min),
     group: daemon.group ?? '224.0.0.81',
     port: daemon.port ?? 8848,
     ttl: daemon.ttl ?? 1,

@@ -80,10 +80,10 @@ export async function repeatChecks(
   })
   const doubtful = answers.filter(contradictsTable)
   const seconds = Math.max(0, ...doubtful.map(reactionTime))
-  const asking = doubtful.some(isUnreached)
+  const neededProbes = doubtful.some(isUnreached)
     ? Math.max(...doubtful.map(each => healthCheckTimeoutOf(each.candidate)))
     : 1
-  const needed = (seconds + asking) * 1000 + reserve
+  const needed = (seconds + neededProbes) * 1000 + reserve
   if (doubtful.length === 0 || needed > remaining(deadline)) {
     const needs = Math.ceil((deadline.elapsed() + needed) / 5000) * 5
     return {
@@ -94,7 +94,7 @@ export async function repeatChecks(
   await pause(seconds * 1000, deadline)
   let later = await read()
   const delay = Math.max(...doubtful.map(possibleDelay)) * 1000
-  const spare = Math.min(grace + delay, remaining(deadline) - asking * 1000 - 2 * reserve)
+  const spare = Math.min(grace + delay, remaining(deadline) - neededProbes * 1000 - 2 * reserve)
   const end = deadline.elapsed() + spare
   for (let left = spare; left > 0 && findIgnored(doubtful, later).length > 0; ) {
     await pause(Math.min(grace, left), deadline)

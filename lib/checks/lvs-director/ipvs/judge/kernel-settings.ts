@@ -96,22 +96,22 @@ function judgeLingering({ facts, expected }: DirectorView): Finding | undefined 
 
 function judgeConntrack(view: DirectorView): Finding | undefined {
   const { facts, options } = view
-  const { conntrackCount: used, conntrackMax: most } = facts.settings
-  if (used === undefined || most === undefined) return undefined
-  const failed = used.ok ? most : used
+  const { conntrackCount: used, conntrackMax: max } = facts.settings
+  if (used === undefined || max === undefined) return undefined
+  const failed = used.ok ? max : used
   if (!failed.ok) {
     const text = `the use of connection tracking is unknown: ${failed.text}`
     return report('conntrack-full', text, { case: unreadable, actions: failed.hint })
   }
-  if (!used.ok || !most.ok || most.value <= 0) return undefined
-  const share = (used.value / most.value) * 100
+  if (!used.ok || !max.ok || max.value <= 0) return undefined
+  const share = (used.value / max.value) * 100
   const limits = { ...limitsOf('conntrack', options), min: 0, max: 100 }
   const metric: Metric = { label: 'conntrack', value: Math.round(share * 100) / 100, unit: '%', ...limits }
-  const text = `the connection tracking table contains ${used.value} of ${most.value} entries, ${share.toFixed(share < 1 ? 2 : 0)} %`
+  const text = `the connection tracking table contains ${used.value} of ${max.value} entries, ${share.toFixed(share < 1 ? 2 : 0)} %`
   return report('conntrack-full', text, {
     metric,
-    clients: used.value < most.value ? 'nothing yet' : ifServing(view, 'some fail'),
-    values: { used: used.value, limit: most.value },
-    actions: [setSysctls([largerConntrack(most.value)]), listConntrack],
+    clients: used.value < max.value ? 'nothing yet' : ifServing(view, 'some fail'),
+    values: { used: used.value, limit: max.value },
+    actions: [setSysctls([largerConntrack(max.value)]), listConntrack],
   })
 }

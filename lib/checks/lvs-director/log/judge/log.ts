@@ -139,8 +139,8 @@ function judgeLasting(
     const isSame = (name: string) => name === subject?.split(' ')[0]
     const found = senders.find(({ instance, address }) => isSame(instance) && address === sender)
     // An instance that rejects the adverts of another cluster often loses those of its own.
-    const isTroubled = lasting.some(other => other.id === 'two-masters' && isSame(other.subject ?? ''))
-    const isSure = unsure !== true || found?.hasVips === true || isTroubled
+    const hasProblem = lasting.some(other => other.id === 'two-masters' && isSame(other.subject ?? ''))
+    const isSure = unsure !== true || found?.hasVips === true || hasProblem
     const values = { seconds: Math.round(seconds), lasts: isSure ? 'yes' : 'maybe' }
     if (isSure) return reportLogError(view, logError, `for ${age}`, { state: stateOf(logError), values })
     // Other multicast packets may arrive too, so these prove nothing.
@@ -265,8 +265,9 @@ function judgeFlapping(view: DirectorView, log: LogFacts): Finding {
       ? `no instance changed its role within ${window}`
       : `${busiest.instance} changed its role ${changes === 1 ? 'once' : `${changes} times`} within ${window}`
   const device = instances.find(({ expected }) => expected.name === busiest?.instance)?.expected.interface
-  const upsets = changes === 0 ? [] : (busiest?.steps ?? []).filter(({ isUpset }) => isUpset)
-  const causes = countCauses(upsets.map(({ cause }) => cause))
+  const disruptions =
+    changes === 0 ? [] : (busiest?.steps ?? []).filter(({ isUpset: isDisruption }) => isDisruption)
+  const causes = countCauses(disruptions.map(({ cause }) => cause))
   const [main] = causes
   const actions = main === undefined ? [findCause, checkAdverts(device)] : adviseOnCause(main, device)
   // The sentence names the worst one.
@@ -291,8 +292,8 @@ function judgeFlapping(view: DirectorView, log: LogFacts): Finding {
 function listSteps({ instance, steps = [] }: InstanceLog, now: number): string[] {
   return steps.slice(-shownSteps).map(({ time, to, cause }) => {
     const change = to === 'FAULT' ? 'entered FAULT state' : `became ${to}`
-    const isTold = to === undefined || to === 'stopped' || cause.kind === 'unlogged'
-    return `${describeAge((now - time) / 1000)} ago: ${isTold ? '' : `${instance} ${change} after `}${describeCause(cause)}`
+    const isNotified = to === undefined || to === 'stopped' || cause.kind === 'unlogged'
+    return `${describeAge((now - time) / 1000)} ago: ${isNotified ? '' : `${instance} ${change} after `}${describeCause(cause)}`
   })
 }
 

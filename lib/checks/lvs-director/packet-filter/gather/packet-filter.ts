@@ -20,7 +20,7 @@ import type { Probes } from '#probe/probes.ts'
 import type { FirewallFacts } from '#shared/packet-filter/facts.ts'
 import { addDoubt, fewClients, trimFirewall } from '#shared/packet-filter/gather.ts'
 import type { ExpectedFacts, LocalFacts } from '../../facts.ts'
-import type { BalancedService, PacketFilterFacts } from '../facts.ts'
+import type { BalancedService, DirectorFirewallFacts } from '../facts.ts'
 
 const maxMarked = 8
 
@@ -53,7 +53,7 @@ export async function selectFirewall(
   addresses: LocalFacts['network'],
   probes: Probes,
   deadline: Deadline,
-): Promise<PacketFilterFacts> {
+): Promise<DirectorFirewallFacts> {
   if (read === 'not asked' || !read.ok) return { firewall: read, services: [], links: {} }
   const { ruleset } = read.value
   const isEmpty = ruleset.every(({ base, rules }) => !base?.drops && rules.length === 0)
@@ -73,7 +73,7 @@ export async function selectFirewall(
   const network = valueIfOk(addresses)
   const senders =
     namesClients && network !== undefined ? (await import('./senders.ts')).listSenders(ruleset, network) : []
-  const facts: PacketFilterFacts = {
+  const facts: DirectorFirewallFacts = {
     firewall: read,
     ...(conntrack.ok ? { conntrack: conntrack.value !== 0 } : {}),
     ...(loose.ok ? { loose: loose.value !== 0 } : {}),
@@ -164,7 +164,7 @@ async function findLinks(
   services: readonly BalancedService[],
   localServers: readonly string[],
   probes: Pick<Probes, 'readFileStart'>,
-): Promise<PacketFilterFacts['links']> {
+): Promise<DirectorFirewallFacts['links']> {
   const servers = [...new Set(services.flatMap(each => addressesOf(each.servers)))]
   if (servers.length === 0) return {}
   const findEntry = makeRouter(await readRoutesFor(servers, probes))

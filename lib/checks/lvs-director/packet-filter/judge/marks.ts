@@ -12,7 +12,7 @@ import { followMark } from '#parsers/firewall/follow.ts'
 import { type Ruleset, removalOf } from '#parsers/firewall/ruleset.ts'
 import { isFullyRead } from '#shared/packet-filter/facts.ts'
 import { type DirectorView, holdsVips } from '../../director-view.ts'
-import type { BalancedService, MarkFacts, PacketFilterFacts } from '../facts.ts'
+import type { BalancedService, DirectorFirewallFacts, MarkFacts } from '../facts.ts'
 import type { DirectorJourney } from '../packets-to-follow.ts'
 import { report } from '../rules.ts'
 import { aboutService } from '../services.ts'
@@ -33,7 +33,7 @@ export function judgeMarks(
   view: DirectorView,
   ruleset: Ruleset,
   journeys: readonly DirectorJourney[],
-  filter: PacketFilterFacts,
+  filter: DirectorFirewallFacts,
 ): Finding[] {
   const isServing = holdsVips(view)
   // A script may set the marks when this director becomes MASTER.
@@ -55,7 +55,10 @@ export function judgeMarks(
 }
 
 /** Finds the marks that no rule sets correctly. Some rule must set the mark of a virtual server before the packets reach IPVS. */
-function findMissing({ marks = [], services: all }: PacketFilterFacts, vips: readonly string[]): WrongMark[] {
+function findMissing(
+  { marks = [], services: all }: DirectorFirewallFacts,
+  vips: readonly string[],
+): WrongMark[] {
   const hintToMark = (...some: readonly MarkFacts[]) => adviseMarks(some, all, vips)
   const describe = (some: readonly MarkFacts[], text: Phrase, values: Values, action: Action): WrongMark => {
     const services = some.map(({ family, mark }) => formatService({ kind: 'fwmark', family, mark }))
@@ -98,7 +101,7 @@ function findMissing({ marks = [], services: all }: PacketFilterFacts, vips: rea
 function findTooWideMark(
   ruleset: Ruleset,
   journeys: readonly DirectorJourney[],
-  { services }: PacketFilterFacts,
+  { services }: DirectorFirewallFacts,
 ): WrongMark[] {
   const marked = services.filter(({ mark }) => mark !== undefined)
   if (marked.length === 0) return []

@@ -22,7 +22,7 @@ import {
   valuesOfStop,
 } from '#shared/packet-filter/words.ts'
 import { type DirectorView, holdsVips } from '../../director-view.ts'
-import type { BalancedService, PacketFilterFacts } from '../facts.ts'
+import type { BalancedService, DirectorFirewallFacts } from '../facts.ts'
 import { type DirectorJourney, listRemote } from '../packets-to-follow.ts'
 import { report } from '../rules.ts'
 import { aboutService, nameServices } from '../services.ts'
@@ -36,7 +36,7 @@ export function judgeClosing(
   view: DirectorView,
   ruleset: Ruleset,
   journeys: readonly DirectorJourney[],
-  facts: PacketFilterFacts,
+  facts: DirectorFirewallFacts,
 ): Finding[] {
   const asksForState = ruleset.some(({ rules }) =>
     rules.some(({ conditions }) => conditions.some(({ on }) => on === 'state' || on === 'any')),
@@ -91,7 +91,7 @@ export function isLostByTracking(ruleset: Ruleset, { kind, hooks, packet }: Dire
 export function hintForTracking(
   { stop, journeys }: BlockedPackets<DirectorJourney>,
   ruleset: Ruleset,
-  facts: PacketFilterFacts,
+  facts: DirectorFirewallFacts,
 ): Action[] {
   const [{ kind, packet }] = journeys
   const services = journeys.map(({ service }) => service)

@@ -29,7 +29,7 @@ import { listUsedServerAddresses } from './server-paths.ts'
  * The milliseconds between two readings of the connections.
  * A client answers a SYN-ACK at once, even at the other end of the world.
  */
-const patience = 2_500
+const maxWait = 2_500
 
 /**
  * Reads whether clients get responses. If many connections have just begun and nothing has been answered since, the check
@@ -56,13 +56,13 @@ export async function gatherAnswers(
   const isHidden: boolean = mayIdleOnesHide(first.value, twoWay, counted)
   if (!isUndecided(counted) && !used.some(hasOnlyUnprovenClients) && !isHidden) return success(used)
   const before = used.some(isBehindNat) ? await readLiveStatistics(pid, probes) : undefined
-  if (remaining(deadline) < 2 * patience) {
+  if (remaining(deadline) < 2 * maxWait) {
     const marked = await markOneWay(used, before, request, probes, deadline)
     if (isHidden || marked.some(each => hasOnlyUnprovenClients(each) && !each.isOneWay))
       noteTimeoutGap('half-open connections', probes)
     return success(marked)
   }
-  await pause(patience, deadline)
+  await pause(maxWait, deadline)
   const second = await read()
   if (!second.ok) return success(used)
   const halfOpen = first.value.filter(({ state }) => state === 'SYN_RECV')

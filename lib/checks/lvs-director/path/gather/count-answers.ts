@@ -17,7 +17,7 @@ import {
 import type { ServerAnswers, SynRetries, VirtualAnswers } from '../facts.ts'
 
 /** The seconds after which a half-open connection counts as unanswered. A client answers a SYN-ACK at once. */
-const patience = 3
+const maxWait = 3
 /** Seconds between two connections of a client that count as the same time. */
 const nearby = 30
 /** The same for different virtual servers, after which the client may have lost its network. */
@@ -105,8 +105,8 @@ export function countAnswers(
     const isCut = wasCut(connection)
     const isAnswered = state !== 'SYN_RECV' && !isCut
     const earlier = isAnswered ? undefined : waiting?.get(keyOf(connection))
-    const isLost = isCut || (!isAnswered && (age >= patience || earlier !== undefined))
-    const isFresh = state === 'SYN_RECV' && waiting !== undefined && age <= patience
+    const isLost = isCut || (!isAnswered && (age >= maxWait || earlier !== undefined))
+    const isFresh = state === 'SYN_RECV' && waiting !== undefined && age <= maxWait
     const isRepeated = isFresh && earlier !== undefined && earlier - left < betweenReadings
     const packet = isRepeated ? 'repeated' : isFresh && earlier === undefined ? 'new' : undefined
     return { client, server, isAnswered, isLost, isCut, age, isIdle: idle.has(state), packet }
@@ -150,7 +150,7 @@ function countForOne(
     const answered = all.filter(({ isAnswered }) => isAnswered)
     const last = answered
       .filter(({ isIdle }) => !isIdle)
-      .reduce((least, { age }) => Math.min(least, age), Number.POSITIVE_INFINITY)
+      .reduce((min, { age }) => Math.min(min, age), Number.POSITIVE_INFINITY)
     const since = all.filter(
       ({ isAnswered, age }) => !isAnswered && age < Math.min(last, recentConnectionSeconds),
     )
@@ -177,7 +177,7 @@ function countForOne(
   }
   const lost = servers.flatMap(({ since }) => since.filter(({ isLost }) => isLost))
   const regular = lost.filter(({ client }) => known.has(client))
-  const lastAnswer = servers.reduce((least, { last }) => Math.min(least, last), Number.POSITIVE_INFINITY)
+  const lastAnswer = servers.reduce((min, { last }) => Math.min(min, last), Number.POSITIVE_INFINITY)
   const isNew = lost.some(({ isCut, age }) => isCut || age + repeatedWithin < lastAnswer)
   const isAnsweredElsewhere = ({ client, age }: Attempt): boolean =>
     (elsewhere.get(client) ?? Number.POSITIVE_INFINITY) <= age + atOnce

@@ -166,15 +166,17 @@ async function findBottlenecks(family: 4 | 6, probes: Probes, deadline: Deadline
     .filter(address => behindNat.length > 0 && familyOf(address) === family)
   const ofRequests = pickSample(servers).map(async own => {
     const [{ address, forward, family: outer }] = own
-    const way = await readMtu(address, probes, deadline)
+    const path = await readMtu(address, probes, deadline)
     const isTunnel: boolean = forward === 'TUN'
     const inner =
-      way && isTunnel ? ({ ...way, mtu: way.mtu - tunnelHeaderBytes[outer], setBy: 'tunnel' } as const) : way
+      path && isTunnel
+        ? ({ ...path, mtu: path.mtu - tunnelHeaderBytes[outer], setBy: 'tunnel' } as const)
+        : path
     return inner && ({ ...inner, of: 'requests', family, services: nameServices(own) } as const)
   })
   const ofAnswers = clients.slice(0, maxRouteLookups.clients).map(async address => {
-    const way = await readMtu(address, probes, deadline)
-    return way && ({ ...way, of: 'answers', family, services: nameServices(behindNat) } as const)
+    const path = await readMtu(address, probes, deadline)
+    return path && ({ ...path, of: 'answers', family, services: nameServices(behindNat) } as const)
   })
   return (await Promise.all([findNarrowest(ofRequests), findNarrowest(ofAnswers)])).flat()
 }
@@ -197,14 +199,14 @@ function nameServices(servers: readonly BusyServer[]): string[] {
  * Returns the path with the smallest MTU below 1500, if any.
  * The kernel has one counter for all paths, so this path represents the others.
  */
-async function findNarrowest(ways: readonly Promise<Bottleneck | undefined>[]): Promise<Bottleneck[]> {
-  const narrow: Bottleneck[] = (await Promise.all(ways)).flatMap(way =>
-    way && way.mtu < standardMtu ? way : [],
+async function findNarrowest(paths: readonly Promise<Bottleneck | undefined>[]): Promise<Bottleneck[]> {
+  const narrow: Bottleneck[] = (await Promise.all(paths)).flatMap(path =>
+    path && path.mtu < standardMtu ? path : [],
   )
   const [first] = narrow.toSorted((one, other) => one.mtu - other.mtu)
   return first === undefined
     ? []
-    : [{ ...first, services: [...new Set(narrow.flatMap(way => way.services))] }]
+    : [{ ...first, services: [...new Set(narrow.flatMap(path => path.services))] }]
 }
 
 async function readMtu(

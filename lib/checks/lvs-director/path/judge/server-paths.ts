@@ -58,13 +58,13 @@ export function judgeServerPaths(view: DirectorView): Finding[] {
   return groupAlike(problems, ({ problem }) => JSON.stringify(problem.values)).map(all => {
     const [{ problem }] = all
     const { rule = 'real-server-unroutable', values, actions } = problem
-    const subject = nameRealServers(all.map(({ way }) => way.address))
+    const subject = nameRealServers(all.map(({ way: path }) => path.address))
     // keepalived removes a real server if its health check fails. Then clients notice nothing.
     const isUsed = all.some(each => each.way.isUsed)
     const text = say`${problem.text(subject)}${isUsed ? ', but IPVS still sends clients there' : ''}`
-    const realServers = all.flatMap(({ way }) => [
-      way.address,
-      ...(values.address === undefined ? (way.alike ?? []) : []),
+    const realServers = all.flatMap(({ way: path }) => [
+      path.address,
+      ...(values.address === undefined ? (path.alike ?? []) : []),
     ])
     const facts = {
       about: { realServers },

@@ -400,16 +400,16 @@ function makePathLookup(
       get([client, 'from', served]),
       isAsked ? get([served, 'from', client, 'iif', link]) : undefined,
     ])
-    const way = { ...question, arrival, rpFilter, vrf, answer }
+    const path = { ...question, arrival, rpFilter, vrf, answer }
     const { device, gateway, type } = answer.ok ? answer.value : {}
-    if (device === undefined || type !== 'unicast') return way
+    if (device === undefined || type !== 'unicast') return path
     const leaving = interfaces.find(({ name }) => name === device)
     if (leaving !== undefined && (!isRunning(leaving) || leaving.kind === 'dummy'))
-      return { ...way, isDead: true }
+      return { ...path, isDead: true }
     // The client is there: its packets have just arrived. But if it waits, its MAC address may be wrong.
-    if (gateway === undefined && device === link && waitsFor === undefined) return way
+    if (gateway === undefined && device === link && waitsFor === undefined) return path
     const hop = gateway ?? client
     const state = asked.getOrInsertComputed(`${hop} ${device}`, () => findNeighbour(hop, device))
-    return { ...way, nextHop: await state }
+    return { ...path, nextHop: await state }
   }
 }

@@ -34,11 +34,17 @@ export function judgeClientPaths(paths: readonly ClientPath[]): Finding[] {
     return problem === undefined ? [] : { way: path, problem }
   })
   return groupAlike(found, ({ problem }) => problem.cause).map(same => {
-    const [{ way, problem }, ...others] = same
+    const [{ way: path, problem }, ...others] = same
     const { rule, text, action, cause } = problem
     return report(rule, text, {
-      case: same.some(({ way }) => way.clients * 2 >= way.all) ? undefined : 'for a few clients',
-      values: { cause, client: way.client, clients: way.clients, address: way.served, interface: way.link },
+      case: same.some(({ way: route }) => route.clients * 2 >= route.all) ? undefined : 'for a few clients',
+      values: {
+        cause,
+        client: path.client,
+        clients: path.clients,
+        address: path.served,
+        interface: path.link,
+      },
       actions: [action],
       details: others.map(each => formatPhrase(each.problem.text)),
     })

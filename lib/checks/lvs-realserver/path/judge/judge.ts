@@ -43,14 +43,14 @@ function judgeTtl({ ttl }: PathFacts): Finding[] {
 }
 
 /** Reports a process that has few or no file descriptors left. Each connection needs one. */
-function judgeFiles({ pid, name, open, most }: OpenFiles): Finding {
-  const isFull = open >= most
+function judgeFiles({ pid, name, open, most: max }: OpenFiles): Finding {
+  const isFull = open >= max
   const effect = isFull ? 'it cannot accept connections' : 'without a free one it cannot accept connections'
-  const text = `${name} (process ${pid}) uses ${open} of ${most} file descriptors: ${effect}`
-  const raise: string = raiseFileLimit(pid, most)
+  const text = `${name} (process ${pid}) uses ${open} of ${max} file descriptors: ${effect}`
+  const raise: string = raiseFileLimit(pid, max)
   return report('no-files', text, {
     ...(!isFull && { case: 'while some are free', clients: 'nothing yet' }),
-    values: { program: name, pid, open, limit: most },
+    values: { program: name, pid, open, limit: max },
     actions: [untilReboot(runCommand(raise), fix('Increase LimitNOFILE of its unit, for its next start'))],
   })
 }
@@ -140,11 +140,11 @@ function judgeLost({ neighbour, link, connections }: LostAnswers): Finding {
 }
 
 /** Reports dropped packets of clients in other networks. None of them has ever had a response, so only the counters show them. */
-function judgeDefaultRouteMismatches({ beyond, rises, ways }: PathFacts): Finding[] {
+function judgeDefaultRouteMismatches({ beyond, rises, ways: paths }: PathFacts): Finding[] {
   if (rises === undefined) return []
   return beyond.flatMap(({ family, link, leaves, rpFilter }) => {
     // Known clients have shown it already.
-    const isKnown = ways.some(path => path.isKnown && !path.isNear && familyOf(path.client) === family)
+    const isKnown = paths.some(path => path.isKnown && !path.isNear && familyOf(path.client) === family)
     if (isKnown) return []
     if (leaves !== undefined && rpFilter !== undefined) {
       const dropped = rises.IPReversePathFilter ?? 0

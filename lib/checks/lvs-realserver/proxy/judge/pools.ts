@@ -248,7 +248,7 @@ function reportLoss(loss: EmptyPoolGroup, tree: Tree, circumstances: PoolContext
   const hasClients: boolean = isHeld(pools, circumstances)
   const isNeeded: boolean = hasClients && !pools.every(each => hasDetour(each, tree))
   const isOutage: boolean = isNeeded && use === 'used'
-  const mayHurt: boolean = isOutage || (isNeeded && use === 'unknown')
+  const mayAffect: boolean = isOutage || (isNeeded && use === 'unknown')
   const downtime = findDowntime?.(pools[0])
   const causes: string[] = listSuspects(pools[0]).map(each => describeCause(each, pools[0]))
   const dead: Server | undefined = servers.find(each => each.alive === 'no' && !isPaused(each))
@@ -261,7 +261,7 @@ function reportLoss(loss: EmptyPoolGroup, tree: Tree, circumstances: PoolContext
     },
     variant: pools.some(mayBeAsked) ? undefined : 'unasked',
     case: isOutage ? undefined : 'on a standby, or if no client may use the pool',
-    clients: !mayHurt || downtime !== undefined ? 'nothing yet' : isWhole ? 'all fail' : 'some fail',
+    clients: !mayAffect || downtime !== undefined ? 'nothing yet' : isWhole ? 'all fail' : 'some fail',
     values: {
       role: hasClients || (isLostEverywhere && pools.every(isLostEverywhere)) ? 'proxy' : 'standby',
       cause: causes.join().slice(0, 500),

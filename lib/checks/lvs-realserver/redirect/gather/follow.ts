@@ -26,19 +26,19 @@ type Links = Pick<LocalFacts, 'interfaces' | 'facing'>
  */
 export function findRedirect(
   target: ForwardedService,
-  way: { readonly isLocal: boolean; readonly hasPolicyRoute: boolean },
+  path: { readonly isLocal: boolean; readonly hasPolicyRoute: boolean },
   ruleset: Ruleset,
   host: Links,
   probes: GapRecorder,
 ): Redirect | 'unclear' | undefined {
-  const packet = describeRequest(target, way.isLocal, host)
+  const packet = describeRequest(target, path.isLocal, host)
   const certain = follow(ruleset, ['prerouting'], packet)
   if (certain?.how === 'redirected') return readDestination(certain, packet, host)
   const possible = findTranslation(ruleset, ['prerouting'], packet)
   // Without a port, the check cannot expect more than some rule for the VIP.
   if (possible?.how === 'redirected' && target.service === undefined) return { chain: nameChain(possible) }
   // TPROXY, or a mark, may lead to a table in which the VIP is local.
-  const marker = way.hasPolicyRoute
+  const marker = path.hasPolicyRoute
     ? (followMark(ruleset, ['prerouting'], packet) ?? findUndecidedRule(ruleset, ['prerouting'], packet))
     : undefined
   const position = possible?.how === 'redirected' ? possible : marker

@@ -116,8 +116,8 @@ async function followRules(
   if (reading === undefined) return []
   const { findRedirect } = await import('./follow.ts')
   return targets.flatMap(target => {
-    const way = { isLocal: !lacksVip(target), hasPolicyRoute: routed.includes(target.vip ?? '') }
-    const redirect = findRedirect(target, way, reading.ruleset, host, probes)
+    const path = { isLocal: !lacksVip(target), hasPolicyRoute: routed.includes(target.vip ?? '') }
+    const redirect = findRedirect(target, path, reading.ruleset, host, probes)
     return redirect === undefined ? [] : { target, redirect }
   })
 }

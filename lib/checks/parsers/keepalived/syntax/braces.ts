@@ -147,10 +147,10 @@ function describeMissingBrace(
   const first = lost[0] ?? (seen === undefined || seen.text === '}' ? undefined : suspect.seen)
   const swallowed = first === undefined ? undefined : lines[first]
   const more = lost.length > 1 ? ` and ${count(lost.length - 1, 'more block')}` : ''
-  const fate = lost.length > 0 ? ', which keepalived never sees' : ''
+  const outcome = lost.length > 0 ? ', which keepalived never sees' : ''
   const effect =
     swallowed !== undefined
-      ? `it swallows ${titleOf(swallowed.text)} on line ${swallowed.line}${more}${fate}`
+      ? `it swallows ${titleOf(swallowed.text)} on line ${swallowed.line}${more}${outcome}`
       : seen !== undefined
         ? `it takes the closing brace of the enclosing block on line ${seen.line}`
         : 'it extends to the end of the configuration'

@@ -183,9 +183,9 @@ function joinBytes(text: string): string {
 export function closeUdp(draft: CheckerDraft, statement: Statement): void {
   checkLinkLocal(draft, statement)
   const { owner, mark, report, minimum, maximum } = draft
-  const [least, max] = [minimum?.value ?? 0, maximum?.value ?? 255]
-  if (draft.dropped || least <= max) return
-  const text = `${owner} expects a reply of at least ${least} and at most ${max} bytes: it always fails`
+  const [min, max] = [minimum?.value ?? 0, maximum?.value ?? 255]
+  if (draft.dropped || min <= max) return
+  const text = `${owner} expects a reply of at least ${min} and at most ${max} bytes: it always fails`
   const hint = 'Raise max_reply_length, which is 255 by default, or lower min_reply_length'
   report('check-always-fails', mark, text, hint, ...endOf(statement))
 }

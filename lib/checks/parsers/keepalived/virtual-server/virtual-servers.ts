@@ -196,14 +196,14 @@ function keyOf({ targets, protocol }: VirtualServer): string {
 
 /** Returns pairs of virtual servers that share a service, the earlier one first. Each later one is in only one pair. */
 function findOverlaps(servers: readonly VirtualServer[]): [VirtualServer, VirtualServer][] {
-  const stretches = servers
+  const buckets = servers
     .flatMap((server, at) =>
       server.targets.map(target => ({ server, at, ...serviceSpanOf(target, server.protocol) })),
     )
     .sort((a, b) => compare(a.line, b.line) || compare(a.first, b.first) || a.at - b.at)
   const found = new Map<number, [VirtualServer, VirtualServer]>()
-  let widest = stretches[0]
-  for (const stretch of stretches.slice(1)) {
+  let widest = buckets[0]
+  for (const stretch of buckets.slice(1)) {
     if (widest === undefined || stretch.line !== widest.line) widest = stretch
     else {
       if (stretch.first <= widest.last && stretch.at !== widest.at) {

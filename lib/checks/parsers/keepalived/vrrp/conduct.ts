@@ -90,7 +90,7 @@ function readDownAdverts(lines: readonly Statement[], name: string): number | un
   return readWithin(lines.findLast(({ keyword }) => keyword === name)?.words[1]?.text, 1, 100)
 }
 
-function readWithin(text: string | undefined, least: number, max: number): number | undefined {
+function readWithin(text: string | undefined, min: number, max: number): number | undefined {
   const value = Number(text)
-  return value >= least && value <= max ? value : undefined
+  return value >= min && value <= max ? value : undefined
 }

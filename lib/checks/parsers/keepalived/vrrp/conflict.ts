@@ -65,8 +65,8 @@ export function checkWeights(draft: InstanceDraft, priority: number, linked: Lin
   if (mayDropScripts(report.changes)) {
     for (const { name, mark } of tracks.script.filter(({ weight }) => weight === 0)) {
       const text = `because of ${why} keepalived 2.1 may not run the script ${nameOf(name)} (${owner})`
-      const way = group === undefined ? 'Use a priority below 255' : 'Move track_script into the sync group'
-      report('script-may-not-run', mark, text, way)
+      const path = group === undefined ? 'Use a priority below 255' : 'Move track_script into the sync group'
+      report('script-may-not-run', mark, text, path)
     }
   }
   for (const kind of kinds) {

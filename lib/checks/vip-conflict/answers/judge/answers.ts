@@ -89,8 +89,8 @@ function judgeRealServers({ vip, place, owners, facts, options, names }: ProbedV
   const isNamed = options.realserver.some(({ name }) => name === server.name)
   if (owners.length === 1 && !isNamed && !knowsDirectors(facts, place.interface))
     return facts.isDirector ? [] : [explainUnknown(server, names, 'it is also a director, whose MAC is')]
-  const isTold = facts.hosts.some(({ role }) => role === 'director')
-  const both = isTold ? [] : [fix(`If this host is also a director, use --director NAME=${server.mac}`)]
+  const isNotified = facts.hosts.some(({ role }) => role === 'director')
+  const both = isNotified ? [] : [fix(`If this host is also a director, use --director NAME=${server.mac}`)]
   return [
     report('realserver-answers', describeWrong(names, servers, owners), {
       about: aboutRealServers(servers),

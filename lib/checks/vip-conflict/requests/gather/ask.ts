@@ -127,7 +127,7 @@ async function findPlaceAgain(
 }
 
 /** The seconds to wait for the ping. The kernel itself gives up after three. */
-const patience = 4
+const maxWait = 4
 
 /** Pings the VIP, so that the kernel resolves it, and reads its neighbour entry. */
 async function askKernel(
@@ -135,7 +135,7 @@ async function askKernel(
   device: string,
   { probes, deadline }: RequestContext,
 ): Promise<VipFacts['byKernel']> {
-  const reply = await probes.ping(singlePing(target, patience), deadline)
+  const reply = await probes.ping(singlePing(target, maxWait), deadline)
   const table = await readNeighbours(probes, deadline)
   const entry = table.ok
     ? table.value.find(each => each.address === target && each.device === device)

@@ -76,7 +76,7 @@ async function followRedirects(
   total: number,
 ): Promise<HttpAttempt> {
   const atOnce = Math.min(total, Math.max(maxAtOnce, options.connections))
-  const room = keptHead * Math.min(1, manyConnections / total)
+  const capacity = keptHead * Math.min(1, manyConnections / total)
   const limits = {
     maxKept: Math.ceil(options['max-body'] * Math.min(1, keptPages / atOnce)),
     maxHead: atOnce > manyConnections ? { lines: 100, bytes: 16_384 } : undefined,
@@ -116,7 +116,7 @@ async function followRedirects(
       searched: isSearched(options)
         ? await search(reply, options, probes, Math.min(1_000, remaining(deadline)))
         : undefined,
-      headers: keepHeaders(reply, room),
+      headers: keepHeaders(reply, capacity),
     }
     const location = findRedirect(reply, options)
     if (location === undefined) return attempt
@@ -155,14 +155,14 @@ function explainFailure(failure: Failure, hops: readonly Redirect[]): Failure {
 
 /** Returns the first headers that fit into `characters`, and those that the evaluation needs. */
 function keepHeaders({ headers }: HttpReply, characters: number): HttpReply['headers'] {
-  let room = characters
+  let capacity = characters
   return headers
     .map(header => (header[1].length > 1_000 ? ([header[0], header[1].slice(0, 1_000)] as const) : header))
     .filter((header, at, all) => {
       const [name, value] = header
-      room -= name.length + value.length
+      capacity -= name.length + value.length
       return (
-        (room > 0 && at < 100) ||
+        (capacity > 0 && at < 100) ||
         (judgedHeaders.includes(name) && all.find(each => each[0] === name) === header)
       )
     })

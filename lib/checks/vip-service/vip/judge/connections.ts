@@ -109,8 +109,8 @@ export function summarizeAttempts(verdicts: readonly AttemptVerdict[]): {
     answeredFrom,
     ...numbers,
   }
-  const hurt = countWith('all fail')
-  if (hurt > 0) return { clients: hurt === tried.length ? 'all fail' : 'some fail', values }
+  const affected = countWith('all fail')
+  if (affected > 0) return { clients: affected === tried.length ? 'all fail' : 'some fail', values }
   return { clients: countWith('slow') > 0 ? 'slow' : 'nothing yet', values }
 }
 

@@ -59,14 +59,14 @@ export function reportOwnNetwork(
 export function adviseNext(
   vip: string,
   verdicts: readonly AttemptVerdict[],
-  way: PathToVip,
+  path: PathToVip,
   { realserver, config, 'on-directors': isLocal }: ServiceOptions,
 ): Action[] | undefined {
   if (verdicts.every(({ isSilent }) => isSilent)) return undefined
   const explained = verdicts.find(({ finding }) => finding.values?.namesCause)?.finding.actions
   if (explained !== undefined) return [...explained]
-  if (isLocal) return way.isUnheard ? adviseOnDirector(vip, way) : undefined
-  if (way.isUnheard) return adviseTracingPath(vip, way)
+  if (isLocal) return path.isUnheard ? adviseOnDirector(vip, path) : undefined
+  if (path.isUnheard) return adviseTracingPath(vip, path)
   if (realserver.length > 0 || config !== undefined) return undefined
   const failed = verdicts.filter(({ finding }) => finding.state !== 'OK')
   if (failed.length === 0) return undefined

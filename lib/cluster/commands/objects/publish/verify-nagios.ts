@@ -85,7 +85,10 @@ export async function verifyNagios(candidate: StagedPublication): Promise<Verifi
     return {
       kind: 'verified',
       command,
-      remarks: [...adviseRetention(text, main, publication), ...adviseLongMails(text, main, publication)],
+      remarks: [
+        ...adviseRetention(text, main, publication),
+        ...adviseLongNotifications(text, main, publication),
+      ],
     }
   throw new UserError(
     'Nagios warns about the new files',
@@ -141,7 +144,7 @@ function adviseRetention(text: string, main: string, { files }: Publication): st
  * Advises adding $LONGSERVICEOUTPUT$ to the e-mail command.
  * The sample command of Nagios sends only the first line, which is often too short for the fix.
  */
-function adviseLongMails(text: string, main: string, { files }: Publication): string[] {
+function adviseLongNotifications(text: string, main: string, { files }: Publication): string[] {
   if (files.some(each => each.text.includes('$CONTACTEMAIL$'))) return []
   const isShort = (line: string): boolean =>
     line.length < 4_000 &&

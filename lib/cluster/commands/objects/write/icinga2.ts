@@ -58,7 +58,7 @@ function renderClusterServices(whole: PlanService, plan: Plan, site: Site, check
     ...withoutRule,
   ])
   const downtimes = renderDowntimes(plan, 'lvs_cluster')
-  const asking = plan.questions.flatMap(question =>
+  const context = plan.questions.flatMap(question =>
     question.services.map((service, at) =>
       renderService(service, site, checks, [
         'enable_notifications = true',
@@ -80,7 +80,7 @@ function renderClusterServices(whole: PlanService, plan: Plan, site: Site, check
     ...render(plan.configuration, []),
     ...render(plan.standby, downtimes),
     ...render(plan.failover, renderDowntimes(plan, 'lvs_failover')),
-    ...asking,
+    ...context,
     ...render(certificates, ['enable_notifications = true', ...withoutRule]),
     ...(certificates === undefined || hasOwnNotifications(plan) ? [] : [renderRepeat(certificates, site)]),
   ]

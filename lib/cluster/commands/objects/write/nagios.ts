@@ -1,5 +1,5 @@
 import { renderLine } from '@lvs/plugin/runner'
-import { noNews } from '#report/pager/numbered.ts'
+import { noFurtherAlarm } from '#report/pager/numbered.ts'
 import type { Site } from '#site/file/site.ts'
 import { narrowToHost } from '#site/file/ssh-login.ts'
 import { type Call, type Checks, checkOf, optionWordsOf } from '#site/options/call.ts'
@@ -113,7 +113,7 @@ function renderQuestion(
   const { name, service } = checkOf(main.call, checks)
   const { about } = main.call.options
   const isCalm = `test '$SERVICESTATE:${main.host}:${main.name}$,$SERVICESTATE$' = OK,OK`
-  const calm: string = renderLine(service, 'OK', noNews).trimEnd()
+  const calm: string = renderLine(service, 'OK', noFurtherAlarm).trimEnd()
   const command = {
     command_name: `lvs-${site.cluster}-${about}-news`,
     command_line: `${isCalm} && echo '${calm}' || exec $USER1$/${name} $ARG1$`,

@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path'
 import { quote, quoteWord, quoteWords } from '@lvs/plugin/text'
 import { stringify } from 'yaml'
-import { rememberedDays } from '#model/certificates.ts'
+import { savedDays } from '#model/certificates.ts'
 import type { Site } from '#site/file/site.ts'
 import { siteDirectory } from '#site/file/site-folder.ts'
 import { type Call, writeOption } from '#site/options/call.ts'
@@ -194,7 +194,7 @@ function listAlerts(cluster: string, status: string, unit: string, { oldest }: M
     `max by (rule, host) (${restore('host', select('lvs_cluster_cause'))})`,
     `Cause: {{ .Labels.rule }}${place}. `,
   )
-  const weaknesses = list(
+  const risks = list(
     `max by (rule, host) (${restore('host', select('lvs_cluster_weakness_info'))})`,
     `Not safe: {{ .Labels.rule }}${place}. `,
   )
@@ -212,7 +212,7 @@ function listAlerts(cluster: string, status: string, unit: string, { oldest }: M
   const lastRun = 'lvs_cluster_last_run_timestamp_seconds'
   // An outage hides a certificate, but must not end its alert.
   const recall = (name: string): string =>
-    select(`lvs_certificate_${name}`).replace(/\w+\{.*?\}/g, `last_over_time($&[${rememberedDays}d])`)
+    select(`lvs_certificate_${name}`).replace(/\w+\{.*?\}/g, `last_over_time($&[${savedDays}d])`)
   const expiring = `${recall('expiry_timestamp_seconds')}\nand ${recall('state')} > 0`
   return [
     {
@@ -247,7 +247,7 @@ function listAlerts(cluster: string, status: string, unit: string, { oldest }: M
       // A fault no longer counts for redundancy once it affects clients, but it has not ended.
       expr: `${has('redundancy', '== 1')}\nor (${clients} > 0 and on () ${firing('LvsReserveReduced')})`,
       summary: `${cluster}: something is broken, or the next failover would not work`,
-      description: verdict('redundancy') + causes + weaknesses + advice,
+      description: verdict('redundancy') + causes + risks + advice,
     },
     {
       alert: 'LvsReserveUnknown',

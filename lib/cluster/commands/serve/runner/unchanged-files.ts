@@ -57,11 +57,11 @@ class FileCache<T> {
     this.#kept.delete(key)
     const found = await read()
     if (!found.ok) return found
-    let room = keptBytes - found.value.bytes
+    let capacity = keptBytes - found.value.bytes
     for (const [older, { bytes }] of [...this.#kept].reverse()) {
       // A short configuration may stand for a long one.
-      room -= Math.max(bytes, keptBytes / 32)
-      if (room < 0) this.#kept.delete(older)
+      capacity -= Math.max(bytes, keptBytes / 32)
+      if (capacity < 0) this.#kept.delete(older)
     }
     this.#kept.set(key, found.value)
     return success(found.value.value)

@@ -42,13 +42,13 @@ const nearby: number = 3_600_000
 export async function loadSnapshotsAt(
   moment: TimeResolver,
   options: ClusterOptions,
-  asking: MonitoringHostContext,
+  context: MonitoringHostContext,
   now: number,
 ): Promise<SavedSnapshot> {
   const span = moment(now)
   if (span.from > now)
     throw new UserError(`--at: ${formatSpan(span)} is in the future, this host has ${formatTime(now)}`)
-  const { clusters, remarks } = await findRecorded(options, asking)
+  const { clusters, remarks } = await findRecorded(options, context)
   const found = clusters.map(cluster => ({ cluster, chosen: choosePeriod(cluster, span) }))
   // A site file that has moved has a new history.
   const covered = new Set(found.flatMap(({ cluster, chosen }) => (chosen ? cluster.name : [])))

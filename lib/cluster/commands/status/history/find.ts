@@ -4,7 +4,7 @@
  */
 
 import { type Action, fix, groupAlike, orderBy, sumOf, unique } from '@lvs/checks/core'
-import { openStored, type Probes, type Store } from '@lvs/checks/probe'
+import { openStored, type Probes, type StateDirectory } from '@lvs/checks/probe'
 import { advise, formatSize, joinWords, quote } from '@lvs/plugin/text'
 import { namesOf } from '#core/lists.ts'
 import { nameHistory } from '#history.ts'
@@ -35,7 +35,7 @@ export interface MonitoringHostContext {
 export interface History {
   readonly recorder: Recorder
   readonly periods: readonly HistoryPeriod[]
-  readonly store: Store
+  readonly store: StateDirectory
 }
 
 export interface RecordedCluster {
@@ -113,7 +113,7 @@ export async function findRecorded(
   }
 }
 
-async function listHistories(store: Store): Promise<History[]> {
+async function listHistories(store: StateDirectory): Promise<History[]> {
   const all: HistoryPeriod[] = listPeriods(await listKeys(clusterFiles.history, '', { store }))
   return groupAlike(all, each => `${each.key} ${each.recorder}`).map(periods => {
     // Two runs at once may exceed the limits for a moment.

@@ -80,11 +80,11 @@ function chooseServices(picture: Picture): FoldedService[] {
   const foldOne = (each: Picture['services'][number]) =>
     foldService(each, 0, { servers, websites, besideTrouble: websites })
   if (picture.services.length <= cardLimits.services && detailed === 0) return picture.services.map(foldOne)
-  const troubled = picture.services.filter(({ health }) => health === 'troubled')
+  const withProblems = picture.services.filter(({ health }) => health === 'troubled')
   const others = picture.services.filter(({ health }) => health !== 'troubled').slice(0, cardLimits.services)
   // Two VIPs with the same fault have different traffic, so only a large cluster shows one card for both.
   if (picture.services.length <= cardLimits.services && detailed <= cardLimits.withWebsites)
-    return [...troubled, ...others].map(foldOne)
+    return [...withProblems, ...others].map(foldOne)
   const { services } = foldPicture(picture, {
     vips: 0,
     servers: cardLimits.servers,

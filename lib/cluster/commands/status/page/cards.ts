@@ -120,8 +120,8 @@ function renderServer(server: ServerRow, hasConnections: boolean, board: Cluster
   // Many small tiles only show their numbers under the pointer.
   const hasRoom: boolean = tone !== undefined || board.services.length <= max.largeCards
   const quiet: string = server.state === 'up' ? '' : 'idle'
-  const look: string = tone === undefined ? quiet : `${tone} ${mark?.isCause ? 'cause' : 'effect'}`
-  return html`<li class="${look}" style="--share:${share ?? 0}%" title="${title.join(', ')}"><b>${tone && drawIcon(tone)}${name}</b> <span>${value}</span>${hasRoom && renderRates(traffic)}</li>`
+  const className: string = tone === undefined ? quiet : `${tone} ${mark?.isCause ? 'cause' : 'effect'}`
+  return html`<li class="${className}" style="--share:${share ?? 0}%" title="${title.join(', ')}"><b>${tone && drawIcon(tone)}${name}</b> <span>${value}</span>${hasRoom && renderRates(traffic)}</li>`
 }
 
 /** Renders a tile for each director that runs the service itself, with the result of its test requests. */

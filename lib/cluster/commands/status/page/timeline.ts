@@ -8,8 +8,8 @@ import { html, type Markup } from './markup.ts'
 
 /** Size limits of the event list. On a wall screen, the events share their column with the forecasts. */
 const max = { lines: 15, charactersInLine: 48, listed: 200 }
-const leastShown = 3
-const leastMs = 180_000
+const minShown = 3
+const minMs = 180_000
 
 /** Renders the timeline: one lane for each director, and the list of events, the newest first. */
 export function renderTimeline(
@@ -19,16 +19,16 @@ export function renderTimeline(
   const { moments, remarks } = makeTimeline(cluster, since)
   const earliest = cluster.began - since * 1000
   const events = listEvents(cluster.directors).filter(({ time }) => time >= earliest)
-  const stretches = listRolePeriods(cluster, earliest)
+  const buckets = listRolePeriods(cluster, earliest)
   const changes = listChanges(runs).filter(({ time }) => time >= earliest)
   // Short logs get the whole width.
-  const known = [...stretches.map(({ from }) => from), events[0]?.time ?? [], changes[0]?.time ?? []].flat()
-  const first = known.reduce((one, other) => Math.min(one, other), cluster.ended - leastMs)
-  const start = stretches.length === 0 ? earliest : Math.max(earliest, first)
+  const known = [...buckets.map(({ from }) => from), events[0]?.time ?? [], changes[0]?.time ?? []].flat()
+  const first = known.reduce((one, other) => Math.min(one, other), cluster.ended - minMs)
+  const start = buckets.length === 0 ? earliest : Math.max(earliest, first)
   const span = cluster.ended - start
   const place = (time: number) => Math.min(100, Math.round((200 * (time - start)) / span) / 2)
   const lanes = cluster.directors.map(({ name }) => {
-    const bands = stretches
+    const bands = buckets
       .filter(({ host }) => host === name)
       .map(({ from, to, isMaster }) => drawPart(isMaster ? 'master' : 'known', place(from), place(to)))
     const marks = events.filter(({ host }) => host === name).map(({ time }) => drawPart('event', place(time)))
@@ -41,7 +41,7 @@ export function renderTimeline(
   const shown = countFitting(all, max.lines - 2 * forecasts.length)
   const rest = all.slice(shown)
   const notes = remarks.map(each => html`<p class="note">${each}</p>`)
-  const hasAllLogs = cluster.directors.every(({ name }) => stretches.some(({ host }) => host === name))
+  const hasAllLogs = cluster.directors.every(({ name }) => buckets.some(({ host }) => host === name))
   const tick = (part: number) =>
     html`<span>${formatTime(start + part * span, cluster.ended).slice(0, -3)}</span>`
   return html`<section class="timeline"><h3>The last ${describeAge(start === earliest ? since : span / 1000)}<span><i class="master"></i> MASTER <i class="event"></i> event <i class="unknown"></i> unknown</span></h3>
@@ -55,14 +55,14 @@ function countFitting(moments: readonly TimelineEntry[], lines: number): number 
   let used = 0
   for (const [at, { text }] of moments.entries()) {
     used += Math.ceil(text.length / max.charactersInLine)
-    if (used > lines && at >= leastShown) return at
+    if (used > lines && at >= minShown) return at
   }
   return moments.length
 }
 
 /** Draws a band or a mark in a lane. `from` and `to` are percent of its width. */
-function drawPart(look: string, from: number, to?: number): Markup {
-  return html`<i class="${look}" style="left:${from}%${to !== undefined && `;width:${to - from}%`}"></i>`
+function drawPart(className: string, from: number, to?: number): Markup {
+  return html`<i class="${className}" style="left:${from}%${to !== undefined && `;width:${to - from}%`}"></i>`
 }
 
 /** Lists the changes of the two verdicts between the runs of --every. No log shows what clients got, but these runs do. */

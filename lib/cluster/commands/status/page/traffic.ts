@@ -119,11 +119,11 @@ function describeTotals(
   )
   const all = new Set([...configured, ...namesOf(servers)])
   const broken = unique(servers.filter(isNoteworthy).map(({ name }) => name))
-  const troubled = services.filter(({ health }) => health === 'troubled').length
+  const withProblems = services.filter(({ health }) => health === 'troubled').length
   const websites = new Set(services.flatMap(each => each.websites.flatMap(({ names: [name] }) => name ?? [])))
   const ofServices = [
     count(services.length, 'service'),
-    troubled === 0 ? [] : `${troubled} with problems`,
+    withProblems === 0 ? [] : `${withProblems} with problems`,
     shown.length >= services.length ? [] : `${shown.length} shown`,
   ]
   const ofServers = [

@@ -61,29 +61,31 @@ export interface FoldLimits extends ServiceFoldLimits {
 }
 
 /** Shortens a diagram to the limits: it groups services with the same problem, and omits healthy ones first. */
-export function foldPicture({ vips, directors, services }: Picture, room: FoldLimits): FoldedPicture {
+export function foldPicture({ vips, directors, services }: Picture, capacity: FoldLimits): FoldedPicture {
   const byHealth = Object.groupBy(services, ({ health }) => health)
-  const { troubled = [], well = [], 'not checked': unchecked = [] } = byHealth
-  const sorted = groupAlike(troubled, describeTrouble).toSorted((one, other) => rankOf(one) - rankOf(other))
+  const { troubled: withProblems = [], well = [], 'not checked': unchecked = [] } = byHealth
+  const sorted = groupAlike(withProblems, describeProblems).toSorted(
+    (one, other) => rankOf(one) - rankOf(other),
+  )
   // Each of the first faults has its place in the diagram, however many services the ones before it affect.
   const leading = new Set([1, 2, 3].map(fault => sorted.find(group => faultsOf(group).includes(fault))))
   const groups = sorted.toSorted(orderBy(each => !leading.has(each)))
   // Beside a fault, healthy services would only distract.
-  const quiet = troubled.length > 0 ? [] : [...well, ...unchecked].map((each): [ServiceRow] => [each])
+  const quiet = withProblems.length > 0 ? [] : [...well, ...unchecked].map((each): [ServiceRow] => [each])
   const shown: FoldedService[] = []
   const listed = new Set<ServiceRow>()
   let lines = 0
   for (const group of [...groups, ...quiet]) {
-    const folded = foldService(group[0], group.length - 1, room)
+    const folded = foldService(group[0], group.length - 1, capacity)
     lines += countLines(folded)
-    if (lines > room.lines && shown.length > 0 && !leading.has(group)) break
+    if (lines > capacity.lines && shown.length > 0 && !leading.has(group)) break
     shown.push(folded)
     for (const each of group) listed.add(each)
   }
   const rest = services.filter(each => !listed.has(each))
-  const otherVips = sumOf(vips.slice(room.vips), ({ addresses }) => addresses.length)
+  const otherVips = sumOf(vips.slice(capacity.vips), ({ addresses }) => addresses.length)
   return {
-    vips: vips.slice(0, room.vips),
+    vips: vips.slice(0, capacity.vips),
     moreVips: otherVips === 0 ? undefined : count(otherVips, 'more VIP'),
     directors,
     services: shown,
@@ -115,7 +117,7 @@ function countLines({ servers, moreServers, moreAlike, websites, moreWebsites }:
   return 1 + [servers, websites, moreWebsites, below, moreServers ?? [], moreAlike ?? []].flat().length
 }
 
-function describeTrouble({ mark, servers, websites }: ServiceRow): string {
+function describeProblems({ mark, servers, websites }: ServiceRow): string {
   return JSON.stringify([
     mark,
     websites.flatMap(({ names, health }) => (health === 'troubled' ? names : [])),
@@ -132,13 +134,13 @@ function faultsOf([first]: readonly ServiceRow[]): number[] {
   return [first, ...(first?.servers ?? [])].flatMap(each => each?.mark?.fault ?? [])
 }
 
-export function foldService(service: ServiceRow, alike: number, room: ServiceFoldLimits): FoldedService {
+export function foldService(service: ServiceRow, alike: number, capacity: ServiceFoldLimits): FoldedService {
   const moreAlike = alike === 0 ? undefined : `the same for ${count(alike, 'more service')}`
   if (!hasWebsites(service)) {
-    const folded = foldServers(service.servers, room.servers, service.noun)
+    const folded = foldServers(service.servers, capacity.servers, service.noun)
     return { ...service, ...folded, websites: [], moreWebsites: [], moreAlike }
   }
-  return { ...service, servers: [], moreServers: undefined, ...foldWebsites(service, room), moreAlike }
+  return { ...service, servers: [], moreServers: undefined, ...foldWebsites(service, capacity), moreAlike }
 }
 
 function foldServers(
@@ -149,9 +151,13 @@ function foldServers(
   const byUrgency = servers.toSorted((one, other) => urgencyOf(other) - urgencyOf(one))
   const kept = new Set(servers.length <= max ? servers : byUrgency.slice(0, max - 1))
   const rest = servers.filter(each => !kept.has(each))
-  const troubled = rest.filter(isNoteworthy).length
+  const withProblems = rest.filter(isNoteworthy).length
   const how =
-    troubled > 0 ? `, ${troubled} with problems` : rest.every(({ state }) => state === 'up') ? ', all up' : ''
+    withProblems > 0
+      ? `, ${withProblems} with problems`
+      : rest.every(({ state }) => state === 'up')
+        ? ', all up'
+        : ''
   return {
     servers: servers.filter(each => kept.has(each)),
     moreServers: rest.length === 0 ? undefined : `${count(rest.length, `more ${noun}`)}${how}`,
@@ -163,7 +169,7 @@ const healths: readonly Health[] = ['troubled', 'not checked', 'well']
 /** Groups the websites that have the same pools, and keeps as many as fit. Broken ones come first. */
 function foldWebsites(
   { websites, noun }: ServiceRow,
-  room: ServiceFoldLimits,
+  capacity: ServiceFoldLimits,
 ): Pick<FoldedService, 'websites' | 'moreWebsites'> {
   const identify = ({ names, pools, mark }: WebsiteRow): string =>
     JSON.stringify([names.length === 0, mark, pools.map(({ name, paths }) => [name, paths])])
@@ -178,14 +184,14 @@ function foldWebsites(
   const { length: broken } = groups.filter(([{ health }]) => health === 'troubled')
   const shown = groups.slice(
     0,
-    broken === 0 ? room.websites : Math.min(room.websites, broken + room.besideTrouble),
+    broken === 0 ? capacity.websites : Math.min(capacity.websites, broken + capacity.besideTrouble),
   )
   const foldPool = (pool: PoolRow) => {
-    const isTroubled: boolean = !pool.isUnused && pool.servers.some(isNoteworthy)
+    const hasProblem: boolean = !pool.isUnused && pool.servers.some(isNoteworthy)
     return {
       ...pool,
       summary: describePool(pool),
-      ...foldServers(isTroubled ? pool.servers : [], room.servers, noun),
+      ...foldServers(hasProblem ? pool.servers : [], capacity.servers, noun),
     }
   }
   return {

@@ -124,13 +124,13 @@ export function drawService(
   const isAsked: boolean = test === 'asked' || directors.length === 0
   // One host sends no requests, so its table counts. But that says nothing about a service whose VIP does not work.
   const isKnown = isAsked || (isOneHost && branches.length > 0 && !marks.has(`vip ${vip}`))
-  const isTroubled = mark !== undefined || isLost || websites.some(({ health }) => health === 'troubled')
+  const hasProblem = mark !== undefined || isLost || websites.some(({ health }) => health === 'troubled')
   const settings: string = balancer.proxy ? balancer.name : (service.pools[0]?.settings ?? '')
   return {
     key,
     name: nameService(service),
     settings: isLost ? 'not in the table' : settings,
-    health: isTroubled ? 'troubled' : isKnown ? 'well' : 'not checked',
+    health: hasProblem ? 'troubled' : isKnown ? 'well' : 'not checked',
     servers: isLost ? servers.filter(each => each.mark !== undefined) : servers,
     noun: balancer.noun,
     websites,
@@ -147,7 +147,7 @@ function findOutlier({ name, traffic = [] }: Server, problems: readonly Problem[
   const has = (kind: string): boolean =>
     problems.some(each => each.variant === kind && each.servers?.has(name))
   if (has('failed') && traffic.some(each => sumPresent(each).failed > 0)) return 'fails'
-  const isSlow: boolean = traffic.some(({ stretches }) => stretches.some(({ ms = 0 }) => ms >= slowMs))
+  const isSlow: boolean = traffic.some(({ stretches: buckets }) => buckets.some(({ ms = 0 }) => ms >= slowMs))
   return has('slow') && isSlow ? 'slow' : undefined
 }
 
@@ -173,11 +173,11 @@ function drawWebsite(
     ...names.map(name => `website ${name}`),
   ]
   const [mark] = places.flatMap(place => marks.get(`${place} ${key}`) ?? [])
-  const isTroubled: boolean = mark !== undefined || used.some(({ servers }) => servers.some(isNoteworthy))
+  const hasProblem: boolean = mark !== undefined || used.some(({ servers }) => servers.some(isNoteworthy))
   const isKnown: boolean =
     used.every(each => each.hasServer === 'yes') &&
     routes.every(({ pool }) => pool === undefined || known.has(pool))
-  return { names, health: isTroubled ? 'troubled' : isKnown ? 'well' : 'not checked', pools, mark }
+  return { names, health: hasProblem ? 'troubled' : isKnown ? 'well' : 'not checked', pools, mark }
 }
 
 function drawServers(

@@ -106,8 +106,8 @@ function drawRow(row: readonly DirectorBox[], goesOn: boolean, style: Style): st
   })
   const lines = (boxes[0] ?? []).map((_, line) => boxes.map(box => box[line]).join(gap))
   if (joined === 0) return lines
-  const way = '─'.repeat(joined * (columns + 4 + gap.length) - 1)
-  return [`  └${way}┐`, ...lines, ...(goesOn ? [`  ┌${way}┘`] : [])]
+  const path = '─'.repeat(joined * (columns + 4 + gap.length) - 1)
+  return [`  └${path}┐`, ...lines, ...(goesOn ? [`  ┌${path}┘`] : [])]
 }
 
 /** Returns the lines inside the box of a director. After a long name, the role gets its own line. */

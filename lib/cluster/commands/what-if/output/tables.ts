@@ -71,8 +71,8 @@ function awaitsLeader({ cause }: PredictedServiceImpact): boolean {
 function describePools(services: readonly PredictedServiceImpact[], left: readonly number[]): string {
   if (services.some(awaitsLeader)) return 'a new leader'
   if (services.some(({ outcome }) => outcome === 'sorry server')) return 'the sorry server'
-  const least = left.reduce((one, other) => Math.min(one, other))
-  return `${left.some(each => each > least) && least > 0 ? 'at least ' : ''}${count(least, nameServers(services))}`
+  const min = left.reduce((one, other) => Math.min(one, other))
+  return `${left.some(each => each > min) && min > 0 ? 'at least ' : ''}${count(min, nameServers(services))}`
 }
 
 function nameServers(services: readonly PredictedServiceImpact[]): string {

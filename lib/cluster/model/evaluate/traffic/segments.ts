@@ -3,7 +3,7 @@
  * An IPVS director only forwards packets, so a loss there shows on its real servers.
  */
 
-import { findImpact, type Harm, type Server, shareOf, splitAddress } from '@lvs/checks/balancers'
+import { findImpact, type Server, shareOf, splitAddress, type TrafficImpact } from '@lvs/checks/balancers'
 import { type Action, elsewhere, groupAlike, inspect, sumOf } from '@lvs/checks/core'
 import { formatCount, joinWords } from '@lvs/plugin/text'
 import { resentLimits } from '#balancers/traffic/thresholds.ts'
@@ -21,7 +21,7 @@ import { findTrafficThresholds } from '../../traffic.ts'
 
 interface PacketLoss {
   readonly host: string
-  readonly harm: Harm
+  readonly harm: TrafficImpact
   /** `link`: its pings to each neighbour get lost too. `way`: the loss may be anywhere on the path. */
   readonly place: 'link' | 'way'
   /** Only the pings to this server get lost. */

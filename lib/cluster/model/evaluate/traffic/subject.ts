@@ -28,7 +28,7 @@ import {
   type TrafficLimits,
   type TrafficQuestion,
 } from '#balancers/traffic/judge.ts'
-import { mayBeTestRequests, minSecondsForMail } from '#balancers/traffic/thresholds.ts'
+import { mayBeTestRequests, minSecondsForNotification } from '#balancers/traffic/thresholds.ts'
 import type { TrafficVerdict } from '#balancers/traffic/verdict.ts'
 import { measureSince } from '#wire/occurrence-times.ts'
 import type { Occurrence, TrafficAlarm } from '#wire/occurrences.ts'
@@ -131,7 +131,8 @@ export function judgeSubject(subject: TrafficSubject, runs: EarlierRuns): Traffi
   const verdict = continueAlarm(occurrence?.alarm, fresh, { pool, traffic, limits }, snapshot.ended)
   if (verdict === undefined || (verdict.held && services.some(key => runs.unseen.has(key)))) return undefined
   // A short burst needs no proof of its end.
-  if (verdict.harm.lasted < minSecondsForMail && verdict.harm.lastSeen >= presentSeconds) return undefined
+  if (verdict.harm.lasted < minSecondsForNotification && verdict.harm.lastSeen >= presentSeconds)
+    return undefined
   const hasPast: boolean = all.some(each => each.source === verdict.source && each.past !== undefined)
   return { ...verdict, tree, pool, websites, services, id: identify(subject), sighting: occurrence, hasPast }
 }

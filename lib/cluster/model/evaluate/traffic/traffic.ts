@@ -14,7 +14,7 @@ import {
 } from '@lvs/checks/balancers'
 import { type Action, elsewhere, fix, orderBy, type ProblemSubjects, unique } from '@lvs/checks/core'
 import { showsStatus } from '#balancers/traffic/judge.ts'
-import { minSecondsForMail } from '#balancers/traffic/thresholds.ts'
+import { minSecondsForNotification } from '#balancers/traffic/thresholds.ts'
 import type { TrafficVerdict } from '#balancers/traffic/verdict.ts'
 import { writeCommandLine } from '#site/options/command-line.ts'
 import type { Facts } from '../../facts.ts'
@@ -204,7 +204,7 @@ function judgeTree(tree: DirectorTree, kind: TrafficVerdict['kind'], runs: Earli
     isSettled: boolean,
     exact: readonly TrafficFinding[],
   ): TrafficFinding[] => {
-    const isReplaced: boolean = exact.some(({ harm }) => harm.lasted >= minSecondsForMail)
+    const isReplaced: boolean = exact.some(({ harm }) => harm.lasted >= minSecondsForNotification)
     return (findOpenAlarm(subject, runs) ? isReplaced : isSettled)
       ? []
       : [judgeSubject(subject, runs) ?? []].flat()

@@ -42,11 +42,11 @@ export function joinByChange(context: FaultContext): readonly Fault[] {
     .flatMap(fault => describeFault(rankSuspects(fault, context)) ?? [])
     .sort((one, other) => other.rank - one.rank)
   const groups: Group[] = []
-  for (const { fault, way, triggers } of candidates) {
+  for (const { fault, way: path, triggers } of candidates) {
     const group: Group | undefined = groups.find(
-      each => !each.triggers.isDisjointFrom(triggers) && mayShareCause(each.way, way),
+      each => !each.triggers.isDisjointFrom(triggers) && mayShareCause(each.way, path),
     )
-    if (group === undefined) groups.push({ members: [fault], way, triggers })
+    if (group === undefined) groups.push({ members: [fault], way: path, triggers })
     else {
       group.members.push(fault)
       group.triggers = group.triggers.intersection(triggers)
@@ -74,7 +74,7 @@ function describeFault(ranking: SuspectRanking | undefined): Candidate | undefin
   const triggers: RatedSuspect[] = ranking === undefined ? [] : listTriggers(ranking)
   const [first] = triggers
   if (ranking === undefined || first === undefined) return undefined
-  const { fault, way } = ranking.own
+  const { fault, way: path } = ranking.own
   const merits: boolean[] = [
     isBlamed(first.suspect, ranking.own),
     // A comparison of two directors does not know which one is wrong.
@@ -87,7 +87,7 @@ function describeFault(ranking: SuspectRanking | undefined): Candidate | undefin
   ]
   return {
     fault,
-    way,
+    way: path,
     triggers: new Set(triggers.map(identify)),
     rank: Number(merits.map(Number).join('')),
   }

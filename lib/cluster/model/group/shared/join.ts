@@ -114,7 +114,7 @@ function splitByPart(
 }
 
 function merge({ losses, part, cut }: Group, effects: readonly Fault[], context: FaultContext): Fault {
-  const [{ fault: first, manner, directors }, ...others] = losses
+  const [{ fault: first, manner: location, directors }, ...others] = losses
   const whole: Fault = mergeFaults([first, ...others.map(({ fault }) => fault), ...effects], context)
   const servers = groupAlike(
     losses.flatMap(each => each.servers),
@@ -122,7 +122,7 @@ function merge({ losses, part, cut }: Group, effects: readonly Fault[], context:
   ).map(([server]) => server)
   return {
     ...whole,
-    shared: { ...part, manner, directors, servers, cut },
+    shared: { ...part, manner: location, directors, servers, cut },
   }
 }
 
@@ -162,11 +162,11 @@ function readSetting({ kind, within, name, before, after = before }: Change): st
 
 function mayCause(
   change: Change,
-  { manner, servers, directors }: ServerLoss,
+  { manner: location, servers, directors }: ServerLoss,
   context: FaultContext,
 ): boolean {
   const setting: string = readSetting(change)
-  const fits: boolean = manner === 'way' || (manner === 'port' && /\breject\b/i.test(setting))
+  const fits: boolean = location === 'way' || (location === 'port' && /\breject\b/i.test(setting))
   // Health checks are not forwarded, and nearly all use TCP.
   const isAside: boolean = /\b(?:forward|lo)\b|(?<![,\w-])(?:udp|icmp|vrrp|112) /i.test(setting)
   const hosts: string[] = servers.map(({ address }) => splitAddress(address).host ?? '')
@@ -232,9 +232,9 @@ function indexParts(
   minHosts: number,
   context: FaultContext,
 ): (loss: ServerLoss) => SharedPart {
-  const [{ manner, directors }] = losses
-  if (manner === 'name') return () => ({ kind: 'resolver' })
-  if (manner !== 'way') return indexServers(losses, each => `${each.address} ${each.defect?.kind}`)
+  const [{ manner: location, directors }] = losses
+  if (location === 'name') return () => ({ kind: 'resolver' })
+  if (location !== 'way') return indexServers(losses, each => `${each.address} ${each.defect?.kind}`)
   const lost = new Set(losses.flatMap(({ servers }) => servers))
   const others: Server[] = listReachable(directors, context).filter(each => !lost.has(each))
   const makeScope = (kind: SharedPart['kind'], findName: (server: Server) => string | undefined): Scope => {

@@ -61,14 +61,14 @@ export function listServerLosses(faults: readonly Fault[], context: FaultContext
       .filter(({ pool }) => services.size === 0 || pool.services.some(key => services.has(key)))
   }
   return faults.flatMap((fault): ServerLoss | [] => {
-    const manner: FailureLocation | undefined = findFailureLocation(fault.cause)
-    if (manner === undefined) return []
+    const location: FailureLocation | undefined = findFailureLocation(fault.cause)
+    if (location === undefined) return []
     const own = fault.alike.flatMap(listEntries)
     if (own.length === 0) return []
     const servers: Server[] = own.map(({ server }) => server)
     return {
       fault,
-      manner,
+      manner: location,
       directors: hostsOf(fault.alike).toSorted(),
       pools: unique(own.map(({ pool }) => pool)),
       servers,

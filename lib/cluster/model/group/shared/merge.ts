@@ -1,6 +1,6 @@
 import { type NonEmpty, unique, worstImpact } from '@lvs/checks/core'
 import { worst } from '@lvs/plugin'
-import type { Fault, Harm } from '../../fault.ts'
+import type { ClientImpact, Fault } from '../../fault.ts'
 import { problemsOf } from '../../problem.ts'
 import type { FaultContext } from '../context.ts'
 
@@ -36,7 +36,7 @@ export function mergeFaults(members: NonEmpty<Fault>, context: FaultContext): Fa
     consequences: members.flatMap(({ consequences }) => consequences),
     state: worst(members.map(({ state }) => state)),
     clients: worstImpact(felt) ?? first.clients,
-    hurting: unique(members.flatMap(({ hurting }) => hurting)),
+    hurting: unique(members.flatMap(({ hurting: affecting }) => affecting)),
     hurtsUsers: felt.length > 0,
     isUnproven: felt.length > 0 && felt.every(({ isUnproven }) => isUnproven),
     harms: joinImpacts(
@@ -47,7 +47,7 @@ export function mergeFaults(members: NonEmpty<Fault>, context: FaultContext): Fa
 }
 
 /** Joins the impacts of several faults. One that a check only expects adds nothing to an outage that a request has shown. */
-function joinImpacts(impacts: readonly Harm[], { trees }: FaultContext): Harm[] {
+function joinImpacts(impacts: readonly ClientImpact[], { trees }: FaultContext): ClientImpact[] {
   const allWebsites = new Set(
     trees.flatMap(({ websites }) => websites.flatMap(({ names }) => names[0] ?? [])),
   )

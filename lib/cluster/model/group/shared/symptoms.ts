@@ -57,8 +57,8 @@ function rank({ hasCause, fault: { cause } }: MergeCandidate): number {
 }
 
 function describeFault(fault: Fault, context: FaultContext): MergeCandidate {
-  const { cause, hurting } = fault
-  const seen: Problem[] = hurting.filter(({ place }) => place === 'service')
+  const { cause, hurting: affecting } = fault
+  const seen: Problem[] = affecting.filter(({ place }) => place === 'service')
   const symptoms: Symptom[] = seen.flatMap(problem => {
     const answer = findAnswer(problem)
     return answer === undefined ? [] : { problem, answer, servers: listBlamed(problem) }

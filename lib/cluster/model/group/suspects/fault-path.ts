@@ -66,13 +66,13 @@ const ofElection: readonly ClusterComponent[] = [
 ]
 
 export function findFaultPath(
-  { cause, alike, consequences, hurting }: Fault,
+  { cause, alike, consequences, hurting: affecting }: Fault,
   good: GoodSnapshot | undefined,
   context: FaultContext,
 ): FaultPath {
   const { index, findVip } = context
   // A symptom of two faults is only among the consequences of the first.
-  const all: Problem[] = [...alike, ...consequences, ...hurting]
+  const all: Problem[] = [...alike, ...consequences, ...affecting]
   const services: Service[] = unique(all.flatMap(each => [...(each.services ?? [])]))
   const vips: string[] = unique([
     ...all.flatMap(each => [...(each.vips ?? [])]),

@@ -50,11 +50,11 @@ export interface SuspectRanking {
  * Returns undefined for planned work, for a failure of the privileged helper, and if no host has sent its settings.
  */
 export function rankSuspects(fault: Fault, context: FaultContext): SuspectRanking | undefined {
-  const { alike, hurting, hurtsUsers } = fault
+  const { alike, hurting: affecting, hurtsUsers } = fault
   const known: string[] = context.settings.listHosts()
   if (known.length === 0 || fault.isPlanned || fault.cause.rule === 'door-failed') return undefined
-  const seen: Problem[] = hurting.filter(({ place }) => place === 'service')
-  const good = context.settings.findGoodLook(seen.length > 0 ? seen : hurtsUsers ? hurting : alike)
+  const seen: Problem[] = affecting.filter(({ place }) => place === 'service')
+  const good = context.settings.findGoodLook(seen.length > 0 ? seen : hurtsUsers ? affecting : alike)
   const path: FaultPath = findFaultPath(fault, good, context)
   const hosts: string[] = known.filter(each => path.hosts.has(each))
   const changes = listChanges(known, good?.time ?? context.ended - maxImpactDelayMs, context)
@@ -109,7 +109,7 @@ export function isOnPath({ hosts }: Pick<Suspect, 'hosts'>, path: FaultPath): bo
  * The cluster has worked with it, so it must have just come into effect, or its impact must be delayed.
  */
 function hasLateEffect(change: OnHosts<Change>, good: GoodSnapshot, own: FaultAnalysis): boolean {
-  const { fault, way, context, isOpen } = own
+  const { fault, way: path, context, isOpen } = own
   const { hosts, kind, until } = change
   if (hosts.every(host => hasTakenOver(host, good, context))) return true
   if (isReadAtStart(change) && hosts.some(host => hasRestarted(host, good, context))) return true
@@ -117,17 +117,17 @@ function hasLateEffect(change: OnHosts<Change>, good: GoodSnapshot, own: FaultAn
   // A rule may see the wrong setting before clients are affected.
   if (isBlamed(change, own)) return until > (context.settings.findGoodLook(fault.alike)?.time ?? 0)
   // If the failures began with a failover, the former director has worked with this change.
-  if (way.successors.length > 0 && hosts.some(each => good.active.includes(each) && !way.hosts.has(each)))
+  if (path.successors.length > 0 && hosts.some(each => good.active.includes(each) && !path.hosts.has(each)))
     return false
   if (!isOpen || kind === 'certificate' || kind === 'listener') return false
   // A closed port is nearly a proof. Only a new target may have waited for its health check.
-  if (way.defect === 'port')
+  if (path.defect === 'port')
     return (
       change.before !== undefined &&
-      mentionsFailingPart(change, way) &&
+      mentionsFailingPart(change, path) &&
       findChangeSeverity(change) === 'drastic'
     )
-  return mentionsFailingPart(change, way) || !listSettingWords(change).some(each => way.working.has(each))
+  return mentionsFailingPart(change, path) || !listSettingWords(change).some(each => path.working.has(each))
 }
 
 function hasRestarted(host: string, { time }: GoodSnapshot, { settings }: FaultContext): boolean {

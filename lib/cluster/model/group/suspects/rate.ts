@@ -30,7 +30,7 @@ export const severityPoints: Readonly<Record<ChangeSeverity, number>> = { drasti
 
 /** Rates a setting as a suspect: higher is likelier. 0 or less means that the setting cannot explain the fault. */
 export function rateSuspect(difference: OnHosts<SectionDifference>, own: FaultAnalysis): number {
-  const { fault, way, context, isOpen } = own
+  const { fault, way: path, context, isOpen } = own
   const { kind, hosts } = difference
   const isOn = (some: ReadonlySet<string>): boolean => hosts.some(each => some.has(each))
   // The first line already names the stopped unit.
@@ -42,25 +42,25 @@ export function rateSuspect(difference: OnHosts<SectionDifference>, own: FaultAn
   )
     return 0
   const blamed: boolean = isBlamed(difference, own)
-  if (!blamed && (!isOn(way.hosts) || isUnrelatedSetting(difference, way) || !canCause(difference, own)))
+  if (!blamed && (!isOn(path.hosts) || isUnrelatedSetting(difference, path) || !canCause(difference, own)))
     return 0
   const isOnDirector: boolean = hosts.some(each => context.findDirector(each))
   // Only a director runs IPVS.
   if (kind === 'sysctl' && difference.name.includes('.vs.') && !isOnDirector) return 0
-  const packets = matchPackets(difference, way, context)
+  const packets = matchPackets(difference, path, context)
   if (packets === 'others' && !blamed) return 0
-  const isNamed: boolean = mentionsFailingPart(difference, way)
+  const isNamed: boolean = mentionsFailingPart(difference, path)
   const severity: ChangeSeverity = findChangeSeverity(difference)
   const isAimed: boolean = packets === 'failing' || (packets === undefined && isNamed)
-  const isOfBackend: boolean = way.defect !== undefined && isOnDirector
+  const isOfBackend: boolean = path.defect !== undefined && isOnDirector
   const reasons: readonly (readonly [applies: boolean, points: number])[] = [
     [blamed, isOpen ? 3 : 6],
-    [isOn(way.failing), 1],
+    [isOn(path.failing), 1],
     [kind === fault.shared?.cut?.kind && severity === 'drastic', 4],
     [isAimed, severity === 'mild' ? 0 : 2],
     [packets === 'others' || packets === 'unlikely', -5],
-    [kind === 'proxy' && !isNamed && listSettingWords(difference).some(each => way.working.has(each)), -4],
-    [kind === 'proxy' && way.isAnswered && way.defect === undefined, 1],
+    [kind === 'proxy' && !isNamed && listSettingWords(difference).some(each => path.working.has(each)), -4],
+    [kind === 'proxy' && path.isAnswered && path.defect === undefined, 1],
     [takesAddress(difference, context), 4],
     // A mark only acts through another setting.
     [kind === 'filter' && /-j (?:CONN)?MARK\b|\bmark set\b/.test(difference.after ?? ''), -2],
@@ -70,7 +70,7 @@ export function rateSuspect(difference: OnHosts<SectionDifference>, own: FaultAn
     // A setting for all packets would hit the other back ends too, and one of a single director would spare the others.
     [
       isOfBackend &&
-        way.reachesOthers &&
+        path.reachesOthers &&
         !isAimed &&
         findSettingArea(difference) === 'packets' &&
         kind !== 'link',
@@ -78,13 +78,13 @@ export function rateSuspect(difference: OnHosts<SectionDifference>, own: FaultAn
     ],
     [isOfBackend && fault.alike.some(({ host }) => context.findDirector(host) && !hosts.includes(host)), -4],
     // Another real server fails in the same way without this setting.
-    [!blamed && !isOnDirector && way.failingServers.some(each => !hosts.includes(each)), -6],
+    [!blamed && !isOnDirector && path.failingServers.some(each => !hosts.includes(each)), -6],
     // Another director reaches the back ends with this setting.
     [isOfBackend && isOn(new Set(fault.cause.values.witnesses?.split(' '))), -4],
     // A director treats all servers of a pool alike, unless a setting names one.
     [fault.cause.rule === 'server-outlier' && isOnDirector && !isAimed, -4],
     // Other real servers work with this setting, or behind this director.
-    [isOn(way.siblings) || (isOnDirector && way.siblings.size > 0 && !isOn(way.failing)), -2],
+    [isOn(path.siblings) || (isOnDirector && path.siblings.size > 0 && !isOn(path.failing)), -2],
   ]
   return reasons.reduce((sum, [applies, more]) => sum + (applies ? more : 0), severityPoints[severity])
 }
@@ -104,29 +104,29 @@ function takesAddress(
 /** True if the rule of the cause blames this kind of setting on this host. */
 export function isBlamed(
   difference: OnHosts<SectionDifference>,
-  { fault, way, isWeak }: FaultAnalysis,
+  { fault, way: path, isWeak }: FaultAnalysis,
 ): boolean {
   const { kind, name, hosts } = difference
   const { check, rule } = fault.cause
-  if (isWeak || !hosts.some(each => (kind === 'certificate' ? way.hosts : way.failing).has(each)))
+  if (isWeak || !hosts.some(each => (kind === 'certificate' ? path.hosts : path.failing).has(each)))
     return false
   if (isMistakeInFile(check, rule)) return kind === 'keepalived' && !fault.isUnproven
   if (kind === 'keepalived' && fault.cause.breaks?.includes('loaded file')) return true
   if (kind === 'sysctl' && !name.includes(findRule(check, rule)?.sysctl ?? '')) return false
   if (kind === 'program' && name === 'max open files')
-    return way.blamed.includes(kind) && findChangeSeverity(difference) !== 'mild'
-  if (kind === 'program') return difference.after === 'stopped' && way.blamed.includes('listener')
+    return path.blamed.includes(kind) && findChangeSeverity(difference) !== 'mild'
+  if (kind === 'program') return difference.after === 'stopped' && path.blamed.includes('listener')
   if ((kind === 'proxy' || kind === 'filter') && findChangeSeverity(difference) === 'mild') return false
-  return way.blamed.includes(kind) && !isUnrelatedSetting(difference, way)
+  return path.blamed.includes(kind) && !isUnrelatedSetting(difference, path)
 }
 
 function canCause(difference: OnHosts<SectionDifference>, own: FaultAnalysis): boolean {
-  const { fault, way, isOpen } = own
+  const { fault, way: path, isOpen } = own
   const { kind, name, hosts } = difference
   const { check, rule, values, place } = fault.cause
   // No setting has stopped keepalived. But the failover may have activated a wrong setting that no check sees.
   if (values.ending === 'stopped')
-    return findChangeSeverity(difference) === 'drastic' && hosts.every(each => way.successors.includes(each))
+    return findChangeSeverity(difference) === 'drastic' && hosts.every(each => path.successors.includes(each))
   if (values.program !== undefined) return isReadAtStart(difference) || kind === 'proxy' || name === 'script'
   if (
     values.unit !== undefined &&
@@ -134,26 +134,27 @@ function canCause(difference: OnHosts<SectionDifference>, own: FaultAnalysis): b
     !hosts.some(each => runsProxy(each, difference, own.context))
   )
     return true
-  if (hasTrait(rule, 'silent host') && place !== 'VIP' && !hosts.some(each => way.failing.has(each)))
+  if (hasTrait(rule, 'silent host') && place !== 'VIP' && !hosts.some(each => path.failing.has(each)))
     return false
-  if (way.blamed.includes('certificate')) return kind === 'proxy' && /ssl|crt|bind|listen|server/.test(name)
+  if (path.blamed.includes('certificate')) return kind === 'proxy' && /ssl|crt|bind|listen|server/.test(name)
   // The server has named the reason for its error, so only another target can have led there.
   if (values.namesCause && findChangeSeverity(difference) !== 'drastic') return false
-  if (isOpen || (way.blamed.length === 0 && !isMistakeInFile(check, rule)))
+  if (isOpen || (path.blamed.length === 0 && !isMistakeInFile(check, rule)))
     return fitsSymptom(difference, own)
   // The rule knows the wrong setting, but another one may have taken it away, or have made it necessary.
   return (
-    findChangeSeverity(difference) === 'drastic' && (fault.hurtsUsers || mentionsFailingPart(difference, way))
+    findChangeSeverity(difference) === 'drastic' &&
+    (fault.hurtsUsers || mentionsFailingPart(difference, path))
   )
 }
 
 /** True if what a setting controls fits the way in which clients fail. */
 function fitsSymptom(
   difference: OnHosts<SectionDifference>,
-  { fault, way, context }: FaultAnalysis,
+  { fault, way: path, context }: FaultAnalysis,
 ): boolean {
   const { kind, name, within, hosts } = difference
-  const { defect, isAnswered, isGatewayError, isOfElection, services } = way
+  const { defect, isAnswered, isGatewayError, isOfElection, services } = path
   const isDrastic: boolean = findChangeSeverity(difference) === 'drastic'
   const isOnDirector: boolean = hosts.every(each => context.findDirector(each))
   const usesProxy: boolean = services.some(({ scheduler }) => scheduler === undefined)
@@ -168,7 +169,7 @@ function fitsSymptom(
     case 'requests':
       if (defect === undefined) return true
       if (name === 'server_name') return false
-      if ((within[0] ?? name).startsWith('frontend')) return mentionsFailingPart(difference, way)
+      if ((within[0] ?? name).startsWith('frontend')) return mentionsFailingPart(difference, path)
       return defect === 'program' || isDrastic || /connect|check|source|bind|server|resolver/.test(name)
     case 'packets':
       // An application may fail because it does not reach its database.
@@ -177,7 +178,7 @@ function fitsSymptom(
       if (defect === 'port')
         return kind === 'filter'
           ? !/\bdrop\b/i.test(difference.after ?? '') && isDrastic
-          : mentionsFailingPart(difference, way)
+          : mentionsFailingPart(difference, path)
       if (defect !== undefined)
         return defect === 'way' || isDrastic || (defect === 'program' && kind === 'link')
       // A response of the application has passed the director in both directions.

@@ -38,14 +38,14 @@ export function selectSuspects(fault: Fault, context: FaultContext): SuspectSele
   const ranking: SuspectRanking | undefined = rankSuspects(fault, context)
   if (ranking === undefined) return undefined
   const { good, workingHost, isProxyLikelier, own, lacksFix, changes } = ranking
-  const { way, isWeak } = own
+  const { way: path, isWeak } = own
   const rated: RatedSuspect[] = choose(ranking)
   const suspects: Suspect[] = rated.map(({ suspect }) => suspect)
   const isLead: boolean = hasLead(rated, ranking)
-  const onWay: OnHosts<Change>[] = changes.filter(each => isOnPath(each, way))
-  const isCalm: boolean = lacksFix && seesWholePath(own) && suspects.length + onWay.length === 0
+  const onPath: OnHosts<Change>[] = changes.filter(each => isOnPath(each, path))
+  const isCalm: boolean = lacksFix && seesWholePath(own) && suspects.length + onPath.length === 0
   const hasMore: boolean =
-    lacksFix && (isLead || way.defect !== 'port') && onWay.some(each => each !== suspects[0])
+    lacksFix && (isLead || path.defect !== 'port') && onPath.some(each => each !== suspects[0])
   const firstTime: number = changes.reduce(
     (time, { until, loaded = until }) => Math.min(time, loaded),
     context.ended,
@@ -59,7 +59,7 @@ export function selectSuspects(fault: Fault, context: FaultContext): SuspectSele
     unchanged: isCalm
       ? context.settings
           .listHosts()
-          .filter(host => way.hosts.has(host) && isCoveredByJournal(host, good, context))
+          .filter(host => path.hosts.has(host) && isCoveredByJournal(host, good, context))
       : [],
     isWeak,
     workingHost,
@@ -67,8 +67,8 @@ export function selectSuspects(fault: Fault, context: FaultContext): SuspectSele
   }
 }
 
-function seesWholePath({ way, context }: FaultAnalysis): boolean {
-  return way.defect === undefined && [...way.hosts].every(each => context.settings.hasSent(each))
+function seesWholePath({ way: path, context }: FaultAnalysis): boolean {
+  return path.defect === undefined && [...path.hosts].every(each => context.settings.hasSent(each))
 }
 
 function hasLead([best]: readonly RatedSuspect[], ranking: SuspectRanking): boolean {
@@ -100,10 +100,10 @@ function isBetterThanRule(best: RatedSuspect, ranking: SuspectRanking): boolean 
  * True if a suspect is new, drastic and highly rated.
  * An earlier change on a standby counts as new, because it only meets clients after the takeover.
  */
-function isStrong({ suspect, rating }: RatedSuspect, { way }: FaultAnalysis): boolean {
+function isStrong({ suspect, rating }: RatedSuspect, { way: path }: FaultAnalysis): boolean {
   const isNew: boolean =
     suspect.found === 'changed' ||
-    (suspect.found === 'earlier' && suspect.hosts.every(each => way.successors.includes(each)))
+    (suspect.found === 'earlier' && suspect.hosts.every(each => path.successors.includes(each)))
   return isNew && findChangeSeverity(suspect) === 'drastic' && rating > severityPoints.drastic
 }
 

@@ -23,7 +23,7 @@ const followingEdits: readonly RuleId[] = [
 
 /** Returns the triggers of a fault, likeliest first. */
 export function listTriggers({ own, good, lacksFix, rated }: SuspectRanking): RatedSuspect[] {
-  const { fault, way, context, isWeak } = own
+  const { fault, way: path, context, isWeak } = own
   const { cause } = fault
   // The cause of such a fault may have nothing to do with its impact.
   if (good === undefined || isWeak || fault.isUnproven) return []
@@ -37,7 +37,7 @@ export function listTriggers({ own, good, lacksFix, rated }: SuspectRanking): Ra
       each => isAtReportedLine(each, cause) || (blamed.length === 1 && mayFollow(each, own)),
     )
   // A back end that answers, or one of many, fails for a reason of its own, unless the change names it.
-  const isSpecific: boolean = way.defect !== undefined && (way.defect !== 'way' || way.reachesOthers)
+  const isSpecific: boolean = path.defect !== undefined && (path.defect !== 'way' || path.reachesOthers)
   const likely: RatedSuspect[] = changes.filter(
     ({ suspect, rating }) =>
       rating > severityPoints.drastic ||
@@ -46,10 +46,10 @@ export function listTriggers({ own, good, lacksFix, rated }: SuspectRanking): Ra
   if (showsLostPackets(cause))
     return likely.filter(
       ({ suspect }) =>
-        findSettingArea(suspect) === 'packets' && suspect.hosts.some(each => way.failing.has(each)),
+        findSettingArea(suspect) === 'packets' && suspect.hosts.some(each => path.failing.has(each)),
     )
   // If the setting that a rule blames is unchanged, something else has made the rule fire.
-  const hasNoCause: boolean = lacksFix || canCompare(way) || followingEdits.includes(cause.rule)
+  const hasNoCause: boolean = lacksFix || canCompare(path) || followingEdits.includes(cause.rule)
   return hasNoCause ? likely.filter(({ rating }) => rating >= Number(changes[0]?.rating) - 1) : []
 }
 
@@ -59,9 +59,9 @@ export function isAtReportedLine({ suspect: { place } }: RatedSuspect, { values 
 }
 
 /** True if the fault may result from the change. A small mistake in a file may be old, so the change must name its block. */
-function mayFollow({ suspect }: RatedSuspect, { fault, way }: FaultAnalysis): boolean {
+function mayFollow({ suspect }: RatedSuspect, { fault, way: path }: FaultAnalysis): boolean {
   const { check, rule, state } = fault.cause
-  return state === 'CRITICAL' || !isMistakeInFile(check, rule) || mentionsFailingPart(suspect, way)
+  return state === 'CRITICAL' || !isMistakeInFile(check, rule) || mentionsFailingPart(suspect, path)
 }
 
 function showsLostPackets({ rule, shows, place }: Problem): boolean {

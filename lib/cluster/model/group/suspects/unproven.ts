@@ -9,7 +9,7 @@ import type { Change } from '#wire/settings/pack.ts'
 import { isFailing, measureSilence } from '../../evidence/clients.ts'
 import type { OnHosts } from '../../settings/changes.ts'
 import { findChangeSeverity, findSettingArea, type SettingArea } from '../../settings/effect.ts'
-import { listActiveTrees, listSeen } from '../../traffic.ts'
+import { listActiveTrees, listTreeTraffic } from '../../traffic.ts'
 import type { FaultContext } from '../context.ts'
 import { listChanges } from './past.ts'
 
@@ -39,9 +39,10 @@ export function findUnprovenImpact(context: FaultContext): UnprovenImpact | unde
 
 function findSign(context: FaultContext): UnprovenImpact['sign'] | undefined {
   // After a failover, only the former director has seen the clients.
-  if (measureSilence(context.trees.flatMap(listSeen).map(({ traffic }) => traffic)) > 0) return 'silence'
+  if (measureSilence(context.trees.flatMap(listTreeTraffic).map(({ traffic }) => traffic)) > 0)
+    return 'silence'
   const all: Traffic[] = listActiveTrees(context)
-    .flatMap(listSeen)
+    .flatMap(listTreeTraffic)
     .map(({ traffic }) => traffic)
   if (all.some(each => isFailing(sumPresent(each)))) return 'failures'
   return all.some(({ rejected }) => Number(rejected?.share) >= defaultFailureThreshold)

@@ -119,7 +119,7 @@ export function* judgeWeights(
 
 /** Reports the clients that the server still has, or that come back although it has weight 0. */
 export function* judgeClients(progress: DrainProgress): Generator<Concern> {
-  const { host, uses, open, flows, sticky, remembered, reusable } = progress
+  const { host, uses, open, flows, sticky, remembered: saved, reusable } = progress
   const busy = uses.filter(
     ({ isActive, share, open }) =>
       isActive && (share ? share.own.some(({ entries }) => entries > 0) : open !== 0),
@@ -153,12 +153,12 @@ export function* judgeClients(progress: DrainProgress): Generator<Concern> {
     const isKnown = sticky.every(({ director }) => director.kernel?.settings.expire_quiescent_template === 0)
     yield {
       rule: 'clients-would-stay',
-      state: isKnown && remembered !== undefined ? 'WARNING' : 'UNKNOWN',
-      text: `${remembered ? count(remembered.clients, 'persistent client') : 'persistent clients'} of ${own.services} may come back, and fail`,
+      state: isKnown && saved !== undefined ? 'WARNING' : 'UNKNOWN',
+      text: `${saved ? count(saved.clients, 'persistent client') : 'persistent clients'} of ${own.services} may come back, and fail`,
       because: `weight 0 does not keep them away unless net.ipv4.vs.expire_quiescent_template is 1 on ${own.directors}`,
       actions: expireTemplates,
       about: own.about,
-      values: { clients: remembered?.clients, seconds: remembered?.seconds },
+      values: { clients: saved?.clients, seconds: saved?.seconds },
     }
   }
   if (reusable > 0)
@@ -183,11 +183,11 @@ export function* judgeOrder(progress: DrainProgress): Generator<Concern> {
   const { host, shares, serving, service, binding, open = 0 } = progress
   const isRemoved = binding === 'removed' || binding === 'partly removed'
   if (isRemoved && service === 'runs') {
-    const isHurting = serving.length > 0 || open > 0
+    const isAffecting = serving.length > 0 || open > 0
     yield {
       rule: 'vip-removed-first',
-      state: isHurting ? 'CRITICAL' : 'OK',
-      text: isHurting
+      state: isAffecting ? 'CRITICAL' : 'OK',
+      text: isAffecting
         ? 'its clients get no answer, as is already the case'
         : 'no client notices, although the order is wrong',
       because: `${host.name} lacks a VIP while its service runs, so its health checks still pass`,

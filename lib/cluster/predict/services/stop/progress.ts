@@ -85,7 +85,7 @@ export function findDrainProgress(cluster: Cluster, host: ServerOrHost): DrainPr
       sumOf(udp, ({ own, pool }) => (pool.block.onePacket ? 0 : countEntries(own))),
       countMarkedFlows(active, host),
     ),
-    ...findRemembered(drained, host),
+    ...findSaved(drained, host),
     reusable: sumOf(reusing, ({ own, pool }) =>
       pool.key.startsWith('UDP') ? 0 : countEntries(own) - (countOpen(own) ?? 0),
     ),
@@ -157,7 +157,7 @@ export function keepsClients({ director, pool }: VirtualServerMembership): boole
   return pool.block.persistence !== undefined && director.kernel?.settings.expire_quiescent_template !== 1
 }
 
-function findRemembered(
+function findSaved(
   drained: readonly VirtualServerMembership[],
   { addresses }: ServerOrHost,
 ): Pick<DrainProgress, 'sticky' | 'remembered'> {

@@ -202,14 +202,20 @@ function drain(shares: readonly VirtualServerMembership[], host: string): Draft[
 }
 
 /** Describes the connections and clients that are left. Returns undefined if there are none. */
-function describeLeft({ open = 0, flows, sticky, remembered, reusable }: DrainProgress): string | undefined {
+function describeLeft({
+  open = 0,
+  flows,
+  sticky,
+  remembered: saved,
+  reusable,
+}: DrainProgress): string | undefined {
   const parts = [
     open > 0 && count(open, 'open connection'),
     flows > 0 && count(flows, 'UDP flow'),
     sticky.length > 0 &&
-      (remembered === undefined
+      (saved === undefined
         ? 'perhaps persistent clients'
-        : `${count(remembered.clients, 'persistent client')} for at least ${formatSeconds(remembered.seconds)}`),
+        : `${count(saved.clients, 'persistent client')} for at least ${formatSeconds(saved.seconds)}`),
     reusable > 0 && count(reusable, 'reusable entry', 'reusable entries'),
   ].filter(each => each !== false)
   return parts.length === 0 ? undefined : `left: ${joinWords(parts)}`

@@ -1,11 +1,11 @@
 import { chmodSync, mkdirSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Publication } from '../../../../../lib/cluster/commands/objects/publish/publication.ts'
-import { makeFolder, type TemporaryFolder } from '../../../../support/temporary.ts'
+import { makeFolder, type TemporaryDirectory } from '../../../../support/temporary.ts'
 import { publicationOf } from './support.ts'
 
 /** A valid configuration of Icinga 2 that its own user can read. */
-export function makeIcinga(): TemporaryFolder {
+export function makeIcinga(): TemporaryDirectory {
   const folder = makeFolder()
   chmodSync(folder.path, 0o755)
   for (const name of ['conf.d', 'zones.d', 'features-available', 'features-enabled'])
@@ -36,7 +36,10 @@ export function host(name: string, command = 'dummy'): string {
   return `object Host "${name}" { check_command = "${command}" }\n`
 }
 
-export function icingaFiles(icinga: TemporaryFolder, files: Readonly<Record<string, string>>): Publication {
+export function icingaFiles(
+  icinga: TemporaryDirectory,
+  files: Readonly<Record<string, string>>,
+): Publication {
   return publicationOf(icinga.path, files, {
     format: 'icinga2',
     main: join(icinga.path, 'icinga2.conf'),

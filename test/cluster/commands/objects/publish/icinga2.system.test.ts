@@ -9,11 +9,11 @@ import {
 import { runProgram } from '../../../../support/binary.ts'
 import { hintWith } from '../../../../support/hint.ts'
 import { need } from '../../../../support/need.ts'
-import { makeFolder, type TemporaryFolder } from '../../../../support/temporary.ts'
+import { makeFolder, type TemporaryDirectory } from '../../../../support/temporary.ts'
 import { host, icingaFiles, main, makeIcinga } from './icinga-folder.ts'
 import { contentOf, ownTemporary, publicationOf, run } from './support.ts'
 
-async function verify(icinga: TemporaryFolder) {
+async function verify(icinga: TemporaryDirectory) {
   const at = (name: string) => join(icinga.path, name)
   const cache = join(icinga.path, 'cache')
   mkdirSync(cache, { recursive: true })

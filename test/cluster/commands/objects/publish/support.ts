@@ -8,7 +8,7 @@ import type {
 } from '../../../../../lib/cluster/commands/objects/publish/publication.ts'
 import { publish } from '../../../../../lib/cluster/commands/objects/publish/publish.ts'
 import { within } from '../../../../support/deadline.ts'
-import { makeFolder, type TemporaryFolder } from '../../../../support/temporary.ts'
+import { makeFolder, type TemporaryDirectory } from '../../../../support/temporary.ts'
 
 export function run(publication: Publication, settings?: PublishSettings): Promise<PublishReport> {
   return within(25, deadline => publish(publication, deadline, settings))
@@ -84,7 +84,7 @@ function define(kind: string, lines: Readonly<Record<string, string>>): string {
 }
 
 /** A valid configuration of Nagios, with a folder conf.d that it reads. */
-export interface LiveNagios extends TemporaryFolder {
+export interface LiveNagios extends TemporaryDirectory {
   readonly main: string
   readonly folder: string
   verify(): { readonly exitCode: number | null; readonly stdout: string }

@@ -119,12 +119,12 @@ function askTcp(
 }
 
 async function send(stream: Stream): Promise<Failure> {
-  const { from = [11, 60], patienceMs = usualPatienceMs } = stream
+  const { from = [11, 60], patienceMs: maxWaitMs = usualPatienceMs } = stream
   const url = new URL(stream.url.replace('*', `${pickNumber(1, 500)}`))
   const began: number = Date.now()
   const ask = url.protocol === 'tcp:' ? askTcp : askHttp
   const address: string = `203.0.113.${pickNumber(...from)}`
-  const failure: Failure = await ask(stream, url, address, AbortSignal.timeout(patienceMs))
+  const failure: Failure = await ask(stream, url, address, AbortSignal.timeout(maxWaitMs))
   if (!stream.isUncounted) writeSync(log, `${Date.now() - began} ${failure ?? ''}\n`)
   return failure
 }
