@@ -33,7 +33,7 @@ export async function collectOwnHost(options: ClusterOptions, context: Context):
  * The agent usually runs as another user, whose state directory only root can read.
  */
 async function readLastSent(probes: Probes): Promise<string[]> {
-  const stores = [probes.store, ...(await probes.storesOfMonitoring())]
+  const stores = [probes.store, ...(await probes.monitoringStateDirectories())]
   const files = stores.flatMap(store => openSentSettings({ ...probes, store }))
   return (await Promise.all(files.map(each => each.load()))).filter(each => each !== undefined)
 }

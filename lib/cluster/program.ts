@@ -64,17 +64,17 @@ async function list(word: string | undefined): Promise<Result> {
 
 async function status(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runStatus } = await import('./commands/status/command.ts')
-  return runStatus(words, signal, { ...ownProcess(), checks: parts, siteFolder: siteDirectory })
+  return runStatus(words, signal, { ...ownProcess(), checks: parts, siteDirectory })
 }
 
 async function whatIf(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runWhatIf } = await import('./commands/what-if/command.ts')
-  return runWhatIf(words, signal, { ...ownProcess(), checks: parts, siteFolder: siteDirectory })
+  return runWhatIf(words, signal, { ...ownProcess(), checks: parts, siteDirectory })
 }
 
 async function diff(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runDiff } = await import('./commands/diff/command.ts')
-  return runDiff(words, signal, { ...ownProcess(), checks: parts, siteFolder: siteDirectory })
+  return runDiff(words, signal, { ...ownProcess(), checks: parts, siteDirectory })
 }
 
 async function setup(words: readonly string[], signal: AbortSignal): Promise<Result> {
@@ -85,7 +85,7 @@ async function setup(words: readonly string[], signal: AbortSignal): Promise<Res
 
 async function init(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runInit } = await import('./commands/init/init.ts')
-  return runInit(words, signal, { checks: parts, probes: realProbes, siteFolder: siteDirectory })
+  return runInit(words, signal, { checks: parts, probes: realProbes, siteDirectory })
 }
 
 async function explain(words: readonly string[]): Promise<Result> {

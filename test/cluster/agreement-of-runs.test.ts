@@ -71,7 +71,7 @@ async function expectSameRuns(directors: readonly Director[]): Promise<Views> {
       await runWhatIf([...words, '-v', '-t', '600'], signal, {
         checks: parts,
         probes: own,
-        siteFolder: '/none',
+        siteDirectory: '/none',
         colour: false,
       })
     ).stdout

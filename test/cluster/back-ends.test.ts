@@ -17,7 +17,7 @@ function readSnapshot(name: string) {
 }
 
 async function run(command: typeof runStatus, name: string, ...words: string[]): Promise<string> {
-  const program = { checks: parts, probes: realProbes, siteFolder: '/none', colour: false }
+  const program = { checks: parts, probes: realProbes, siteDirectory: '/none', colour: false }
   return (await command(['--from', pathOf(name), ...words], new AbortController().signal, program)).stdout
 }
 

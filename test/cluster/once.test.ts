@@ -42,7 +42,7 @@ describe('the agent', () => {
     const probes: Probes = {
       ...probesThatAnswer(missing),
       readFile: async (path, limit) => (path === '/proc/1/stat' ? realProbes.readFile(path, limit) : missing),
-      listFolder: async path => (folders.push(path) && path === '/proc' ? success(['1']) : missing),
+      listDirectory: async path => (folders.push(path) && path === '/proc' ? success(['1']) : missing),
       configFiles: async (path, id, deadline, _, ...rest) => {
         // On a director, all checks find the same keepalived.
         const files = await realProbes.configFiles(path, id, deadline, '2.2.7', ...rest)
@@ -68,8 +68,8 @@ describe('the agent', () => {
     ageFiles()
     let elapsed = 0
     const deadline = makeManualDeadline(() => elapsed, 30)
-    const listFolder = vi.fn(async () => success([]))
-    const probes = shareSources({ ...realProbes, listFolder }, deadline)
+    const listDirectory = vi.fn(async () => success([]))
+    const probes = shareSources({ ...realProbes, listDirectory }, deadline)
     const countInstances = async () => {
       const files = await probes.configFiles(config, 'd1', deadline, '2.2.7')
       return files.ok && readConfigOf(files.value).model.instances.length
@@ -80,7 +80,7 @@ describe('the agent', () => {
     expect(await countInstances()).toBe(1)
     elapsed = 1_000
     await listProcesses(probes)
-    expect(listFolder).toHaveBeenCalledTimes(2)
+    expect(listDirectory).toHaveBeenCalledTimes(2)
   })
 
   test('reads the firewall once for all checks, but the addresses each time', async () => {

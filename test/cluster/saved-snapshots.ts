@@ -9,7 +9,7 @@ export async function lookAt(
   site = '',
   ...words: readonly string[]
 ): Promise<Snapshot> {
-  const program = { checks: parts, probes: probesOf(directors, site), siteFolder: '/none', colour: false }
+  const program = { checks: parts, probes: probesOf(directors, site), siteDirectory: '/none', colour: false }
   const argv = ['--site', siteFile, '--output', 'json', ...words]
   const { outlook: _, ...look } = JSON.parse(
     (await runStatus(argv, new AbortController().signal, program)).stdout,

@@ -53,7 +53,7 @@ function lookWith(onMaster: Tree, onStandby = onMaster, more = {}) {
 async function run(command: typeof runStatus, look: object, ...words: string[]): Promise<string> {
   using folder = makeFolder()
   const file = folder.write('look.json', JSON.stringify({ ...saved, look }))
-  const program = { checks: parts, probes: realProbes, siteFolder: '/none', colour: false }
+  const program = { checks: parts, probes: realProbes, siteDirectory: '/none', colour: false }
   return (await command(['--from', file, ...words], new AbortController().signal, program)).stdout
 }
 

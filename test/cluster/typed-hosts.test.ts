@@ -111,7 +111,11 @@ test('a site file needs no --site', async () => {
   const answer = (...words: string[]) =>
     Promise.all([
       runObjects(['nagios', '--offline', ...words], signal, { ...program, checks, runCheck }),
-      runWhatIf(['--files-only', ...words], signal, { ...program, checks: registry, siteFolder: '/nowhere' }),
+      runWhatIf(['--files-only', ...words], signal, {
+        ...program,
+        checks: registry,
+        siteDirectory: '/nowhere',
+      }),
     ])
   const expected = await answer('--site', site)
   expect(expected[0].exitCode).toBe(0)

@@ -29,7 +29,7 @@ async function answer(look: string, command: string): Promise<string> {
   using folder = makeFolder()
   folder.write('look.json', looks.get(look) ?? '')
   const [, , verb, ...words] = command.replace(/ lvs1 lvs2 --ssh| sudo/g, '').split(' ')
-  const program = { checks: parts, probes: realProbes, siteFolder: '/none', colour: false }
+  const program = { checks: parts, probes: realProbes, siteDirectory: '/none', colour: false }
   const run = verb === 'status' ? runStatus : runWhatIf
   const argv: string[] = ['--from', join(folder.path, 'look.json'), ...words]
   return (await run(argv, new AbortController().signal, program)).stdout

@@ -80,7 +80,7 @@ export function makeHost(host: Host): AskedHost {
       return reply
     },
     describeFile: path => Promise.resolve(describe(path, inodes[path] ?? (modified && 1), modified)),
-    listFolder: path =>
+    listDirectory: path =>
       Promise.resolve(
         path === '/proc'
           ? success([...new Set(pids)])

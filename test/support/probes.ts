@@ -21,7 +21,7 @@ export function probesThat(act: () => Promise<Outcome<never>>, environment?: () 
     readFile: act,
     readFileStart: act,
     readFileEnd: act,
-    listFolder: act,
+    listDirectory: act,
     configFiles: act,
     describeFile: act,
     describeSpace: act,
@@ -29,7 +29,7 @@ export function probesThat(act: () => Promise<Outcome<never>>, environment?: () 
     statistics: act,
     match: act,
     store: { write: act, read: act, list: async () => [], remove: async () => undefined },
-    storesOfMonitoring: async () => [],
+    monitoringStateDirectories: async () => [],
     thisHost: onDebian,
     environment:
       environment ??

@@ -50,7 +50,7 @@ export function processProbes(world: World): Probes {
   return {
     ...deafProbes,
     readFile: path => Promise.resolve(read(path)),
-    listFolder: path =>
+    listDirectory: path =>
       Promise.resolve(
         path === '/proc'
           ? success(['acpi', ...Object.keys(processes)])

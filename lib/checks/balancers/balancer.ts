@@ -42,7 +42,7 @@ export interface Balancer {
   /** Returns the action that puts servers into a state, or undefined if the balancer does not have this state. */
   switchServers(request: SwitchRequest): Action | undefined
   /** The command that lists those of these servers that have clients. Without it, `ss` lists the connections. */
-  readonly spellCount?: (request: Pick<SwitchRequest, 'servers' | 'socket'>) => string | undefined
+  readonly formatCount?: (request: Pick<SwitchRequest, 'servers' | 'socket'>) => string | undefined
   /** The setting that limits the response time. */
   readonly timeoutSetting?: string
   /** The change that makes its log name the server of each request. Absent if it always does. */

@@ -54,8 +54,8 @@ export function restrictProbes(probes: Probes, distrust: Failure | undefined): P
       isWorldReadable(path) ? probes.readFileStart(path, ...rest) : distrust,
     readFileEnd: async (path, ...rest) =>
       isWorldReadable(path) ? probes.readFileEnd(path, ...rest) : distrust,
-    listFolder: async (path, ...rest) =>
-      isWorldReadable(path) ? probes.listFolder(path, ...rest) : distrust,
+    listDirectory: async (path, ...rest) =>
+      isWorldReadable(path) ? probes.listDirectory(path, ...rest) : distrust,
     statistics: async (place, ...rest) =>
       place.address.startsWith('/') ? distrust : probes.statistics(place, ...rest),
     command: async (program, ...rest) =>

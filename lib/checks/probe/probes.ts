@@ -45,7 +45,7 @@ export interface Probes {
   /** The last bytes of a regular file of any length. */
   readFileEnd(path: string, bytes: number, end?: number): Promise<Outcome<FileEnd>>
   /** The sorted names in a directory. More than `limit` names are a failure of kind `malformed`. */
-  listFolder(path: string, limit: number): Promise<Outcome<readonly string[]>>
+  listDirectory(path: string, limit: number): Promise<Outcome<readonly string[]>>
   /**
    * keepalived.conf with its included files. `configId` is -i of keepalived: by default this host's name up to the first dot.
    * `reader` is the keepalived that reads them: by default the installed one.
@@ -74,7 +74,7 @@ export interface Probes {
   /** The state directory. Use it through `openStored`. */
   readonly store: StateDirectory
   /** The state directories of the monitoring systems, for root to read. Their users can write anything there. */
-  storesOfMonitoring(): Promise<readonly StateDirectory[]>
+  monitoringStateDirectories(): Promise<readonly StateDirectory[]>
   /** The distribution of this host, and the user of its agent. Only hints need it. */
   thisHost(): Promise<ThisHost>
   /** An environment variable of this process; `missing` if it is not set. */
@@ -94,7 +94,7 @@ export interface Probes {
     killAfter(seconds: number): void
   }
   /** Why a check runs without the privileged helper, although its user has one. `denied`: the helper is not meant for this call. */
-  readonly whyNoDoor?: Failure
+  readonly whyNoHelper?: Failure
   /** Records that the privileged helper has withheld a source because it distrusts a file. The runtime adds this for each check. */
   noteDistrust?(problem: Failure): void
   /** Runs a line of the shell as root on another host, with the login of the administrator. Only `lvs-checks setup` adds this. */

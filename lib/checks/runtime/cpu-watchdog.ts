@@ -73,7 +73,7 @@ export function watchComputing(
     environment,
     store,
     door,
-    whyNoDoor,
+    whyNoHelper,
     noteFirewall,
     noteGap: _,
     noteDistrust: _d,
@@ -95,7 +95,7 @@ export function watchComputing(
     },
   ])
   return {
-    probes: { environment, store, door, whyNoDoor, noteFirewall, ...Object.fromEntries(watched) },
+    probes: { environment, store, door, whyNoHelper, noteFirewall, ...Object.fromEntries(watched) },
     resume,
   }
 }

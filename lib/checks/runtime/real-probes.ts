@@ -42,7 +42,7 @@ export const realProbes: Probes = {
   readFile: async (...asked) => (await import('#probe/files/file.ts')).readFile(...asked),
   readFileStart: async (...asked) => (await import('#probe/files/file.ts')).readFileStart(...asked),
   readFileEnd: async (...asked) => (await import('#probe/files/file-end.ts')).readFileEnd(...asked),
-  listFolder: async (...asked) => (await import('#probe/files/folder.ts')).listDirectory(...asked),
+  listDirectory: async (...asked) => (await import('#probe/files/folder.ts')).listDirectory(...asked),
   readSysctls: async (...asked) =>
     (await import('#probe/files/network-sysctls.ts')).readNetworkSysctls(...asked),
   configFiles: async (...asked) => (await import('#probe/files/config-files.ts')).readConfigFiles(...asked),
@@ -52,7 +52,7 @@ export const realProbes: Probes = {
   statistics: async (...asked) => (await import('#probe/net/statistics.ts')).queryHaproxyStats(...asked),
   match: async (...asked) => (await import('#probe/http/pattern.ts')).matchWithin(...asked),
   store: diskStateDirectory,
-  storesOfMonitoring: async () =>
+  monitoringStateDirectories: async () =>
     (await import('#probe/files/store-users.ts')).listMonitoringStateDirectories(),
   thisHost: async () => (await import('#probe/this-host.ts')).describeThisHost(),
   environment: name => {

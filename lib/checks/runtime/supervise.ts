@@ -37,7 +37,7 @@ export function supervise({
   const watch = exit && watchComputing(probes, deadline, isSlow, () => exit(giveUp()))
   const gaps: Gap[] = []
   const configs: ConfigFiles[] = []
-  let { whyNoDoor } = probes
+  let { whyNoHelper } = probes
   const watched: Probes = watch?.probes ?? probes
   const noting: Probes = {
     ...watched,
@@ -50,7 +50,7 @@ export function supervise({
     },
     noteGap: gap => void gaps.push(gap),
     noteDistrust: problem => {
-      whyNoDoor ??= problem
+      whyNoHelper ??= problem
     },
   }
   return {
@@ -68,9 +68,9 @@ export function supervise({
     async conclude(examined: Examined): Promise<Examined> {
       // The caller may give up at the time limit, so the result must be printed a second earlier.
       if (exit) await waitForClosing(signal.aborted ? 0 : remaining(deadline) - 1_000)
-      if (whyNoDoor === undefined) return examined
+      if (whyNoHelper === undefined) return examined
       const { addHelperFailure } = await import('./door/result.ts')
-      return { ...examined, ...(await addHelperFailure(call, examined.finding, whyNoDoor, probes)) }
+      return { ...examined, ...(await addHelperFailure(call, examined.finding, whyNoHelper, probes)) }
     },
   }
 }

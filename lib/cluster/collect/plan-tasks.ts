@@ -37,7 +37,7 @@ interface Tasks {
    * Pings a host and queries its agent. Each costs a process.
    * The second attempt on a host with an agent only queries the agent.
    */
-  lookAt(host: PlanHost, look?: AttemptNumber): Promise<AgentResults>
+  runTask(host: PlanHost, look?: AttemptNumber): Promise<AgentResults>
 }
 
 const overUdp = { protocol: 'UDP' } as const
@@ -58,7 +58,7 @@ export async function listTasks(plan: Plan, layout: Layout, context: AgentContex
     reports: [{ ...about, ...(await runCall(call, about, look)).report }],
   })
   const servicesOf = Map.groupBy(plan.services, ({ host }) => host)
-  const lookAt = async (host: PlanHost, look: AttemptNumber = 1) => {
+  const runTask = async (host: PlanHost, look: AttemptNumber = 1) => {
     if (host.isRedundant) return { reports: [] }
     const name = nameOf(host)
     const own = plan.planLater?.(host.name) ?? servicesOf.get(host.name) ?? []
@@ -97,7 +97,7 @@ export async function listTasks(plan: Plan, layout: Layout, context: AgentContex
       return { reports: [{ ...locate(report, layout), ...(isUdp && overUdp), ...report }] }
     },
   }))
-  return { here: [...planned, ...added], checks, lookAt }
+  return { here: [...planned, ...added], checks, runTask }
 }
 
 /**

@@ -68,7 +68,7 @@ export async function runPlan(plan: Plan, layout: Layout, context: AgentContext)
   const isKnownStale = async (address: string) =>
     layout.vips.includes(address) && (await stale.promise).has(address)
   const probes = { ...context.probes, isKnownStale }
-  const { here, checks, lookAt } = await listTasks(plan, layout, { ...context, probes })
+  const { here, checks, runTask } = await listTasks(plan, layout, { ...context, probes })
   const max = context.options['max-hosts']
   const isFew = {
     director: true,
@@ -83,7 +83,7 @@ export async function runPlan(plan: Plan, layout: Layout, context: AgentContext)
   // A silent VIP needs seconds, so it must not queue behind its real servers.
   const starts = { director: new Semaphore(1), 'real server': new Semaphore(1), VIP: new Semaphore(1) }
   // The answers of services are read between two hosts. Otherwise they would seem late on a busy monitoring host.
-  const checkInTurn = (host: PlanHost) => starts[host.kind].run(handleEvents).then(() => lookAt(host))
+  const checkInTurn = (host: PlanHost) => starts[host.kind].run(handleEvents).then(() => runTask(host))
   const checkOnce = (host: PlanHost) =>
     looks.getOrInsertComputed(host, () => hadHeadStart.then(() => checkInTurn(host)))
   // A silent host uses up the time limit of its services. So likely suspects are checked meanwhile, but only real ones count.
@@ -121,12 +121,12 @@ export async function runPlan(plan: Plan, layout: Layout, context: AgentContext)
   )
   // The agents of the directors take longest.
   const checkFirst = (host: PlanHost) =>
-    host.kind === 'director' && !isExact ? lookAt(host) : hadHeadStart.then(() => checkInTurn(host))
+    host.kind === 'director' && !isExact ? runTask(host) : hadHeadStart.then(() => checkInTurn(host))
   const directors = plan.hosts.filter(({ local }) => local !== undefined)
   const askedDirectly = hadHeadStart.then(() => askDirectly(directors, checks, context))
   askedDirectly.catch(() => undefined)
   // In the order of the results.
-  const again = [...few.map(host => () => lookAt(host, 2)), ...here.map(task => () => task.run(2))]
+  const again = [...few.map(host => () => runTask(host, 2)), ...here.map(task => () => task.run(2))]
   const repeat: RepeatChecks = async (heard, isOld) => {
     const later = [...heard]
     const old = [...heard.entries()].filter(([, each]) => isOld(each))
@@ -146,7 +146,7 @@ export async function runPlan(plan: Plan, layout: Layout, context: AgentContext)
   const ofVips = Promise.all([connecting, ...listFirst('VIP').map(({ heard }) => heard)])
   const running: RunningChecks = {
     areVipsWell: ofVips.then(all => !all.flat().some(({ reports }) => reports.some(isLost))),
-    directors: listFirst('director').map(({ host, heard }) => ({ heard, askAgain: () => lookAt(host, 2) })),
+    directors: listFirst('director').map(({ host, heard }) => ({ heard, askAgain: () => runTask(host, 2) })),
   }
   const watching = watchNeighbours(layout, running, stale.resolve, context).finally(() =>
     stale.resolve(new Set()),

@@ -59,7 +59,7 @@ export interface Cluster
    * True if the model is for a service of the monitoring system.
    * The occurrences then decide about lost servers, and about the traces of incidents.
    */
-  readonly isForMail?: boolean
+  readonly isForNotification?: boolean
   /** The state and the perfdata of each check. */
   readonly results: readonly (Measured & Pick<Report, 'host' | 'check' | 'target' | 'protocol'>)[]
   readonly certificates: readonly Certificate[]

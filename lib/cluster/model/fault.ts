@@ -15,7 +15,7 @@ export interface Fault {
   /** The consequences that it may explain, but need not. */
   readonly uncertain: ReadonlySet<Problem>
   /** True if other problems lie on the path of its service, but do not explain it. */
-  readonly hasOthersOnItsWay: boolean
+  readonly hasOtherFaultOnPath: boolean
   readonly state: State
   /** The worst that its problems mean for clients. */
   readonly clients: Impact
@@ -45,7 +45,7 @@ export interface SharedPart {
 }
 
 export interface SharedCause extends SharedPart {
-  readonly manner: FailureLocation
+  readonly location: FailureLocation
   readonly directors: readonly string[]
   readonly servers: readonly Server[]
   /** A change on these directors that may block them all, and that came just before. */

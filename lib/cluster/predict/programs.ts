@@ -27,7 +27,7 @@ interface DependentInstance {
   readonly services: readonly Service[]
   /** The trackers of the instance and of its sync group. */
   readonly trackers: readonly (DetailedTracker & {
-    readonly sight: TrackerDetection
+    readonly detection: TrackerDetection
     readonly isFailing: boolean
   })[]
 }
@@ -36,7 +36,7 @@ interface DependentInstance {
 export function predictUntracked(host: string, cluster: Cluster): Prediction[] {
   return listKnownPrograms(host, cluster).flatMap(program => {
     const blind: DependentInstance[] = listDependents(host, program, cluster).filter(({ trackers }) =>
-      trackers.every(({ sight: detection }) => detection === 'blind'),
+      trackers.every(({ detection }) => detection === 'blind'),
     )
     if (blind.length === 0 || listGeneralDoubts(cluster).length > 0) return []
     const concerns: Concern[] = [reportUntracked(host, program, blind)]
@@ -56,8 +56,9 @@ export function listUnprovenTrackers(host: string, cluster: Cluster): Gap[] {
     listDependents(host, program, cluster).flatMap(({ trackers }) => {
       const isNamedAfter = ({ name, program: path = '' }: DetailedTracker): boolean =>
         listNames(program).some(each => `${name} ${path}`.includes(each))
-      const able = trackers.filter(({ sight: detection }) => detection !== 'blind')
-      if (able.length === 0 || able.some(each => each.sight === 'notices' || isNamedAfter(each))) return []
+      const able = trackers.filter(({ detection }) => detection !== 'blind')
+      if (able.length === 0 || able.some(each => each.detection === 'notices' || isNamedAfter(each)))
+        return []
       const names: string[] = namesOf(able)
       return makeGap(
         `whether ${withVerb(names, 'notices', 'notice', 3)} the death of ${program.name}`,
@@ -115,7 +116,7 @@ function listDependents(host: string, program: OwnProgram, cluster: Cluster): De
       const isFailing: boolean = failing.some(one => isSameTracker(one, each))
       const detection: TrackerDetection =
         isFailing || findsItself(each) ? 'blind' : findTrackerDetection(each, program, others)
-      return { ...each, sight: detection, isFailing }
+      return { ...each, detection, isFailing }
     })
     return { instance: name, services, trackers }
   })

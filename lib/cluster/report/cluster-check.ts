@@ -25,12 +25,12 @@ const maxListed = 20
 /** Returns the verdict on a whole cluster, with the advice about its site file. */
 export function judgeCluster(cluster: Cluster, options: ClusterOptions): Finding {
   const finding: Finding = judgeFaults(
-    isService(options) ? { ...withoutBriefFailures(cluster), isForMail: true } : cluster,
+    isService(options) ? { ...withoutBriefFailures(cluster), isForNotification: true } : cluster,
     options,
   )
   const all: string[] = [...cluster.notes, ...noteAge(cluster.age, finding.state)]
-  const isMail: boolean = finding.state !== 'OK' && isBrief(options)
-  const maxNotes: number = isMail
+  const isNotification: boolean = finding.state !== 'OK' && isBrief(options)
+  const maxNotes: number = isNotification
     ? Math.max(0, maxBodyLines - (finding.explanation?.length ?? 0))
     : all.length
   const notes: string[] =

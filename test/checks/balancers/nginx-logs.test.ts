@@ -33,7 +33,7 @@ interface Disk {
 function makeProbes({ files, modified = now, available = 1e9, isOpenToAll, onRead, open }: Disk): Probes {
   return {
     ...probesThatAnswer(failure('missing', 'no file')),
-    listFolder: async () => success(open ? ['5'] : []),
+    listDirectory: async () => success(open ? ['5'] : []),
     async describeFile(path) {
       const name: string | undefined = path.endsWith('/fd/5') ? open : path
       return open ? success({ type: 'file', inode: name?.length } as never) : failure('missing', 'no file')

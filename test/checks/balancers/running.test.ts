@@ -25,11 +25,11 @@ const missing = failure('missing', 'it does not exist')
 
 function probesWith(files: Readonly<Record<string, string>>): Probes {
   const read = async (path: string) => (path in files ? success(Buffer.from(files[path] ?? '')) : missing)
-  const listFolder: Probes['listFolder'] = async folder => {
+  const listDirectory: Probes['listDirectory'] = async folder => {
     const below: string[] = Object.keys(files).filter(path => path.startsWith(`${folder}/`))
     return success([...new Set(below.map(path => path.slice(folder.length + 1).replace(/\/.*/, '')))])
   }
-  return { ...probesThatAnswer(missing), readFile: read, readFileStart: read, listFolder }
+  return { ...probesThatAnswer(missing), readFile: read, readFileStart: read, listDirectory }
 }
 
 const [haproxyFile, nginxFile] = ['/etc/haproxy/haproxy.cfg', '/etc/nginx/sites-enabled/shop']
@@ -137,7 +137,7 @@ test.each([
   [broken, ['the proxies']],
   [success([]), []],
 ])('the process list %j leaves the gaps %j', async (list, expected) => {
-  const { probes, gaps } = collectGaps({ listFolder: async () => list })
+  const { probes, gaps } = collectGaps({ listDirectory: async () => list })
   await within(30, deadline => findProxies(probes, deadline))
   expect(gaps).toEqual(expected)
 })
@@ -185,7 +185,7 @@ test.each([
       modified: 0,
       entered: path === changed ? 9_000 : 0,
     })
-  const listFolder = async () => success(['a.pem', 'shop.pem', 'shop.pem.ocsp'])
-  const files = await examineCertificates(proxy, config, { describeFile, listFolder } as unknown as Probes)
+  const listDirectory = async () => success(['a.pem', 'shop.pem', 'shop.pem.ocsp'])
+  const files = await examineCertificates(proxy, config, { describeFile, listDirectory } as unknown as Probes)
   expect(files?.[0]?.path).toBe(expected)
 })

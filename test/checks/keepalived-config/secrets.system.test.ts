@@ -49,7 +49,8 @@ const places = [0, ...blocks.values().map(at => at + 1)]
 /** Otherwise each of the thousands of calls would search the processes of this machine for a keepalived. */
 const probes: Probes = {
   ...realProbes,
-  listFolder: async (path, limit) => (path === '/proc' ? success([]) : realProbes.listFolder(path, limit)),
+  listDirectory: async (path, limit) =>
+    path === '/proc' ? success([]) : realProbes.listDirectory(path, limit),
 }
 
 test.each(spellings)('the secret in %j is in no output, in any block', async spelling => {

@@ -17,7 +17,7 @@ async function find(
   const states: Record<string, string> = { 'nginx.service': 'failed', 'postfix.service': 'active' }
   const probes = {
     ...probesThatAnswer(missing),
-    listFolder: async () => success(Object.keys(processes)),
+    listDirectory: async () => success(Object.keys(processes)),
     readFile: async (path: string) => {
       const pid = Number(path.split('/')[2])
       return pid in processes ? success(Buffer.from(`${pid} ${processes[pid]} ${'1 '.repeat(48)}`)) : missing

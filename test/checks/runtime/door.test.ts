@@ -18,13 +18,13 @@ const stopped = failure('closed', 'it is not running', [fix('Start it again')])
 const well = state('OK', 'all is well')
 
 /** What an agent prints and sends, if a check finds this without its door. */
-async function ask(check: Check, found: Finding, argv: string[] = [], whyNoDoor: Failure = stopped) {
+async function ask(check: Check, found: Finding, argv: string[] = [], whyNoHelper: Failure = stopped) {
   const modes: Check['modes'] = [{ ...check.modes[0], gather: async () => ({}), judge: () => found }]
   using deadline = startDeadline(60, new AbortController().signal)
   let output = ''
   const { report } = await runCheck([check.name, ...argv], {
     checks: { [check.name]: async () => ({ ...check, modes }) },
-    probes: { ...probesThatAnswer(failure('missing', 'no such file')), whyNoDoor },
+    probes: { ...probesThatAnswer(failure('missing', 'no such file')), whyNoHelper },
     deadline,
     onResult: (_, { stdout }) => {
       output = stdout

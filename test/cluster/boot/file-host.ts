@@ -31,7 +31,7 @@ export function makeFileHost({
     ...probesThatAnswer(failure('missing', 'not installed')),
     readFile: async (path, limit) => refuse(path) ?? realProbes.readFile(inside(path), limit),
     readFileStart: async (path, bytes) => refuse(path) ?? realProbes.readFileStart(inside(path), bytes),
-    listFolder: (path, limit) => realProbes.listFolder(inside(path), limit),
+    listDirectory: (path, limit) => realProbes.listDirectory(inside(path), limit),
     describeFile: path => realProbes.describeFile(inside(path)),
     configFiles: (path, id, deadline) => realProbes.configFiles(inside(path), id, deadline, '2.2.7'),
     command: async (program, argv) => {

@@ -22,8 +22,12 @@ const snapshots = new Map([
 function diff(words: string) {
   const readFile = async (name: string) =>
     success(Buffer.from(writeSavedSnapshot({ look: snapshots.get(name) ?? healthy })))
-  const probes = { ...deafProbes, readFile, listFolder: async () => failure('missing', '') }
-  return runDiff(words.split(' '), new AbortController().signal, { probes, checks: {}, siteFolder: '/none' })
+  const probes = { ...deafProbes, readFile, listDirectory: async () => failure('missing', '') }
+  return runDiff(words.split(' '), new AbortController().signal, {
+    probes,
+    checks: {},
+    siteDirectory: '/none',
+  })
 }
 
 test.each([

@@ -37,7 +37,7 @@ async function ask(program: object, lines: readonly string[], reports?: Report[]
 
 async function askAbout(directors: Parameters<typeof probesOf>[0]): Promise<string> {
   const probes = probesOf(directors, `services: { "${vip}:80": { check: tcp } }`)
-  const context = { checks, probes, colour: false, siteFolder: '/nowhere' } as never
+  const context = { checks, probes, colour: false, siteDirectory: '/nowhere' } as never
   return (await runWhatIf(['--site', siteFile, '-t', '600'], new AbortController().signal, context)).stdout
 }
 
@@ -103,7 +103,7 @@ test('files whose hosts do not answer lead to --files-only', async () => {
     configFiles,
     describeFile,
   }
-  const context = { checks, probes, colour: false, siteFolder: '/nowhere' } as never
+  const context = { checks, probes, colour: false, siteDirectory: '/nowhere' } as never
   const { stdout } = await runWhatIf([...files, '-t', '600'], new AbortController().signal, context)
   expect(stdout).toContain(`lvs-checks what-if --files-only ${files.join(' ')}`)
 })

@@ -22,10 +22,10 @@ function write(path: string, content: string): void {
 
 function sum(more: Partial<Probes> = {}): Promise<number | undefined> {
   const { scripts } = modelOf(instance(100, 'notify_master /opt/lb/notify'))
-  const listFolder: Probes['listFolder'] = (path, limit) => realProbes.listFolder(root + path, limit)
+  const listDirectory: Probes['listDirectory'] = (path, limit) => realProbes.listDirectory(root + path, limit)
   return sumScripts(scripts, ['/etc/keepalived'], ['/etc/keepalived/keepalived.conf'], {
     ...withProcessRoot(root, realProbes),
-    listFolder,
+    listDirectory,
     ...more,
   })
 }

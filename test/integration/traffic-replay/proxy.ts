@@ -121,7 +121,7 @@ export class Director {
     return {
       describeFile: async () => success({ inode: 1 }),
       describeSpace: async () => success({ total: 1e9, available: 1e9 }),
-      listFolder: async () => missing,
+      listDirectory: async () => missing,
       store: makeStateDirectory(this.files),
       readFileEnd: async (path: string, max: number) => {
         const { bytes, time } = this.#flushed

@@ -60,7 +60,7 @@ async function askStatus(words: readonly string[]) {
     return await runStatus(words, never, {
       checks: parts,
       probes: realProbes,
-      siteFolder: siteDirectory,
+      siteDirectory,
       colour: false,
     })
   } finally {

@@ -45,7 +45,7 @@ export function showStatus(snapshot: Snapshot): string {
 /** The output of `what-if --from` for the text of a saved look. */
 export async function askWhatIf(look: string, words: readonly string[]): Promise<string> {
   const probes = { ...realProbes, readFile: async () => success(Buffer.from(look)) }
-  const program = { checks: parts, probes, siteFolder: '/etc/lvs-checks', colour: false }
+  const program = { checks: parts, probes, siteDirectory: '/etc/lvs-checks', colour: false }
   return (await runWhatIf(['--from', 'look.json', ...words], new AbortController().signal, program)).stdout
 }
 

@@ -47,8 +47,7 @@ async function runSources(words: readonly string[]): Promise<Ended> {
   const around = { probes: words.includes('--site') ? sharing : realProbes, colour: false }
   const runOne = (argv: readonly string[]) => runCheck(argv, signal, around)
   if (first === 'objects') return runObjects(rest, signal, { ...around, checks, runCheck: runOne })
-  if (first === 'status')
-    return runStatus(rest, signal, { ...around, checks: parts, siteFolder: siteDirectory })
+  if (first === 'status') return runStatus(rest, signal, { ...around, checks: parts, siteDirectory })
   return first === 'explain' ? explain(rest, checks) : runOne(words)
 }
 

@@ -85,7 +85,7 @@ function upgrade(release: string, store = 'store') {
     readFile: async path => (files.has(path) ? success(Buffer.from(files.get(path) ?? '')) : missing),
     store: realProbes.store,
   }
-  const program = { checks: parts, probes, colour: false, siteFolder: '/etc/lvs-checks' }
+  const program = { checks: parts, probes, colour: false, siteDirectory: '/etc/lvs-checks' }
   return { ...folder, own, files, probes, status: (...words: string[]) => runStatus(words, signal, program) }
 }
 
@@ -192,7 +192,7 @@ describe.each(takeSample(releasesWith('looks'), 4))('%s', release => {
   test.each(Object.entries(stages))(
     'its saved snapshot of the stage %s gives the same answer',
     async (stage, ports) => {
-      const program = { checks: parts, probes: realProbes, colour: false, siteFolder: '' }
+      const program = { checks: parts, probes: realProbes, colour: false, siteDirectory: '' }
       const words = ['--from', locateStored(release, `looks/${stage}.json`)]
       const { stdout, exitCode } = await runStatus(words, signal, program)
       expect(exitCode, stdout).toBe(ports.length === 0 ? 0 : 2)
@@ -310,7 +310,7 @@ describe.each(releasesWith('director/door'))('the past that %s has stored', rele
   test('its saved snapshot still knows when its troubles began', () => {
     const cluster = makeCluster(snapshotOf(release, 'two-outages'))
     expect(cluster.sightings.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['fault', 'outage']))
-    expect(cluster.settings.findGoodLook(cluster.problems)?.time).toBeLessThan(
+    expect(cluster.settings.findGoodSnapshot(cluster.problems)?.time).toBeLessThan(
       snapshotOf(release, 'one-outage').ended,
     )
   })

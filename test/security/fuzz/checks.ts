@@ -115,7 +115,7 @@ function replay(read: Read): Probes {
     readFile: path => answer(path, bytes => bytes),
     readFileStart: path => answer(path, bytes => bytes),
     readFileEnd: path => answer(path, bytes => ({ bytes, offset: 0, modified: Date.now() })),
-    listFolder: path => answer(path, bytes => bytes.toString().split('\n')),
+    listDirectory: path => answer(path, bytes => bytes.toString().split('\n')),
     command: (program, argv) =>
       answer(program === 'ssh' ? 'agent' : [program, ...argv].join(' '), bytes => ({
         exitCode: 0,

@@ -19,7 +19,7 @@ const names: Target = {
   async run(input) {
     const store = makeStateDirectory(new Map(input.split('\n').map(name => [name, '{}'])))
     const probes = { ...probesThatAnswer(failure('missing', 'it does not exist')), store }
-    const program = { checks: {}, probes, siteFolder: '', colour: false }
+    const program = { checks: {}, probes, siteDirectory: '', colour: false }
     for (const words of [['--history'], ['--at', '03:12']]) {
       const { stdout } = await runStatus(words, new AbortController().signal, program)
       if (/(?!\n)\p{Cc}/u.test(stdout)) throw new Error('a control character is shown')

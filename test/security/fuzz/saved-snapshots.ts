@@ -47,7 +47,7 @@ async function askWhatIf(text: string, question: readonly string[]): Promise<str
     readFile: async (path, ...rest) =>
       path === 'look.json' ? success(Buffer.from(text)) : refusing.readFile(path, ...rest),
   }
-  const program = { checks: {}, probes, siteFolder: '', colour: false }
+  const program = { checks: {}, probes, siteDirectory: '', colour: false }
   const words = ['--from', 'look.json', '-v', ...question]
   const { stdout, stderr = '' } = await runWhatIf(words, new AbortController().signal, program)
   return stdout + stderr

@@ -50,7 +50,7 @@ export function probesOfDirector({ config, error, keepalived }: Texts, stored: M
       path === '/var/log/haproxy.log'
         ? success({ bytes: Buffer.from(`d1 haproxy[70]: ${state}\n`), offset: 0, modified: now })
         : missing,
-    listFolder: async path => (texts[path] === undefined ? missing : success(texts[path].split('\n'))),
+    listDirectory: async path => (texts[path] === undefined ? missing : success(texts[path].split('\n'))),
     describeFile: async path =>
       /^\/etc\/haproxy|^\/run\/systemd\/system$/.test(path)
         ? success({ ...scriptFacts, modified: now })

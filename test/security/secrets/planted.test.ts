@@ -74,7 +74,7 @@ async function watchCluster(
       await runStatus(words, signal, {
         checks: parts,
         probes: words[0] === '--from' ? realProbes : probes,
-        siteFolder: '/none',
+        siteDirectory: '/none',
         colour: false,
       })
     ).stdout

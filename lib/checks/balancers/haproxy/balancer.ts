@@ -45,7 +45,7 @@ export const haproxy: Balancer = {
     return fix(`On ${directors}, ${edit} the ${place}, then run`, reload)
   },
   // ss would also list the idle connections that HAProxy keeps for later requests.
-  spellCount({ servers, socket }) {
+  formatCount({ servers, socket }) {
     const names: string[] = [...new Set(servers.map(({ server }) => server.name))]
     if (socket === undefined || !/^[\w./:-]+$/.test(names.join('') + socket)) return undefined
     const filter: string = names.map(formatFilter).join('; ')

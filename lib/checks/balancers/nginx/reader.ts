@@ -38,7 +38,7 @@ export const reader: ProxyReader = {
       ),
     }
   },
-  spellTest: paths => ({ usual: ['-t', '-c', ...paths], own: ['-e', 'stderr'] }),
+  formatTest: paths => ({ usual: ['-t', '-c', ...paths], own: ['-e', 'stderr'] }),
   parseComplaints,
   observe: observeNginx,
   readTraffic: (request, probes, deadline) =>

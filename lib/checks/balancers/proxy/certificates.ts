@@ -37,7 +37,7 @@ export async function examineCertificates(
 }
 
 async function listDirectory(directory: string, probes: Probes): Promise<string[]> {
-  const names = await probes.listFolder(directory, maxExamined)
+  const names = await probes.listDirectory(directory, maxExamined)
   if (!names.ok) return []
   return names.value.flatMap(name => (companions.test(name) ? [] : `${directory.replace(/\/$/, '')}/${name}`))
 }

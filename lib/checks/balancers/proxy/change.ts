@@ -114,7 +114,7 @@ async function runTest(
   const about =
     path.startsWith('/') && !path.includes('/..') && isGenuine ? await probes.describeFile(path) : undefined
   const file: string = about?.ok && about.value.changeable.length === 0 ? path : program
-  const { usual, own } = reader.spellTest(paths)
+  const { usual, own } = reader.formatTest(paths)
   const soon: Deadline = withinSeconds(5, deadline)
   let run = await probes.command(file, [...usual, ...own], soon)
   // nginx before 1.19.5 lacks -e.

@@ -64,7 +64,7 @@ export class ProxyFiles {
 
   /** Lists the files of a directory that match a pattern. Returns undefined if it is not a directory. */
   async list(directory: string, pattern: string): Promise<string[] | undefined> {
-    const names = await this.#probes.listFolder(directory || '/', 10_000)
+    const names = await this.#probes.listDirectory(directory || '/', 10_000)
     if (!names.ok) {
       if (names.kind === 'denied') this.problem ??= names
       return undefined

@@ -32,7 +32,7 @@ export interface ProxyReader {
   findWorker(children: readonly Process[], probes: Probes): Promise<Process | undefined>
   readConfig(paths: readonly string[], files: ProxyFiles): Promise<ProxyConfig>
   /** Returns the arguments that test the configuration files. Only the check needs those in `own`. */
-  spellTest(paths: readonly string[]): { readonly usual: readonly string[]; readonly own: readonly string[] }
+  formatTest(paths: readonly string[]): { readonly usual: readonly string[]; readonly own: readonly string[] }
   /** Parses the error log lines that show an exhausted resource. */
   readonly parseComplaints?: (text: string) => ResourceError[]
   observe(request: ProxyObservationRequest, probes: Probes, deadline: Deadline): Promise<ProxyObservation>

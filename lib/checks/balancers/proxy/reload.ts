@@ -9,7 +9,7 @@ import type { RunningProxy } from './proxy.ts'
 const maxLength: number = 300
 
 export function formatTest({ paths, words: [path], process, reader }: RunningProxy): string {
-  return [path?.startsWith('/') ? path : process, ...reader.spellTest(paths).usual].map(quoteWord).join(' ')
+  return [path?.startsWith('/') ? path : process, ...reader.formatTest(paths).usual].map(quoteWord).join(' ')
 }
 
 /** The command that tests the files of a proxy, and reloads it if they are valid. */

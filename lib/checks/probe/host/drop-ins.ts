@@ -6,7 +6,7 @@ import type { Probes } from '../probes.ts'
 import { readShared } from '../share.ts'
 import { listNames, readTextFile } from './text-file.ts'
 
-type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'share'>
+type NeededProbes = Pick<Probes, 'readFile' | 'listDirectory' | 'share'>
 
 export interface SystemdFile {
   readonly path: string

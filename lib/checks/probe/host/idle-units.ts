@@ -9,7 +9,7 @@ import { unitDirectories } from './systemd.ts'
 import { listNames, readTextFile } from './text-file.ts'
 import { findLastError, readUnitLog } from './unit-log.ts'
 
-type NeededProbes = Pick<Probes, 'command' | 'readFile' | 'listFolder'>
+type NeededProbes = Pick<Probes, 'command' | 'readFile' | 'listDirectory'>
 
 /** A systemd service that does not run. */
 export interface InactiveService extends Pick<IdleUnit, 'unit' | 'state' | 'isDisabled'> {

@@ -24,7 +24,7 @@ import { type Failure, failure, type Outcome, success, valueIfOk } from '../outc
 import type { Probes } from '../probes.ts'
 import { listNames, readTextFile } from './text-file.ts'
 
-type RulesProbes = Pick<Probes, 'readFile' | 'describeFile' | 'listFolder' | 'resolve'>
+type RulesProbes = Pick<Probes, 'readFile' | 'describeFile' | 'listDirectory' | 'resolve'>
 
 export interface RulesText {
   readonly path: string

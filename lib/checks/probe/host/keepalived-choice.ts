@@ -12,7 +12,7 @@ import { describeKeepalived, type Keepalived } from './keepalived-process.ts'
 import { startsAtBoot } from './keepalived-service.ts'
 import { isSameFile, isStartedByRoot } from './processes.ts'
 
-type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
+type NeededProbes = Pick<Probes, 'readFile' | 'listDirectory' | 'describeFile'>
 
 /** True if the running keepalived can run beside that of keepalived.service, which has a configuration file of its own. */
 export async function hidesOwnKeepalived(

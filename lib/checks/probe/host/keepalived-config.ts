@@ -26,7 +26,7 @@ import type { Keepalived } from './keepalived-process.ts'
 import { readServiceOptions, type ServiceOptions, startsAtBoot } from './keepalived-service.ts'
 import { isSameFile, isStartedByRoot, readCommandLine } from './processes.ts'
 
-type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
+type NeededProbes = Pick<Probes, 'readFile' | 'listDirectory' | 'describeFile'>
 type ProbesWithState = NeededProbes & StateFileProbes
 
 /** The keepalived.conf of this host. The file may not exist. Plain JSON. */

@@ -9,7 +9,7 @@ import { readShared } from '../share.ts'
 import { listProcesses, readCommandLine, readProcess, readProcessStatus } from './processes.ts'
 import { readTextFile } from './text-file.ts'
 
-type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'share'>
+type NeededProbes = Pick<Probes, 'readFile' | 'listDirectory' | 'share'>
 
 /** A running keepalived. Calls such as `keepalived -t`, which only test or print something, do not count. */
 export interface KeepalivedProcessCandidate {

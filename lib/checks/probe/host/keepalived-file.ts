@@ -10,7 +10,7 @@ import type { Keepalived } from './keepalived-process.ts'
 import { parseStartDirectory } from './processes.ts'
 import { readTextFile } from './text-file.ts'
 
-type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
+type NeededProbes = Pick<Probes, 'readFile' | 'listDirectory' | 'describeFile'>
 
 /** Returns the configuration file of a running keepalived that root has started. */
 export async function findFileOf(

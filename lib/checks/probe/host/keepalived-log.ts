@@ -156,13 +156,13 @@ const nameLimit = 20_000
  * The name of a link shows which container of the pod it is.
  */
 async function listPodLogs(pod: string, id: string | undefined, probes: Probes): Promise<string[]> {
-  const pods = await probes.listFolder(podDirectory, nameLimit)
+  const pods = await probes.listDirectory(podDirectory, nameLimit)
   // Reading the directory as a log reports why it is unreadable.
   if (!pods.ok) return pods.kind === 'denied' ? [podDirectory] : []
   const name = pods.value.find(each => each.endsWith(`_${pod}`))
   if (name === undefined) return []
   const link = (await listNames(linkDirectory, nameLimit, probes)).find(each => each.endsWith(`-${id}.log`))
-  const containers = await probes.listFolder(`${podDirectory}/${name}`, nameLimit)
+  const containers = await probes.listDirectory(`${podDirectory}/${name}`, nameLimit)
   if (!containers.ok) return containers.kind === 'denied' ? [`${podDirectory}/${name}`] : []
   const linked = containers.value.filter(each => link?.endsWith(`_${each}-${id}.log`))
   const files: string[] = []
@@ -192,7 +192,7 @@ export function isCrashOfOtherProgram({ source, text }: LogLine, { pids }: LogRe
   return pid !== undefined && pids?.includes(Number(pid)) === false
 }
 
-type NeededProbes = Pick<Probes, 'command' | 'describeFile' | 'listFolder' | 'readFile' | 'noteGap'>
+type NeededProbes = Pick<Probes, 'command' | 'describeFile' | 'listDirectory' | 'readFile' | 'noteGap'>
 
 /** Where journald puts the messages of keepalived, and whether it drops them. A quiet log looks the same either way. */
 interface LogRoute {

@@ -61,7 +61,7 @@ export async function readPidFileOwners(
   options: KeepalivedArguments,
   namespace: string | undefined,
   root: string,
-  probes: Pick<Probes, 'readFile' | 'listFolder'>,
+  probes: Pick<Probes, 'readFile' | 'listDirectory'>,
 ): Promise<ReadonlyMap<number, PidFileOwner>> {
   const beside = from.endsWith('.pid') ? [from.slice(0, from.lastIndexOf('/'))] : []
   const inNamespace = namespace === undefined ? [] : [`${pidDirectory}/${namespace}`]

@@ -15,7 +15,7 @@ import {
 } from './keepalived-pid-files.ts'
 import { compareNetworkNamespace, isStartedByRoot, readMounts, readProcessStatus } from './processes.ts'
 
-type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
+type NeededProbes = Pick<Probes, 'readFile' | 'listDirectory' | 'describeFile'>
 
 export interface KeepalivedChild extends Process {
   /** The role according to its pid file; undefined without this file. */

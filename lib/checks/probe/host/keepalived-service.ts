@@ -14,7 +14,7 @@ import type { Probes } from '../probes.ts'
 import { readDropIns, readSystemdFile } from './drop-ins.ts'
 import { readTextFile } from './text-file.ts'
 
-type NeededProbes = Pick<Probes, 'readFile' | 'listFolder'>
+type NeededProbes = Pick<Probes, 'readFile' | 'listDirectory'>
 
 /** The options with which keepalived.service starts keepalived. */
 export interface ServiceOptions {

@@ -14,7 +14,7 @@ import { listPidFiles, readPid } from './keepalived-pid-files.ts'
 import { describeKeepalived, findNamedProcess, type Keepalived } from './keepalived-process.ts'
 import { explainHiddenProcesses, isRunning } from './processes.ts'
 
-type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
+type NeededProbes = Pick<Probes, 'readFile' | 'listDirectory' | 'describeFile'>
 
 /** The result of the search for keepalived. Without `running`, no keepalived that fits the request is running. */
 export interface KeepalivedSearchResult {

@@ -46,7 +46,7 @@ export interface FileRequest {
 interface NeededProbes {
   readonly request: FileRequest
   readonly clock: LogClock
-  readonly probes: Pick<Probes, 'readFile' | 'readFileEnd' | 'listFolder' | 'describeFile'>
+  readonly probes: Pick<Probes, 'readFile' | 'readFileEnd' | 'listDirectory' | 'describeFile'>
   readonly deadline: Deadline
 }
 

@@ -9,7 +9,7 @@ import type { Probes } from '../probes.ts'
 import { readPiece } from './log-piece.ts'
 import { listRotated } from './log-rotation.ts'
 
-type NeededProbes = Pick<Probes, 'readFile' | 'readFileEnd' | 'listFolder' | 'describeFile'>
+type NeededProbes = Pick<Probes, 'readFile' | 'readFileEnd' | 'listDirectory' | 'describeFile'>
 
 /** A position in a log file. Everything after it has been read. */
 export interface LogPosition {

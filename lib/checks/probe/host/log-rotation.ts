@@ -3,7 +3,7 @@ import { parseOldDirectories } from '#parsers/log/logrotate.ts'
 import type { Probes } from '../probes.ts'
 import { listNames, readTextOrEmpty } from './text-file.ts'
 
-type NeededProbes = Pick<Probes, 'listFolder' | 'describeFile' | 'readFile'>
+type NeededProbes = Pick<Probes, 'listDirectory' | 'describeFile' | 'readFile'>
 
 /** An older file of a log. */
 export interface RotatedLogFile {
@@ -50,7 +50,7 @@ async function listSeries(
   log: string,
   probes: NeededProbes,
 ): Promise<readonly (readonly RotatedLogFile[])[]> {
-  const listed = await probes.listFolder(dirname(log), nameLimit)
+  const listed = await probes.listDirectory(dirname(log), nameLimit)
   const guessed = ['.0', '.1', '.1.gz'].map(ending => basename(log) + ending)
   // A file and its compressed copy both exist while logrotate works. The shorter name comes first.
   const names = new Map<string, string>()

@@ -22,7 +22,7 @@ import { listNames, readHostName } from './text-file.ts'
 
 export type LogProbes = Pick<
   Probes,
-  'command' | 'findProgram' | 'readFile' | 'readFileEnd' | 'listFolder' | 'describeFile'
+  'command' | 'findProgram' | 'readFile' | 'readFileEnd' | 'listDirectory' | 'describeFile'
 >
 
 interface NeededProbes {
@@ -304,7 +304,7 @@ const nameLimit = 5_000
 async function addChildren(
   parent: LogFileEnd,
   read: (path: string) => Promise<Outcome<LogFileEnd>>,
-  probes: Pick<Probes, 'listFolder'>,
+  probes: Pick<Probes, 'listDirectory'>,
 ): Promise<Outcome<LogFileEnd>> {
   if (parent.lines.some(line => line.pid !== undefined || line.child !== undefined)) return success(parent)
   const names = await listNames(dirname(parent.path), nameLimit, probes)

@@ -32,15 +32,15 @@ export async function isRunning(pid: number, probes: NeededProbes): Promise<bool
 
 /** All processes that this user can see. */
 export function listProcesses(
-  probes: Pick<Probes, 'readFile' | 'listFolder' | 'share'>,
+  probes: Pick<Probes, 'readFile' | 'listDirectory' | 'share'>,
 ): Promise<Outcome<readonly Process[]>> {
   return readShared('processes', () => readProcesses(probes), probes)
 }
 
 async function readProcesses(
-  probes: Pick<Probes, 'readFile' | 'listFolder'>,
+  probes: Pick<Probes, 'readFile' | 'listDirectory'>,
 ): Promise<Outcome<readonly Process[]>> {
-  const names = await probes.listFolder('/proc', processLimit)
+  const names = await probes.listDirectory('/proc', processLimit)
   if (!names.ok) return names
   const processes: Process[] = []
   for (const pid of new Set(names.value.filter(name => /^\d+$/.test(name)).map(Number))) {

@@ -14,7 +14,7 @@ import { findDefaultConfig, findFileOf } from './keepalived-file.ts'
 import { describeKeepalived, type Keepalived } from './keepalived-process.ts'
 import { compareNetworkNamespace, isStartedByRoot, readCommandLine, readControlGroups } from './processes.ts'
 
-type NeededProbes = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
+type NeededProbes = Pick<Probes, 'readFile' | 'listDirectory' | 'describeFile'>
 
 /** How a keepalived was started. Plain JSON. */
 export interface KeepalivedLaunch {

@@ -82,7 +82,7 @@ const startedByProperties: readonly string[] = [
 export async function findBootStartBlocker(
   unit: string,
   isRunning: boolean,
-  probes: Pick<Probes, 'command' | 'describeFile' | 'listFolder'>,
+  probes: Pick<Probes, 'command' | 'describeFile' | 'listDirectory'>,
   deadline: Deadline,
 ): Promise<BootStartBlocker | undefined> {
   if (!(await probes.describeFile('/run/systemd/system')).ok) return undefined

@@ -36,9 +36,9 @@ export async function readTextOrEmpty(path: string, limit: number, probes: Neede
 export async function listNames(
   directory: string,
   limit: number,
-  probes: Pick<Probes, 'listFolder'>,
+  probes: Pick<Probes, 'listDirectory'>,
 ): Promise<readonly string[]> {
-  return valueIfOk(await probes.listFolder(directory, limit)) ?? []
+  return valueIfOk(await probes.listDirectory(directory, limit)) ?? []
 }
 
 /** The name of this host. Empty if it is unreadable. */

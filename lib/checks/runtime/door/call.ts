@@ -72,7 +72,7 @@ export async function runWithoutHelper(
   if ('exitCode' in call) return withoutReason(call)
   const whyNoHelper: Failure =
     (problem.kind === 'closed' && (await findDistrustedProgram(surroundings.probes, problem))) || problem
-  const probes: Probes = { ...surroundings.probes, whyNoDoor: whyNoHelper }
+  const probes: Probes = { ...surroundings.probes, whyNoHelper }
   const timeout: number = call.values.timeout - (problem.kind === 'denied' ? 0 : Math.floor(seconds))
   // With less time, a healthy server might seem to be dead.
   if (timeout >= call.values.timeout / 2) {

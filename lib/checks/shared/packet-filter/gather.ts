@@ -21,7 +21,7 @@ export const fewClients = 10
 export async function mayReadFirewall(isWanted: boolean, probes: Probes): Promise<boolean> {
   if (isWanted || (await hasNetAdmin(probes))) return true
   // If the privileged helper has failed, the right advice is to repair it.
-  const isLost: boolean = probes.whyNoDoor !== undefined && probes.whyNoDoor.kind !== 'denied'
+  const isLost: boolean = probes.whyNoHelper !== undefined && probes.whyNoHelper.kind !== 'denied'
   noteGap(firewallGap('the firewall'), isLost ? { ...notAsked, hint: [] } : notAsked, probes)
   return false
 }

@@ -23,7 +23,7 @@ export const maxInstancesPerRouterId = 64
 
 /** The part of an election that no event changes: its instances, their settings, and the advert paths between them. */
 interface AdvertTopology {
-  readonly seats: readonly DirectorInstance[]
+  readonly instances: readonly DirectorInstance[]
   readonly settings: readonly VrrpSettings[]
   /** The advert paths. `from` and `to` are indexes into `seats`. */
   readonly wires: readonly {
@@ -66,7 +66,7 @@ const filtered: AdvertRefusal = { reason: 'packet filter', isLost: true }
 export function findAdvertTopology(election: VrrpElection, guesses: AdvertAssumptions): AdvertTopology {
   const known = wirings.getOrInsertComputed(election, () => new Map())
   return known.getOrInsertComputed(`${guesses.version} ${guesses.peersDiffer} ${guesses.isHeldBack}`, () => {
-    const { seats: instances } = election
+    const { instances } = election
     const places = new Map(instances.map((instance, at) => [instance, at]))
     const wires = instances.flatMap((sender, from) =>
       (sender.circle.length > maxInstancesPerRouterId ? [] : sender.circle)
@@ -77,7 +77,7 @@ export function findAdvertTopology(election: VrrpElection, guesses: AdvertAssump
           refusal: findRefusal(sender, receiver, guesses),
         })),
     )
-    return { seats: instances, settings: instances.map(readSettings), wires, places }
+    return { instances, settings: instances.map(readSettings), wires, places }
   })
 }
 
@@ -101,12 +101,12 @@ export function assembleMachine(
   chance: TimerPhases,
 ): VrrpMachine {
   const units = new Map<readonly DirectorInstance[], SimulatedInstance[]>()
-  const nodes = wiring.seats.map((instance, at) => {
+  const nodes = wiring.instances.map((instance, at) => {
     const { role, condition } = stances[at] as InitialInstanceState
     const settings = wiring.settings[at] as VrrpSettings
     const unit = units.getOrInsertComputed(instance.unit, () => [])
     const node: SimulatedInstance = {
-      seat: instance,
+      member: instance,
       settings,
       unit,
       incoming: [],
@@ -132,7 +132,7 @@ export function assembleMachine(
     const link = {
       from,
       to,
-      refusal: !wire.refusal?.isLost && isFiltered(from.seat, to.seat) ? filtered : wire.refusal,
+      refusal: !wire.refusal?.isLost && isFiltered(from.member, to.member) ? filtered : wire.refusal,
     }
     from.outgoing.push(link)
     to.incoming.push(link)
@@ -146,7 +146,7 @@ export function assembleMachine(
 /** Sets the timers as if each BACKUP had received the last advert of each MASTER. */
 function setTimers(machine: VrrpMachine, { phaseOf }: TimerPhases): void {
   for (const node of machine.nodes) {
-    const passed = phaseOf(node.seat) * node.settings.interval
+    const passed = phaseOf(node.member) * node.settings.interval
     node.downTimer = findDownTimer(node)
     if (node.role === 'BACKUP') node.due = node.downTimer - passed + node.lateness
     else if (node.role === 'MASTER') node.due = node.settings.interval - passed + node.lateness
@@ -158,7 +158,7 @@ function setTimers(machine: VrrpMachine, { phaseOf }: TimerPhases): void {
       // It is BACKUP, so it has accepted this sender before their settings came to differ.
       if (heard.length === 1) node.lastSender = link.from
       const missed = link.from.incoming.some(postponesAdverts) ? node.settings.downAdverts : 1
-      machine.now = -phaseOf(link.from.seat) * missed * link.from.settings.interval
+      machine.now = -phaseOf(link.from.member) * missed * link.from.settings.interval
       receiveAsBackup(machine, link, link.from.condition.priority)
     }
   }
@@ -172,7 +172,7 @@ function setTimers(machine: VrrpMachine, { phaseOf }: TimerPhases): void {
 function setWaiting(unit: readonly SimulatedInstance[], { phaseOf }: TimerPhases): void {
   const eager = unit.filter(node => !node.incoming.some(isHolding))
   for (const node of eager) {
-    const rest = 1 - phaseOf(node.seat)
+    const rest = 1 - phaseOf(node.member)
     if (eager.length < unit.length) {
       node.wants = true
       node.preemptsAt &&= Number.NEGATIVE_INFINITY

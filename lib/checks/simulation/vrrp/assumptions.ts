@@ -80,7 +80,7 @@ export function listPreLoadStates(
   election: VrrpElection,
   { world, stances }: PreEventState,
 ): PreEventState[] {
-  const stuck = election.seats.find((_, at) => stances[at]?.isStuck)
+  const stuck = election.instances.find((_, at) => stances[at]?.isStuck)
   const cures: Assumption[] =
     stuck === undefined
       ? []
@@ -90,7 +90,7 @@ export function listPreLoadStates(
   )
 }
 
-function listAbsences({ seats: instances }: VrrpElection, reports: AssumedState['reports']): Assumption[] {
+function listAbsences({ instances }: VrrpElection, reports: AssumedState['reports']): Assumption[] {
   const unknown = Map.groupBy(
     instances.filter(instance => stateOf(reports, instance) === undefined),
     ({ director }) => director,
@@ -106,7 +106,7 @@ function listAbsences({ seats: instances }: VrrpElection, reports: AssumedState[
   })
 }
 
-function listUnseen({ seats: instances }: VrrpElection, reports: AssumedState['reports']): Assumption[] {
+function listUnseen({ instances }: VrrpElection, reports: AssumedState['reports']): Assumption[] {
   return [...Map.groupBy(instances, ({ director }) => director)].flatMap(([director, own]) => {
     const { unseen, director: reported } = reportOf(reports, own[0] as DirectorInstance)
     const isSilent = reported.keepalived === 'unknown'
@@ -128,7 +128,7 @@ function listUnseen({ seats: instances }: VrrpElection, reports: AssumedState['r
   })
 }
 
-function listDrops({ seats: instances }: VrrpElection): Assumption[] {
+function listDrops({ instances }: VrrpElection): Assumption[] {
   for (const instance of instances) {
     const script = listWatches(instance.instance).find(each => isDroppable(instance, each))
     const kind = instance.host.model.global.version === unknownVersion ? 'version unknown' : 'tracker unseen'
@@ -139,7 +139,7 @@ function listDrops({ seats: instances }: VrrpElection): Assumption[] {
 }
 
 function listDroppedProcesses(election: VrrpElection): Assumption[] {
-  const instance = election.seats.find(member =>
+  const instance = election.instances.find(member =>
     listWatches(member.instance).some(each => isDoubtfulProcess(member, each)),
   )
   if (instance === undefined) return []
@@ -153,12 +153,12 @@ function listDroppedProcesses(election: VrrpElection): Assumption[] {
 
 /** Lists the assumptions that the reports cannot rule out. With files alone, the reports are themselves the result of a guess. */
 function listGuesses(election: VrrpElection, { wiring, hasUnexplainedSplit }: PreEventState): Assumption[] {
-  const director = election.seats[0]?.director ?? ''
+  const director = election.instances[0]?.director ?? ''
   const changesAdverts = (guess: Assumption): boolean =>
     findAdvertTopology(election, guess).wires.some(
       ({ refusal }, at) => refusal?.reason !== wiring.wires[at]?.refusal?.reason,
     )
-  const unsure = election.seats.find(
+  const unsure = election.instances.find(
     instance =>
       instance.instance.unicastPeers.length > 0 &&
       instance.circle.length <= maxInstancesPerRouterId &&
@@ -172,7 +172,7 @@ function listGuesses(election: VrrpElection, { wiring, hasUnexplainedSplit }: Pr
       : [{ peersDiffer: true, doubt: notModelled(unsure.director, 'unicast_peer without unicast_src_ip') }]
   const skipping = wiring.wires
     .flatMap(({ from, to, refusal }) =>
-      refusal?.isSkippable && !wiring.seats[from]?.isNext ? (wiring.seats[to] ?? []) : [],
+      refusal?.isSkippable && !wiring.instances[from]?.isNext ? (wiring.instances[to] ?? []) : [],
     )
     .find(({ unit, isNext }) => unit.length > 1 && !isNext)
   const guesses: Assumption[] = [...listVersions(election), ...peers].filter(changesAdverts)
@@ -187,7 +187,7 @@ function listGuesses(election: VrrpElection, { wiring, hasUnexplainedSplit }: Pr
   return guesses
 }
 
-function listVersions({ seats: instances }: VrrpElection): Assumption[] {
+function listVersions({ instances }: VrrpElection): Assumption[] {
   const director = instances.find(({ host }) => host.model.global.version === unknownVersion)?.director
   return director === undefined
     ? []
@@ -203,7 +203,7 @@ const blindSpots = new WeakMap<VrrpElection, Doubt | undefined>()
 
 /** Returns a doubt if the election or the event has a feature that the model cannot simulate at all. */
 export function findUnsupportedFeature(election: VrrpElection, event: SimulationEvent): Doubt | undefined {
-  const { seats: instances } = election
+  const { instances } = election
   const blind = instances.find(({ instance }) => instance.candidate?.conduct === undefined)
   // If only one director is left, no priority matters.
   const hasOneSuccessor = () =>
@@ -258,10 +258,7 @@ function missesSequence(instance: DirectorInstance): boolean {
  * Returns a doubt if AH adverts pass in only one direction. With AH, keepalived rejects an old sequence number, and a
  * director that does not hear the other one cannot learn the new one.
  */
-export function findReplay({
-  wiring: { seats: instances, wires },
-  isFiltered,
-}: PreEventState): Doubt | undefined {
+export function findReplay({ wiring: { instances, wires }, isFiltered }: PreEventState): Doubt | undefined {
   const usesAh = (at: number): boolean => instances[at]?.instance.authentication?.type === 'AH'
   const open = wires.filter(
     ({ from, to, refusal }) =>
@@ -300,7 +297,9 @@ export function findEarlyReturn({ wiring, world }: PreEventState, event: Simulat
       findTraits(instance, {}).sharesFaultFlag
     )
   }
-  const isFound = wiring.seats.some(instance => instance.director === event.director && isAffected(instance))
+  const isFound = wiring.instances.some(
+    instance => instance.director === event.director && isAffected(instance),
+  )
   return isFound ? notModelled(event.director, 'the return of one of two failed interfaces') : undefined
 }
 
@@ -318,15 +317,15 @@ function mayCrash({ global, instances }: DescribedModel): boolean {
   })
 }
 
-function findUnmodelled({ seats: instances, lots: claimedVips }: VrrpElection): Doubt | undefined {
+function findUnmodelled({ instances, claimedVips }: VrrpElection): Doubt | undefined {
   for (const instance of instances) {
     const subject = describeUnmodelled(instance)
     if (subject !== undefined) return notModelled(instance.director, subject)
   }
   for (const { claims } of claimedVips) {
     const hosts = new Set<unknown>()
-    const first = claims[0]?.seat as DirectorInstance
-    for (const { seat: instance } of claims) {
+    const first = claims[0]?.member as DirectorInstance
+    for (const { member: instance } of claims) {
       if (hosts.has(instance.host)) return notModelled(instance.director, 'a VIP in two instances')
       hosts.add(instance.host)
       const isAlike =

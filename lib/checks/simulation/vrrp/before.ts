@@ -70,7 +70,7 @@ export function findPreEventState(election: VrrpElection, world: AssumedState): 
   }
 }
 
-function explainAll({ seats: instances }: VrrpElection, world: AssumedState): InitialInstanceState[] {
+function explainAll({ instances }: VrrpElection, world: AssumedState): InitialInstanceState[] {
   const implied = new Map(instances.map(instance => [instance, imply(world, instance)]))
   const faulty = new Set(
     instances.flatMap(instance => (implied.get(instance)?.isFault ? [instance.unit] : [])),
@@ -126,8 +126,8 @@ function findUnheard(
     unheard.getOrInsertComputed(sender, () => new Set()).add(receiver)
   for (const link of machine.nodes.flatMap(({ role, incoming }) => (role === 'MASTER' ? incoming : []))) {
     if (!isLive(link) || !isAccepted(link) || !yieldsTo(machine, link)) continue
-    add(link.from.seat, link.to.seat)
-    if (hearing === undefined) add(link.to.seat, link.from.seat)
+    add(link.from.member, link.to.member)
+    if (hearing === undefined) add(link.to.member, link.from.member)
   }
   return unheard
 }
@@ -144,11 +144,11 @@ function fillRoles(
   const machine = assembleMachine(start, zeroTimerPhases)
   if (findEarliestRoleChange(machine) === never) return { stances, surprises: 0, isUnsettled: false }
   const isUnsettled = !runMachine(machine, never)
-  const open = new Set(machine.nodes.map(({ seat: instance }) => instance.unit))
-  for (const { seat: instance } of machine.nodes)
+  const open = new Set(machine.nodes.map(({ member: instance }) => instance.unit))
+  for (const { member: instance } of machine.nodes)
     if (stateOf(reports, instance) !== undefined) open.delete(instance.unit)
   const surprises = machine.nodes.filter(
-    ({ seat: instance, changes }) => changes.length > 0 && !open.has(instance.unit),
+    ({ member: instance, changes }) => changes.length > 0 && !open.has(instance.unit),
   ).length
   if (surprises > 0) return { stances, surprises, isUnsettled }
   return {

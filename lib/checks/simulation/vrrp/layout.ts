@@ -31,18 +31,18 @@ export interface ClaimedVips {
 }
 
 export interface VipClaim {
-  readonly seat: DirectorInstance
+  readonly member: DirectorInstance
   readonly device: string | undefined
 }
 
 /** An election: the instances that are connected by adverts, sync groups or VIPs. */
 export interface VrrpElection {
-  readonly seats: readonly DirectorInstance[]
-  readonly lots: readonly ClaimedVips[]
+  readonly instances: readonly DirectorInstance[]
+  readonly claimedVips: readonly ClaimedVips[]
 }
 
 export interface ElectionLayout {
-  readonly arenas: readonly VrrpElection[]
+  readonly elections: readonly VrrpElection[]
   /** The elections in which a director uses a tracker, by the name of the director and keyOf(). */
   readonly users: ReadonlyMap<string, ReadonlyMap<string, ReadonlySet<VrrpElection>>>
 }
@@ -86,14 +86,14 @@ function makeLayout(hosts: readonly Host[], next?: Host): ElectionLayout {
     ...new Set(instances.map(({ unit }) => unit)),
     ...circles.values(),
     ...successions.values(),
-    ...claimedVips.map(({ claims }) => claims.map(({ seat: instance }) => instance)),
+    ...claimedVips.map(({ claims }) => claims.map(({ member: instance }) => instance)),
   ])
-  const claimedVipsByRoot = Map.groupBy(claimedVips, ({ claims }) => rootOf((claims[0] as VipClaim).seat))
+  const claimedVipsByRoot = Map.groupBy(claimedVips, ({ claims }) => rootOf((claims[0] as VipClaim).member))
   const elections = [...Map.groupBy(instances, rootOf)].map(([root, own]) => ({
-    seats: own,
-    lots: claimedVipsByRoot.get(root) ?? [],
+    instances: own,
+    claimedVips: claimedVipsByRoot.get(root) ?? [],
   }))
-  return { arenas: elections, users: indexUsers(elections) }
+  return { elections, users: indexUsers(elections) }
 }
 
 function listDirectorInstances(host: Host, isNext: boolean): DirectorInstance[] {
@@ -175,8 +175,8 @@ function listClaimedVips(instances: readonly DirectorInstance[]): ClaimedVips[] 
     if (vips.length === 0) vips.push({ address: `\0${instance.name}`, device: undefined })
     for (const { address, device } of vips) {
       const entry = wanted.getOrInsertComputed(address, () => ({ claims: [], signature: '' }))
-      if (entry.claims.at(-1)?.seat === member) continue
-      entry.claims.push({ seat: member, device })
+      if (entry.claims.at(-1)?.member === member) continue
+      entry.claims.push({ member, device })
       entry.signature += `${at} ${device}\0`
     }
   }
@@ -213,7 +213,7 @@ function connect(
 function indexUsers(elections: readonly VrrpElection[]): ElectionLayout['users'] {
   const users = new Map<string, Map<string, Set<VrrpElection>>>()
   for (const election of elections) {
-    for (const { director, instance } of election.seats) {
+    for (const { director, instance } of election.instances) {
       const own = users.getOrInsertComputed(director, () => new Map())
       for (const use of listUses(instance)) own.getOrInsertComputed(keyOf(use), () => new Set()).add(election)
     }

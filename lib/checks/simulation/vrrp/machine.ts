@@ -36,7 +36,7 @@ export interface VrrpSettings {
 
 /** The changing state of one instance in the simulation. */
 export interface SimulatedInstance {
-  readonly seat: DirectorInstance
+  readonly member: DirectorInstance
   readonly settings: VrrpSettings
   /** The members of its sync group, or itself alone. */
   readonly unit: readonly SimulatedInstance[]
@@ -129,7 +129,7 @@ export function isAccepted({ from, to, refusal }: AdvertLink): boolean {
     refusal === undefined ||
     (refusal.isSkippable === true &&
       to.role === 'BACKUP' &&
-      to.lastSender?.seat.director === from.seat.director)
+      to.lastSender?.member.director === from.member.director)
   )
 }
 
@@ -181,7 +181,7 @@ export function yieldsTo(
   priority = from.condition.priority,
 ): boolean {
   const own = to.condition.priority
-  return priority > own || (priority === own && winsTie(from.seat, to.seat))
+  return priority > own || (priority === own && winsTie(from.member, to.member))
 }
 
 function receiveAsMaster(machine: VrrpMachine, link: AdvertLink, priority: number): void {
@@ -234,7 +234,7 @@ export function applyConditions(
 ): void {
   for (const node of unit) {
     const { priority } = node.condition
-    node.condition = conditions.get(node.seat) ?? node.condition
+    node.condition = conditions.get(node.member) ?? node.condition
     if (node.role !== 'BACKUP' || node.condition.priority === priority) continue
     const downTimer = findDownTimer(node)
     node.due = Math.max(machine.now, node.due + downTimer - node.downTimer)

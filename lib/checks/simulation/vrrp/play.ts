@@ -25,19 +25,17 @@ export function simulateEvent(situation: SimulatedCluster, event: Event): Failov
   )
   const idle = findIdle(reports, event.director)
   const vips: VipFailoverResult[] = []
-  for (const election of layout.arenas)
+  for (const election of layout.elections)
     for (const course of resolved.get(election)?.vips ?? idle(election)) vips.push(course)
   const changed = directors.map(each => (each === own ? apply(each, event) : each))
   const after = { ...situation, directors: addStates(changed, resolved.values()) }
   return dropSecondaries(situation, { after, vips })
 }
 
-function listConcerned({ arenas: elections, users }: ElectionLayout, event: Event): VrrpElection[] {
+function listConcerned({ elections, users }: ElectionLayout, event: Event): VrrpElection[] {
   if (event.kind === 'fails' || event.kind === 'recovers')
     return [...(users.get(event.director)?.get(keyOf(event.tracker)) ?? [])]
-  return elections.filter(({ seats: instances }) =>
-    instances.some(({ director }) => director === event.director),
-  )
+  return elections.filter(({ instances }) => instances.some(({ director }) => director === event.director))
 }
 
 const idles = new WeakMap<

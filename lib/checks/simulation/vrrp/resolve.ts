@@ -40,7 +40,7 @@ export function resolveElection(
   reports: AssumedState['reports'],
   event: SimulationEvent,
 ): ElectionResult {
-  const uses = findUses(election.seats, event)
+  const uses = findUses(election.instances, event)
   const playIn = (before: PreEventState): SimulatedAssumption => {
     const plan = makePlan(before, event)
     const trials = findTrials(election, before, plan, event.kind === 'all start')
@@ -64,13 +64,13 @@ export function resolveElection(
     findUnsupportedFeature(election, event) ?? findReplay(best) ?? findEarlyReturn(best, event)
   const { ending } = all[0] as SimulatedAssumption
   const trials = all.flatMap(each => each.trials)
-  const vips = election.lots.map((claimed, at): VipFailoverResult => {
-    const outcome = trials[0]?.fates[at] as VipTrialOutcome
+  const vips = election.claimedVips.map((claimed, at): VipFailoverResult => {
+    const outcome = trials[0]?.outcomes[at] as VipTrialOutcome
     const alike = trials
-      .map(each => each.fates[at] as VipTrialOutcome)
+      .map(each => each.outcomes[at] as VipTrialOutcome)
       .filter(each => isSameOutcome(each, outcome))
     const doubt = blindSpot ?? (alike.length < trials.length ? findDoubt(all, at) : undefined)
-    const isTracked = claimed.claims.some(({ seat: instance }) => uses.has(instance.unit))
+    const isTracked = claimed.claims.some(({ member: instance }) => uses.has(instance.unit))
     return {
       vips: claimed.vips,
       instance: nameInstanceOfVips(claimed, event.director),
@@ -98,12 +98,12 @@ export function resolveUntouchedElection(
     const { vips } = resolveElection(election, reports, event)
     return vips.map((course, at) => ({
       ...course,
-      instance: nameInstanceOfVips(election.lots[at] as ClaimedVips, director),
+      instance: nameInstanceOfVips(election.claimedVips[at] as ClaimedVips, director),
     }))
   }
   const machine = assembleMachine(before, zeroTimerPhases)
   const ending: FinalState = { before, plan: makePlan(before, event), machine, event, uses: new Map() }
-  return election.lots.map(claimed => {
+  return election.claimedVips.map(claimed => {
     const after = listVipOwners(claimed, before)
     const obstacles = listObstacles(claimed, { after, isRestless: false }, ending)
     return {
@@ -118,7 +118,7 @@ export function resolveUntouchedElection(
 
 function nameInstanceOfVips({ claims }: ClaimedVips, director: string | undefined): string {
   return (
-    (claims.findLast(({ seat: instance }) => instance.director === director) ?? claims[0])?.seat.instance
+    (claims.findLast(({ member: instance }) => instance.director === director) ?? claims[0])?.member.instance
       .name ?? ''
   )
 }
@@ -137,7 +137,7 @@ function isSameOutcome(one: VipTrialOutcome, { after, isRestless }: VipTrialOutc
 
 /** Explains why the trials have different outcomes for some VIPs. `lot` is their index in the election. */
 function findDoubt(all: readonly SimulatedAssumption[], claimed: number): Doubt {
-  const results = all.map(({ trials }) => trials.map(each => each.fates[claimed] as VipTrialOutcome))
+  const results = all.map(({ trials }) => trials.map(each => each.outcomes[claimed] as VipTrialOutcome))
   const outcomes = new Map(results.flat().map(each => [keyOfOutcome(each), each]))
 
   const own = new Set(results[0]?.map(keyOfOutcome))
@@ -171,7 +171,7 @@ function joinTimes(
 
 function listStates({ before, machine, event, plan }: FinalState, boots: boolean): ElectionResult['states'] {
   const states = new Map<DirectorInstance, InstanceState>()
-  for (const { seat: instance, role, condition } of machine.nodes) {
+  for (const { member: instance, role, condition } of machine.nodes) {
     const reported = stateOf(before.world.reports, plan.forebears?.get(instance) ?? instance)
     if (role === 'off' || reported === undefined) continue
     // A computed priority must not be mistaken for one that a log has shown, except where the trackers cannot imply it.
@@ -213,19 +213,19 @@ function listObstacles(
   const { before, machine, event, uses } = ending
   const isReplaced = (instance: DirectorInstance): boolean =>
     event.kind === 'reloads' && instance.director === event.director && !instance.isNext
-  const nodes = claimed.claims.flatMap(({ seat: instance }) =>
+  const nodes = claimed.claims.flatMap(({ member: instance }) =>
     isReplaced(instance) ? [] : nodeOf(before, machine, instance),
   )
-  const vipOwners = nodes.filter(({ seat: instance }) => after.includes(instance.director))
+  const vipOwners = nodes.filter(({ member: instance }) => after.includes(instance.director))
   if (vipOwners.length > 1 || isRestless) return explainSplit(vipOwners, ending)
   const [holder] = vipOwners
-  if (holder !== undefined && (event.kind !== 'fails' || !uses.has(holder.seat.unit)))
+  if (holder !== undefined && (event.kind !== 'fails' || !uses.has(holder.member.unit)))
     return explainLateness(holder, nodes, ending)
   const others = [...before.world.reports.keys()].filter(
-    name => name !== (holder?.seat.director ?? (event.kind === 'reloads' ? undefined : event.director)),
+    name => name !== (holder?.member.director ?? (event.kind === 'reloads' ? undefined : event.director)),
   )
   return others.flatMap(name => {
-    const node = nodes.find(({ seat: instance }) => instance.director === name)
+    const node = nodes.find(({ member: instance }) => instance.director === name)
     return explainStandby(name, node, holder, ending) ?? []
   })
 }
@@ -240,19 +240,21 @@ function explainSplit(vipOwners: readonly SimulatedInstance[], { before }: Final
   const explain = (sender: SimulatedInstance, receiver: SimulatedInstance): FailoverObstacle | undefined => {
     const link = receiver.incoming.find(({ from }) => from === sender)
     const refusal =
-      link === undefined ? findRefusal(sender.seat, receiver.seat, before.world.assumption) : link.refusal
+      link === undefined ? findRefusal(sender.member, receiver.member, before.world.assumption) : link.refusal
     if (refusal === undefined) return undefined
     const { reason, own, theirs, mark, blamesSender } = refusal
     // A reload has brought the difference.
-    const isNew = sender.seat.isNext && !blamesSender
-    const newMark = isNew ? findRefusal(receiver.seat, sender.seat, before.world.assumption)?.mark : undefined
-    const blamed = blamesSender || isNew ? sender.seat : receiver.seat
+    const isNew = sender.member.isNext && !blamesSender
+    const newMark = isNew
+      ? findRefusal(receiver.member, sender.member, before.world.assumption)?.mark
+      : undefined
+    const blamed = blamesSender || isNew ? sender.member : receiver.member
     const place =
       reason === 'packet filter' ? {} : at(blamed, (isNew ? newMark : mark) ?? blamed.instance.mark)
     return {
       kind: 'deaf',
-      director: receiver.seat.director,
-      sender: sender.seat.director,
+      director: receiver.member.director,
+      sender: sender.member.director,
       reason,
       own,
       theirs,
@@ -265,11 +267,11 @@ function explainSplit(vipOwners: readonly SimulatedInstance[], { before }: Final
       ...better.map(each => explain(each, node)),
       ...better.map(each => explain(node, each)),
     ].find(each => each !== undefined)
-    const mate = node.unit.find(each => each !== node)?.seat
+    const mate = node.unit.find(each => each !== node)?.member
     if (deaf !== undefined || mate === undefined) return deaf ?? []
     return {
       kind: 'sync group',
-      director: node.seat.director,
+      director: node.member.director,
       instance: mate.instance.name,
       ...at(mate, mate.instance.mark),
     }
@@ -282,17 +284,17 @@ function explainLateness(
   nodes: readonly SimulatedInstance[],
   { before, event }: FinalState,
 ): FailoverObstacle[] {
-  const { seat: member, changes } = vipOwner
+  const { member, changes } = vipOwner
   const hasPreempted =
     changes.length > 0 &&
-    nodes.some(each => each.role === 'BACKUP' && initialStateOf(before, each.seat).role === 'MASTER')
+    nodes.some(each => each.role === 'BACKUP' && initialStateOf(before, each.member).role === 'MASTER')
   const slowest = (hasPreempted ? vipOwner.unit : []).reduce(
     (one, other) => (other.settings.preemptDelay > one.settings.preemptDelay ? other : one),
     vipOwner,
   )
   const seconds = slowest.settings.preemptDelay
   if (hasPreempted && seconds > 0 && (changes.at(-1) ?? 0) >= seconds) {
-    const place = at(member, slowest.seat.instance.candidate?.conduct?.delayMark)
+    const place = at(member, slowest.member.instance.candidate?.conduct?.delayMark)
     return [{ kind: 'preempt delay', director: member.director, seconds, ...place }]
   }
   if (event.kind !== 'reloads') return []
@@ -301,7 +303,7 @@ function explainLateness(
       ({ role, settings, condition }) =>
         role === 'BACKUP' && settings.nopreempt && condition.priority > vipOwner.condition.priority,
     )
-    .map(({ seat: { director, instance }, seat: own, condition: { priority: backup } }) => ({
+    .map(({ member: { director, instance }, member: own, condition: { priority: backup } }) => ({
       ...toObstacle(
         { kind: 'nopreempt', instance: instance.name, master: vipOwner.condition.priority, backup },
         { director, holder: member.director },
@@ -326,7 +328,7 @@ function listPriorityComparisons(member: SimulatedInstance): MemberComparison[] 
   return member.incoming
     .filter(link => isLive(link) && isAccepted(link))
     .map(({ from }) => ({
-      instance: member.seat.instance.name,
+      instance: member.member.instance.name,
       master: from.condition.priority,
       backup: member.condition.priority,
       nopreempt: member.settings.nopreempt || undefined,
@@ -346,9 +348,9 @@ function explainStandby(
   if (keepalived === 'host down' && model?.instances.length === 0) return { kind: keepalived, director }
   if (node === undefined) return { kind: 'no such instance', director }
   if (node.role === 'off') return { kind: keepalived === 'host down' ? keepalived : 'stopped', director }
-  const use = vipOwner && ending.uses.get(vipOwner.seat.unit)
+  const use = vipOwner && ending.uses.get(vipOwner.member.unit)
   if (vipOwner !== undefined && use?.ignoredFor !== undefined)
-    return { kind: 'tracker ignored', director, reason: use.ignoredFor, ...at(vipOwner.seat, use.mark) }
+    return { kind: 'tracker ignored', director, reason: use.ignoredFor, ...at(vipOwner.member, use.mark) }
   const setback = setbacks
     .getOrInsertComputed(ending, () => new Map())
     .getOrInsertComputed(node.unit, unit => ({
@@ -365,14 +367,14 @@ function explainStandby(
   if (vipOwner === undefined || use === undefined || from.unit !== vipOwner.unit)
     return member === node
       ? undefined
-      : { kind: 'sync group', director, instance, ...at(member.seat, member.seat.instance.mark) }
-  const own = listWatches(from.seat.instance).find(each => isSameTracker(each, use) && !each.ignoredFor)
+      : { kind: 'sync group', director, instance, ...at(member.member, member.member.instance.mark) }
+  const own = listWatches(from.member.instance).find(each => isSameTracker(each, use) && !each.ignoredFor)
   const failing: TrackerRef[] = listFailing([member], ending, false)
   return {
-    ...toObstacle(defeat, { director, holder: vipOwner.seat.director }, own, failing),
+    ...toObstacle(defeat, { director, holder: vipOwner.member.director }, own, failing),
     ...(defeat.kind === 'nopreempt'
-      ? at(member.seat, member.seat.instance.nopreempt)
-      : at(vipOwner.seat, (own ?? use).mark)),
+      ? at(member.member, member.member.instance.nopreempt)
+      : at(vipOwner.member, (own ?? use).mark)),
   }
 }
 
@@ -382,7 +384,7 @@ function listFailing(
   { plan }: FinalState,
   causesFault: boolean,
 ): TrackerRef[] {
-  const found = nodes.flatMap(({ seat: instance }) =>
+  const found = nodes.flatMap(({ member: instance }) =>
     listWatches(instance.instance).filter(watch => {
       const key = keyOf(watch)
       const now = findEffect(watch, plan.readAfter(instance, key))

@@ -22,7 +22,7 @@ export function simulateHealthyStart(hosts: readonly Host[]): FailoverResult {
     }),
   )
   const reports = findReports({ directors: stopped })
-  const resolved = findLayout(stopped).arenas.map(election =>
+  const resolved = findLayout(stopped).elections.map(election =>
     resolveElection(election, reports, { kind: 'all start' }),
   )
   const running = stopped.map((each): Director => ({ ...each, keepalived: 'running' }))

@@ -51,7 +51,9 @@ const firstAnswer = 0.001
 export function makePlan(before: PreEventState, event: SimulationEvent): EventPlan {
   const { world, wiring } = before
   const readAfter: EventPlan['readAfter'] = (instance, key) => readTrackerValue(world, instance, key)
-  const own = wiring.seats.filter(({ director }) => event.kind === 'all start' || director === event.director)
+  const own = wiring.instances.filter(
+    ({ director }) => event.kind === 'all start' || director === event.director,
+  )
   switch (event.kind) {
     case 'nothing':
       return { steps: [], readAfter }
@@ -215,13 +217,13 @@ function planBoot(
   const weighAll = (hasAnswers: boolean) =>
     new Map(unit.map(instance => [instance, weighBooted(before, instance, hasAnswers, forebears)]))
   const conditions = weighAll(false)
-  const roleOf = ({ seat: instance }: SimulatedInstance): Role => {
+  const roleOf = ({ member: instance }: SimulatedInstance): Role => {
     const forebear = forebears?.get(instance)
     return forebear === undefined ? 'off' : initialStateOf(before, forebear).role
   }
   const apply = (machine: VrrpMachine): void => {
     const nodes = nodeOf(before, machine, first).unit
-    for (const node of nodes) Object.assign(node, { condition: conditions.get(node.seat), ...times })
+    for (const node of nodes) Object.assign(node, { condition: conditions.get(node.member), ...times })
     boot(machine, nodes, roleOf)
   }
   return [{ at: start, apply }, changeAll(before, start + firstAnswer, weighAll(true))]

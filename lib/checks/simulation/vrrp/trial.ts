@@ -26,7 +26,7 @@ export interface VipTrialOutcome {
 export interface Trial {
   /** The state machine in its final state. */
   readonly machine: VrrpMachine
-  readonly fates: readonly VipTrialOutcome[]
+  readonly outcomes: readonly VipTrialOutcome[]
 }
 
 const none: SecondsRange = { least: 0, most: 0 }
@@ -65,7 +65,9 @@ function runTrials(election: VrrpElection, before: PreEventState, plan: EventPla
     const restlessFrom = isCalm || runMachine(machine, never) ? never : machine.now / 2
     trials.push({
       machine,
-      fates: election.lots.map(claimed => findTrialOutcome(claimed, before, plan, machine, restlessFrom)),
+      outcomes: election.claimedVips.map(claimed =>
+        findTrialOutcome(claimed, before, plan, machine, restlessFrom),
+      ),
     })
     // No timer has played a part.
     if (isCalm && machine.now === 0) break
@@ -77,10 +79,7 @@ function runTrials(election: VrrpElection, before: PreEventState, plan: EventPla
  * Returns the timer phases to try.
  * First the extremes: just after an advert and just before one, with each director as the fastest. Then some mixtures.
  */
-function listTimerPhases(
-  { seats: instances }: VrrpElection,
-  { world, wiring }: PreEventState,
-): TimerPhases[] {
+function listTimerPhases({ instances }: VrrpElection, { world, wiring }: PreEventState): TimerPhases[] {
   const names = unique(instances.map(({ director }) => director))
   const extremes = names.slice(0, 8).flatMap(fastest =>
     [0.001, 0.999].map(phase => ({
@@ -118,7 +117,7 @@ function scatter(seed: number): number {
 
 /** True unless the VIP is on an interface without link, where it is of no use. */
 function isUsable(
-  { seat: instance, device }: VipClaim,
+  { member: instance, device }: VipClaim,
   readIn: (member: DirectorInstance, key: string) => TrackerValue,
 ): boolean {
   return device === undefined || readIn(instance, keyOf({ kind: 'interface', name: device })) === 0
@@ -128,7 +127,7 @@ const knownVipOwners = new WeakMap<PreEventState, Map<ClaimedVips, readonly stri
 
 export function listVipOwners(claimed: ClaimedVips, before: PreEventState): readonly string[] {
   const holds = (claim: VipClaim): boolean =>
-    initialStateOf(before, claim.seat).role === 'MASTER' &&
+    initialStateOf(before, claim.member).role === 'MASTER' &&
     isUsable(claim, (instance, key) => readTrackerValue(before.world, instance, key))
   return knownVipOwners
     .getOrInsertComputed(before, () => new Map())
@@ -136,8 +135,8 @@ export function listVipOwners(claimed: ClaimedVips, before: PreEventState): read
 }
 
 function listNames({ world }: PreEventState, claims: readonly VipClaim[]): string[] {
-  if (claims.length <= 1) return claims.map(({ seat: instance }) => instance.director)
-  const names = new Set(claims.map(({ seat: instance }) => instance.director))
+  if (claims.length <= 1) return claims.map(({ member: instance }) => instance.director)
+  const names = new Set(claims.map(({ member: instance }) => instance.director))
   return [...world.reports.keys()].filter(name => names.has(name))
 }
 
@@ -149,7 +148,7 @@ function findTrialOutcome(
   restlessFrom: number,
 ): VipTrialOutcome {
   const first = listVipOwners(claimed, before)
-  const isStill = ({ seat: instance }: VipClaim): boolean =>
+  const isStill = ({ member: instance }: VipClaim): boolean =>
     nodeOf(before, machine, instance).changes.length === 0
   // Only a plan without a key can change an interface.
   if (plan.key !== undefined && claimed.claims.every(isStill))
@@ -157,8 +156,8 @@ function findTrialOutcome(
   const spans = claimed.claims
     .filter(claim => isUsable(claim, plan.readAfter))
     .map(claim => {
-      const { changes } = nodeOf(before, machine, claim.seat)
-      const times = initialStateOf(before, claim.seat).role === 'MASTER' ? [-never, ...changes] : changes
+      const { changes } = nodeOf(before, machine, claim.member)
+      const times = initialStateOf(before, claim.member).role === 'MASTER' ? [-never, ...changes] : changes
       return { claim, times: isLost(claimed, claim, before, plan) && times[0] === 0 ? times.slice(2) : times }
     })
   const listClaimsAt = (time: number): VipClaim[] =>
@@ -201,7 +200,7 @@ function findTrialOutcome(
  */
 function isLost(
   { claims }: ClaimedVips,
-  { seat: instance }: VipClaim,
+  { member: instance }: VipClaim,
   before: PreEventState,
   { forebears }: EventPlan,
 ): boolean {
@@ -209,7 +208,7 @@ function isLost(
   if (forebears === undefined || forebear === undefined || initialStateOf(before, forebear).role !== 'MASTER')
     return false
   return claims.some(
-    ({ seat: giver }) =>
+    ({ member: giver }) =>
       giver.host === forebear.host &&
       giver.order > forebear.order &&
       initialStateOf(before, giver).role === 'MASTER' &&

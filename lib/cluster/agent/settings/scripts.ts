@@ -5,7 +5,7 @@ import { checksum, checksumOfSecret, unique } from '@lvs/checks/core'
 import type { Script } from '@lvs/checks/parsers'
 import { listNames, type Probes, searchProgram } from '@lvs/checks/probe'
 
-type FileProbes = Pick<Probes, 'describeFile' | 'readFile' | 'listFolder' | 'door'>
+type FileProbes = Pick<Probes, 'describeFile' | 'readFile' | 'listDirectory' | 'door'>
 
 const maxFiles: number = 500
 const maxBytes: number = 262_144
@@ -55,7 +55,8 @@ export async function sumScripts(
     if (!about.ok) continue
     const { type, mode, owner, size, modified, firstLine, changeable } = about.value
     if (type === 'directory' && roots.some(root => `${path}/`.startsWith(`${root}/`))) {
-      const names = probes.door && changeable.length > 0 ? undefined : await probes.listFolder(path, maxFiles)
+      const names =
+        probes.door && changeable.length > 0 ? undefined : await probes.listDirectory(path, maxFiles)
       if (!names?.ok) return undefined
       for (const name of names.value) if (!name.startsWith('.')) paths.add(join(path, name))
     }

@@ -31,7 +31,7 @@ interface ConnectionOutcome {
 
 interface ServerOutcomes {
   readonly endpoint: string
-  readonly fates: readonly ConnectionOutcome[]
+  readonly outcomes: readonly ConnectionOutcome[]
 }
 
 /** From this duration, a connection counts as long. The list is only exact to a second. */
@@ -89,7 +89,7 @@ export function compareLifetimes(
   const { key, servers, isPinned } = last.pool
   const all: ServerOutcomes[] = selectUsed(servers).map(server => {
     const outcomes: ConnectionOutcome[] = listConnectionOutcomes(server, glimpses)
-    return { endpoint: server.endpoint, fates: isPinned ? keepUsualOfEachClient(outcomes) : outcomes }
+    return { endpoint: server.endpoint, outcomes: isPinned ? keepUsualOfEachClient(outcomes) : outcomes }
   })
   const needed: number = isKnown ? evidence.ofKnown : evidence.ofNew
   const [slow, resetting] = [
@@ -98,7 +98,7 @@ export function compareLifetimes(
   ]
   if (slow.size + resetting.size === 0) return all.every(isClearlyNormal) ? 'alike' : undefined
   const describe = (server: ServerOutcomes): TimeBucket => {
-    const decided: ConnectionOutcome[] = selectDecided(server.fates)
+    const decided: ConnectionOutcome[] = selectDecided(server.outcomes)
     const failed: number = resetting.has(server) ? count(decided, 'reset') : 0
     return {
       age: 0,
@@ -176,12 +176,12 @@ function findLifetimeOutliers(
     const size: number = selectDecided(outcomes).length
     return { size, share: count(outcomes, kind) / size }
   }
-  const { suspects = [], siblings = [] } = Object.groupBy(all, ({ fates: outcomes }) =>
+  const { suspects = [], siblings = [] } = Object.groupBy(all, ({ outcomes }) =>
     measure(outcomes).share >= minShares[kind] ? 'suspects' : 'siblings',
   )
-  const ofSiblings: ConnectionOutcome[] = siblings.flatMap(({ fates: outcomes }) => outcomes)
+  const ofSiblings: ConnectionOutcome[] = siblings.flatMap(({ outcomes }) => outcomes)
   const rest = measure(ofSiblings)
-  const isOdd = ({ fates: outcomes }: ServerOutcomes): boolean => {
+  const isOdd = ({ outcomes }: ServerOutcomes): boolean => {
     const own = measure(outcomes)
     if (Math.min(own.size, rest.size) < minFailures || own.share < factor * rest.share) return false
     // A restart of its application ends many old connections at once.
@@ -196,7 +196,7 @@ function findLifetimeOutliers(
  * True if the server would be no outlier even if all its young connections turned out long.
  * Clients that wait in step may all be silent for seconds.
  */
-function isClearlyNormal({ fates: outcomes }: ServerOutcomes): boolean {
+function isClearlyNormal({ outcomes }: ServerOutcomes): boolean {
   return count(outcomes, 'quick') >= Math.max(min.quick, outcomes.length * (1 - minShares.long / 2))
 }
 

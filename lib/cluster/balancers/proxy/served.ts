@@ -57,7 +57,7 @@ export async function readServedTraffic(
 /** True if a proxy seems to be installed. Listing these directories costs far less than listing all processes. */
 async function mayHaveProxy(probes: Probes): Promise<boolean> {
   for (const directory of usualDirectories) {
-    const names = await probes.listFolder(directory, 10_000)
+    const names = await probes.listDirectory(directory, 10_000)
     if (names.ok && names.value.some(name => usualName.test(name))) return true
   }
   return false

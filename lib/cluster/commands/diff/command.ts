@@ -102,13 +102,13 @@ async function listDiffs(values: DiffOptions, signal: AbortSignal, program: Stat
  */
 async function separateNames(
   values: DiffOptions,
-  { siteFolder, probes }: StatusContext,
+  { siteDirectory, probes }: StatusContext,
 ): Promise<{ options: ClusterOptions; names: readonly string[] }> {
   const { site, from, at, ssh, config } = values
   const { files = [], hosts = [] } = Object.groupBy(config, word =>
     /\.ya?ml$/.test(word) ? 'files' : 'hosts',
   )
-  const usual = await listSiteFiles(siteFolder, probes)
+  const usual = await listSiteFiles(siteDirectory, probes)
   const isKnown: boolean =
     (site ?? files[0] ?? from[0] ?? at) !== undefined || (!ssh && usual.ok && usual.value.length > 0)
   const given = await expandWords({ ...values, config: isKnown ? files : config }, probes)

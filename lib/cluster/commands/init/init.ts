@@ -44,7 +44,7 @@ import { renderReport, renderSite } from './render.ts'
 interface InitContext {
   readonly checks: CheckLoaders
   readonly probes: Probes
-  readonly siteFolder: string
+  readonly siteDirectory: string
 }
 
 /** `lvs-checks init HOST …`: from the names of the directors to a site file. */
@@ -68,7 +68,7 @@ export async function runInit(
 
 async function init(options: InitOptions, program: InitContext, deadline: Deadline): Promise<string> {
   const { director, nrpe, replace } = options
-  const { checks, probes, siteFolder } = program
+  const { checks, probes, siteDirectory } = program
   if (director.length === 0) throw new UserError('no director is given: lvs-checks init lvs1 lvs2 --ssh')
   const cluster: string = chooseName(options)
   const given = await expandWords(
@@ -81,11 +81,16 @@ async function init(options: InitOptions, program: InitContext, deadline: Deadli
       fix(`To write this file, use -o ${quoteWord(given.site)}`),
     ])
   if (options['ssh-option'].length > 0 && !ssh) throw new UserError('--ssh-option requires --ssh')
-  const path: string = options.out ?? join(siteFolder, `${cluster}.yaml`)
+  const path: string = options.out ?? join(siteDirectory, `${cluster}.yaml`)
   refuseExisting(path, replace)
   const draft: SiteDraft = await examineCluster(given, nrpe, path, { checks, probes, deadline })
   writeSite(path, renderSite(draft), replace)
-  return renderReport(draft, { path, siteFolder, isClosed: isClosed(dirname(path)), needsSsh: ssh && nrpe })
+  return renderReport(draft, {
+    path,
+    siteDirectory,
+    isClosed: isClosed(dirname(path)),
+    needsSsh: ssh && nrpe,
+  })
 }
 
 /**

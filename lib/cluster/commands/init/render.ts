@@ -82,7 +82,7 @@ function renderSection(name: string, entries: readonly SiteEntry<unknown>[]): st
 interface WrittenSiteFile {
   readonly path: string
   /** The folder in which `lvs-checks status` finds site files. */
-  readonly siteFolder: string
+  readonly siteDirectory: string
   /** True if only root may enter the directory of the file. */
   readonly isClosed: boolean
   /** The file is for NRPE, but only ssh is known to work. */
@@ -94,11 +94,11 @@ const maxListed: number = 10
 /** What init has found, what the user should decide, and the next command. */
 export function renderReport(draft: SiteDraft, written: WrittenSiteFile): string {
   const { realServers, unreachable } = draft
-  const { path, siteFolder, isClosed, needsSsh } = written
+  const { path, siteDirectory, isClosed, needsSsh } = written
   const sums = listFound(draft).flatMap(([noun, { length }]) =>
     length === 0 && noun === 'real server' ? [] : count(length, noun),
   )
-  const isFound: boolean = dirname(resolve(path)) === siteFolder && /\.ya?ml$/.test(path)
+  const isFound: boolean = dirname(resolve(path)) === siteDirectory && /\.ya?ml$/.test(path)
   const status = ['lvs-checks status', isFound ? [] : `--site ${quoteWord(path)}`, needsSsh ? '--ssh' : []]
   const lines: string[] = [
     ...describeDraft(draft),

@@ -48,7 +48,7 @@ export function recordProbes(probes: Probes, asked: AccessRecord): Probes {
     readFile: async (path, ...rest) => notePath(path, 'read', await probes.readFile(path, ...rest)),
     readFileStart: async (path, ...rest) => notePath(path, 'read', await probes.readFileStart(path, ...rest)),
     readFileEnd: async (path, ...rest) => notePath(path, 'read', await probes.readFileEnd(path, ...rest)),
-    listFolder: async (path, ...rest) => notePath(path, 'list', await probes.listFolder(path, ...rest)),
+    listDirectory: async (path, ...rest) => notePath(path, 'list', await probes.listDirectory(path, ...rest)),
     describeFile: async path => notePath(path, 'see', await probes.describeFile(path)),
     configFiles: async (path, ...rest) => {
       const answer = await probes.configFiles(path, ...rest)

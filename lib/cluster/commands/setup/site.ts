@@ -41,7 +41,7 @@ export async function findSiteFile(
   const name: string = cluster ?? emptySite.cluster
   const usual: string = join(siteDirectory, `${name}.yaml`)
   const found: SiteFile[] = []
-  const names = await probes.listFolder(siteDirectory, maxFiles)
+  const names = await probes.listDirectory(siteDirectory, maxFiles)
   if (!names.ok && names.kind !== 'missing')
     throw new UserError(names.text, [
       fix('Let your user read this directory', `sudo setfacl -m u:$USER:rx ${siteDirectory}`),

@@ -70,7 +70,7 @@ export async function planUndo(
  */
 export async function listOtherSites(site: string, probes: Probes): Promise<string[]> {
   const list = async (directory: string): Promise<readonly string[]> => {
-    const names = await probes.listFolder(directory, nameLimit)
+    const names = await probes.listDirectory(directory, nameLimit)
     return names.ok ? names.value : []
   }
   const paths: string[] = (await list(setupDirectory))

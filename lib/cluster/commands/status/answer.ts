@@ -35,7 +35,7 @@ export async function takeSnapshots(
   context: StatusContext,
 ): Promise<SavedSnapshot | string> {
   const isNamed = namesCluster(options) || options.call.length > 0
-  const found = isNamed ? undefined : await listSiteFiles(context.siteFolder, context.probes)
+  const found = isNamed ? undefined : await listSiteFiles(context.siteDirectory, context.probes)
   if (found === undefined || (found.ok && found.value.length === 0))
     return takeSingleSnapshot(options, [], signal, context)
   // These options have no meaning for a single host.

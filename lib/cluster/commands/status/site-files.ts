@@ -8,7 +8,7 @@ const nameLimit: number = 10_000
 
 /** Returns the paths of the site files in a directory. It skips hidden files, in which editors keep their locks. */
 export async function listSiteFiles(directory: string, probes: Probes): Promise<Outcome<readonly string[]>> {
-  const names = await probes.listFolder(directory, nameLimit)
+  const names = await probes.listDirectory(directory, nameLimit)
   if (!names.ok) return names.kind === 'missing' ? success([]) : names
   const own = names.value.filter(name => siteEnding.test(name) && !name.startsWith('.'))
   return success(own.map(name => join(directory, name)))

@@ -113,9 +113,9 @@ async function runPrediction(
  */
 async function findSite(
   { cluster }: ClusterOptions,
-  { siteFolder, probes }: CommandContext,
+  { siteDirectory, probes }: CommandContext,
 ): Promise<string> {
-  const found = await listSiteFiles(siteFolder, probes)
+  const found = await listSiteFiles(siteDirectory, probes)
   if (!found.ok) throw new UserError(found.text, found.hint)
   if (found.value.length === 0)
     throw new UserError('no cluster is given', [

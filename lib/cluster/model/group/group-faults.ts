@@ -43,7 +43,7 @@ export function groupFaults(problems: readonly Problem[], parts: ClusterParts): 
         alike,
         consequences,
         uncertain,
-        hasOthersOnItsWay: alike.some(each => origins.get(each)?.hasOthersOnItsWay),
+        hasOtherFaultOnPath: alike.some(each => origins.get(each)?.hasOtherFaultOnPath),
         state: stateOf(cause, consequences),
         clients: findImpact(affecting) ?? (cause.clients === 'unknown' ? 'unknown' : 'nothing yet'),
         hurting: affecting,

@@ -15,7 +15,7 @@ interface ProblemOrigin {
   /** Otherwise they are only possible causes. */
   readonly isCertain: boolean
   /** True if there are problems on its path that do not explain it. */
-  readonly hasOthersOnItsWay?: boolean
+  readonly hasOtherFaultOnPath?: boolean
 }
 
 /** Follows each problem back to its causes. */
@@ -36,8 +36,8 @@ export function traceOrigins(problems: readonly Problem[], parts: ClusterParts):
   )
   const origins = new Map<Problem, ProblemOrigin>()
   const begin = (problem: Problem) => {
-    const hasOthersOnItsWay = gapsOf(problem).some(({ links }) => links.length > 0)
-    origins.set(problem, { causes: new Set([problem]), isCertain: true, hasOthersOnItsWay })
+    const hasOtherFaultOnPath = gapsOf(problem).some(({ links }) => links.length > 0)
+    origins.set(problem, { causes: new Set([problem]), isCertain: true, hasOtherFaultOnPath })
   }
   const settle = (problem: Problem): ProblemOrigin | undefined => {
     const links = fill(

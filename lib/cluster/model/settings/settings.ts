@@ -233,7 +233,7 @@ export class ClusterSettings {
   }
 
   /** Returns the last snapshot without any of these problems, or undefined if none is known. */
-  findGoodLook(problems: readonly Problem[]): GoodSnapshot | undefined {
+  findGoodSnapshot(problems: readonly Problem[]): GoodSnapshot | undefined {
     const known = this.#goodLooks
     const looks = problems.map(identifyProblem).flatMap(each => (known.has(each) ? [known.get(each)] : []))
     return looks.includes(undefined) ? undefined : looks.sort(orderBy(each => Number(each?.time)))[0]

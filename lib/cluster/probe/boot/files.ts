@@ -103,7 +103,7 @@ export class BootFiles {
 
   async list(directory: string, topic?: Topic): Promise<readonly string[]> {
     const known = this.#folders.get(directory)
-    const names = known ?? (await this.limitedProbes.listFolder(directory, max.names))
+    const names = known ?? (await this.limitedProbes.listDirectory(directory, max.names))
     this.#folders.set(directory, names)
     if (!names.ok) this.#note(directory, topic, names)
     return valueIfOk(names) ?? []

@@ -39,7 +39,7 @@ interface AlarmContext extends AlarmReport {
   readonly status: string
   readonly summary: Summary
   /** True for a short notification. Otherwise the text is for `-v` or JSON, which omit nothing. */
-  readonly isMail: boolean
+  readonly isNotification: boolean
 }
 
 /** Returns the verdict for `--about`. */
@@ -54,7 +54,7 @@ export function judgeQuestion(summary: Summary, options: ClusterOptions): Findin
   const kept: Finding | undefined =
     mayRecover && previous ? holdAlarm(previous, summary.cluster, status) : undefined
   if (kept !== undefined) return kept
-  const writer: AlarmContext = { ...answer, status, summary, isMail: isBrief(options) }
+  const writer: AlarmContext = { ...answer, status, summary, isNotification: isBrief(options) }
   if (answer.alarms.size === 0) return reportCalm(writer, about === 'clients')
   const finding: Finding = reportAlarms(answer.alarms, notified, writer)
   if (previous === undefined) return finding
@@ -79,10 +79,10 @@ function reportCalm(writer: AlarmContext, isAboutClients: boolean): Finding {
 }
 
 /** Lists the faults that cause no alarm. */
-function listFaultsWithoutAlarm({ summary, held = [], traces = [], isMail }: AlarmContext): string[] {
+function listFaultsWithoutAlarm({ summary, held = [], traces = [], isNotification }: AlarmContext): string[] {
   return [
     ...summary.planned.slice(0, maxListed).map(each => `planned: ${summary.explain(each).reason[0]}`),
-    ...[...held, ...(isMail ? [] : traces)].slice(0, maxListed),
+    ...[...held, ...(isNotification ? [] : traces)].slice(0, maxListed),
   ]
 }
 
@@ -93,7 +93,7 @@ function writeNotices(
   writer: AlarmContext,
 ): (Notice | undefined)[] {
   const writeAbout = (alarms: LevelsByCause, begin?: (who: string) => string): Omit<Notice, 'state'> => {
-    const { text, explanation } = reportAlarms(alarms, new Map(), { ...writer, isMail: true }, begin)
+    const { text, explanation } = reportAlarms(alarms, new Map(), { ...writer, isNotification: true }, begin)
     return { text: formatPhrase(text), lines: explanation }
   }
   const recover = (begin: (who: string) => string): Notice => ({
@@ -146,7 +146,7 @@ function reportAlarms(
       label !== words.steps[0]?.label || text !== words.steps[0].text
     const steps: NextStep[] = listOwnSteps(own, writer).filter(isNew)
     const finding: Finding = report(other, writer.stateOf(levels), text)
-    if (!writer.isMail) return { ...finding, actions: listHints(steps.slice(0, 1), writer) }
+    if (!writer.isNotification) return { ...finding, actions: listHints(steps.slice(0, 1), writer) }
     // Its step may speak of "this change".
     const lead = own.background.find(({ kind }) => kind === 'change' && own.details.inquiry?.isLead)
     const isShown: boolean = lead?.text === words.background.find(({ kind }) => kind === 'change')?.text
@@ -175,7 +175,7 @@ function reportAlarms(
   const comparison: string | undefined = isFault(cause) ? cause.cause.values.comparison : undefined
   const facts: Line[] = [...makeCauseLines(rest, comparison), ...words.background]
   const children: Finding[] = others.slice(0, maxListed).map(reportOther)
-  if (writer.isMail) {
+  if (writer.isNotification) {
     const protect = (each: Line): Line => ({ ...each, text: sanitizeForNotification(each.text) })
     const lines: Line[] = [
       ...[

@@ -45,9 +45,11 @@ export function reportRedundancyAlarms(summary: Summary, notified: AlarmLevels):
     return lacksTakeover && isAbsent && hasTrait(cause.rule, 'absence')
   }
   const felt = new Set(causes.filter(isFelt))
-  const traces = new Set(causes.filter(each => cluster.isForMail && belongsToEarlierIncident(each, cluster)))
+  const traces = new Set(
+    causes.filter(each => cluster.isForNotification && belongsToEarlierIncident(each, cluster)),
+  )
   const waiting = new Set(
-    causes.filter(each => cluster.isForMail && !felt.has(each) && mayWait(each, cluster, notified)),
+    causes.filter(each => cluster.isForNotification && !felt.has(each) && mayWait(each, cluster, notified)),
   )
   const levelsOf = (fault: Fault): AlarmLevels =>
     joinLevels(

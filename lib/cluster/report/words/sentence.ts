@@ -167,11 +167,13 @@ function describeAlike({ cause, alike }: Fault, cluster: Cluster, length: Senten
 
 /** Describes what the connections have shown if they are the only evidence, and whether the cause is unknown. */
 export function describeEvidence(fault: Fault, cluster: Cluster): string[] {
-  const { cause, consequences, hasOthersOnItsWay } = fault
+  const { cause, consequences, hasOtherFaultOnPath } = fault
   const { values, servers, services: [service] = [] } = cause
   const numbers: string[] = problemsOf(fault).flatMap(each => each.values.numbers ?? [])
   if (numbers.length > 0) return numbers.slice(0, 1)
-  const doubt: string[] = hasOthersOnItsWay ? ['Its cause is unknown, but other faults lie on its path'] : []
+  const doubt: string[] = hasOtherFaultOnPath
+    ? ['Its cause is unknown, but other faults lie on its path']
+    : []
   if (!isSymptom(fault)) {
     const isOpen: boolean = isUnexplained(cause) && (cause.place === 'service' || consequences.length === 0)
     return isOpen ? [doubt[0] ?? 'No check has found the cause'] : []

@@ -41,7 +41,7 @@ export function describeShared(
 }
 
 function describeLoss(
-  { kind, name, manner: location, directors, servers }: SharedCause,
+  { kind, name, location, directors, servers }: SharedCause,
   noun: string,
 ): [whole: string, brief: string] {
   const reach: string = withVerb(directors, 'reaches', 'reach', 3)

@@ -67,5 +67,5 @@ export function recordedHost(
     answer(nameQuestion(probe, asked).replace('/usr/sbin/', '')),
   )
   const { store, environment } = nothing
-  return { ...probes, store, storesOfMonitoring: async () => [], thisHost: onDebian, environment }
+  return { ...probes, store, monitoringStateDirectories: async () => [], thisHost: onDebian, environment }
 }

@@ -10,7 +10,7 @@ const common = '/var/cache/lvs-checks'
 /** Loads the probes as root, because other users may not be able to read this checkout. */
 async function call(host: Host, user: 'root' | 'nagios' | 'nobody', code: string, group = 65534) {
   const script = `const { world } = await import(${JSON.stringify(module)})
-    const { store, storesOfMonitoring } = world
+    const { store, monitoringStateDirectories } = world
     const recall = name => store.read(name, 100, 'common')
     const remember = (name, text) => store.write(name, text, 'common')
     await recall('none')
@@ -42,7 +42,7 @@ need('netns', 'nrpe')('the store', () => {
     ).toEqual([null, 'known', [`${common}/user-${id}/look`, `${common}/user-${id}/nagios`]])
     expect(await host.shell(`find ${common} -perm /022; find ${common} -name look -perm /077`)).toBe('')
     const all = `[await read('look'), (await recall('nagios')).value?.isForeign ?? null,
-      (await Promise.all((await storesOfMonitoring()).map(each => each.read('look', 100)))).flatMap(each => each.value?.text ?? [])]`
+      (await Promise.all((await monitoringStateDirectories()).map(each => each.read('look', 100)))).flatMap(each => each.value?.text ?? [])]`
     expect(await call(host, 'root', all)).toEqual(['root', true, ['nagios']])
     expect(await call(host, 'nobody', all)).toEqual([null, null, []])
     expect(await call(host, 'nobody', all, group)).toEqual([null, true, []])

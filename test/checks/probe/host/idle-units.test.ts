@@ -8,9 +8,9 @@ import { within } from '../../../support/deadline.ts'
 /** A host with these files, on which each program prints this text. */
 function hostWith(files: Record<string, string>, print: (argv: readonly string[]) => string | undefined) {
   const missing = failure('missing', 'no such file')
-  const probes: Pick<Probes, 'command' | 'readFile' | 'listFolder'> = {
+  const probes: Pick<Probes, 'command' | 'readFile' | 'listDirectory'> = {
     readFile: async path => (files[path] === undefined ? missing : success(Buffer.from(files[path]))),
-    listFolder: async folder => {
+    listDirectory: async folder => {
       const inside = Object.keys(files).filter(path => path.startsWith(`${folder}/`))
       return success([...new Set(inside.map(path => path.slice(folder.length + 1).split('/')[0] ?? ''))])
     },

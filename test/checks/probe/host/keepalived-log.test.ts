@@ -20,7 +20,7 @@ async function find(manager: KeepalivedManager, files: readonly string[], match 
       files.includes(path)
         ? success({ bytes: Buffer.from(`${printed}\n`), offset: 0, modified: 0 })
         : missing,
-    listFolder: async folder => {
+    listDirectory: async folder => {
       const below = files.filter(path => path.startsWith(`${folder}/`))
       return success([...new Set(below.map(path => path.slice(folder.length + 1).split('/')[0] ?? ''))])
     },

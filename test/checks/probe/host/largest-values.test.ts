@@ -421,7 +421,7 @@ test.each(cases)('%s (%#)', async (path, text, read, expected) => {
     ...probesThatAnswer(failure('missing', 'not asked')),
     readFile,
     readFileStart: readFile,
-    listFolder: async () => success([]),
+    listDirectory: async () => success([]),
     noteGap: gap => gaps.push(gap),
   }
   expect({ result: await read(probes, path), gaps }).toMatchObject({ result: expected, gaps: [] })

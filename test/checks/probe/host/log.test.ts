@@ -62,7 +62,7 @@ function host(about: World): { probes: LogProbes; asked: string[] } {
         success({ modified: now - minute, ...file, bytes: whole.subarray(-bytes), offset }),
       )
     },
-    listFolder: () =>
+    listDirectory: () =>
       Promise.resolve(success(about.names ?? Object.keys(about.files ?? {}).map(path => basename(path)))),
     describeFile: path =>
       Promise.resolve(

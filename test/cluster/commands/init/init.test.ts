@@ -49,8 +49,8 @@ const probes: Probes = {
   findProgram: async () => failure('missing', 'not installed'),
 }
 
-const init = (siteFolder: string, ...words: string[]): Promise<Result> =>
-  runInit(words, new AbortController().signal, { checks, probes, siteFolder })
+const init = (siteDirectory: string, ...words: string[]): Promise<Result> =>
+  runInit(words, new AbortController().signal, { checks, probes, siteDirectory })
 const read = (path: string): Site => readSite(readFileSync(path, 'utf8'), path)
 const pair = ['127.0.0.2', '127.0.0.3', '--ssh']
 

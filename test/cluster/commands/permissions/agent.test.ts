@@ -19,7 +19,7 @@ function host(files: Readonly<Record<string, string>>) {
       const text = found(path)
       return Promise.resolve(text === undefined ? missing(path) : success(Buffer.from(text)))
     },
-    listFolder: (path: string): Promise<Outcome<readonly string[]>> => {
+    listDirectory: (path: string): Promise<Outcome<readonly string[]>> => {
       const inside = Object.keys(files).filter(each => each.startsWith(`${path}/`))
       const entries = new Set(inside.map(each => each.slice(path.length + 1).split('/', 1)[0] ?? ''))
       return Promise.resolve(entries.size === 0 ? missing(path) : success([...entries]))

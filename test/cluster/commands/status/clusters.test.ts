@@ -32,7 +32,7 @@ const missing = async () => failure('missing', 'not on this host')
 const monitor: Probes = {
   ...realProbes,
   readFile: (path, ...rest) => (path.startsWith('/etc/') ? missing() : realProbes.readFile(path, ...rest)),
-  listFolder: (path, limit) => (path === '/proc' ? missing() : realProbes.listFolder(path, limit)),
+  listDirectory: (path, limit) => (path === '/proc' ? missing() : realProbes.listDirectory(path, limit)),
   configFiles: (path, ...rest) =>
     path.startsWith('/etc/') ? missing() : realProbes.configFiles(path, ...rest),
   command: (program, ...rest) => (program === 'ip' ? missing() : realProbes.command(program, ...rest)),
@@ -45,7 +45,7 @@ async function status(
 ): Promise<Result> {
   using folder = makeFolder()
   for (const [name, text] of Object.entries(files)) folder.write(name, text)
-  const program = { checks: parts, probes, colour: false, siteFolder: folder.path }
+  const program = { checks: parts, probes, colour: false, siteDirectory: folder.path }
   return await runStatus(words, new AbortController().signal, program)
 }
 
@@ -107,11 +107,11 @@ describe('lvs-checks status on a monitoring host', () => {
   })
 
   test('an unreadable directory is UNKNOWN, with the way out', async () => {
-    const listFolder: Probes['listFolder'] = (path, limit) =>
+    const listDirectory: Probes['listDirectory'] = (path, limit) =>
       path.includes('lvs-test-')
         ? Promise.resolve(failure('denied', 'cannot read the directory'))
-        : monitor.listFolder(path, limit)
-    const { exitCode, stdout } = await status({}, [], { ...monitor, listFolder })
+        : monitor.listDirectory(path, limit)
+    const { exitCode, stdout } = await status({}, [], { ...monitor, listDirectory })
     expect([exitCode, stdout]).toEqual([3, expect.stringMatching(/cannot read the directory\n.*as root/)])
   })
 

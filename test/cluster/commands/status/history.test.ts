@@ -17,7 +17,7 @@ const folder = makeFolder()
 afterAll(() => folder[Symbol.dispose]())
 
 function run(command: typeof runStatus, probes: Probes, ...words: string[]) {
-  const program = { checks: parts, probes, colour: false, siteFolder: '/etc/lvs-checks' }
+  const program = { checks: parts, probes, colour: false, siteDirectory: '/etc/lvs-checks' }
   return command(words, new AbortController().signal, program)
 }
 
@@ -51,7 +51,7 @@ const nothing = probesThatAnswer(failure('missing', 'it does not exist'))
 /** A monitoring host. Its checks record, and root asks. */
 function makeHost(files: Map<string, string> = new Map()) {
   const store = makeStateDirectory(files)
-  const root: Probes = { ...nothing, storesOfMonitoring: async () => [store] }
+  const root: Probes = { ...nothing, monitoringStateDirectories: async () => [store] }
   const add = (snapshot: Snapshot, time: number, site = siteFile, recording?: RecordOptions) =>
     recordSnapshot(
       { ...snapshot, began: time - 1000, ended: time },
@@ -229,7 +229,7 @@ describe('--at', () => {
     }
     expect((await host.list())[1].incidents[0].command).toContain('--cluster shop --at')
     expect((await host.at('03:00', '--site', '/post.yaml')).stdout).toContain('only for mail and shop')
-    const withFiles = { ...host.root, listFolder: async () => success(['shop.yaml', 'dns.yaml']) }
+    const withFiles = { ...host.root, listDirectory: async () => success(['shop.yaml', 'dns.yaml']) }
     expect((await run(runStatus, withFiles, '--history')).stdout.match(/no history.*/g)).toEqual([
       'no history was found for /etc/lvs-checks/dns.yaml',
     ])

@@ -24,7 +24,12 @@ const onlyFiles = new Proxy(realProbes, {
 })
 
 function run(command: typeof runStatus, probes: Probes, words: readonly string[], colour = false) {
-  return command(words, new AbortController().signal, { checks: parts, probes, colour, siteFolder: '/none' })
+  return command(words, new AbortController().signal, {
+    checks: parts,
+    probes,
+    colour,
+    siteDirectory: '/none',
+  })
 }
 
 const live = (command: typeof runStatus, ...words: string[]) =>

@@ -45,7 +45,7 @@ export async function whatIf(files: Record<string, string>, words: readonly stri
   using folder = makeFolder()
   for (const [name, text] of Object.entries(files)) folder.write(name, text)
   const probes = { ...realProbes, command: refuse, tcp: refuse, http: refuse }
-  const program = { checks: parts, probes, colour: false, siteFolder: folder.path }
+  const program = { checks: parts, probes, colour: false, siteDirectory: folder.path }
   const argv = words.map(each => each.replace('@', `${folder.path}/`))
   const { exitCode, stdout } = await runWhatIf(argv, new AbortController().signal, program)
   return { exitCode, stdout: stdout.replaceAll(`${folder.path}/`, '') }

@@ -151,7 +151,7 @@ function prepareOpenFiles(worker: number, probes: Probes): (path: string) => Pro
   }
   return async path => {
     if (unread === undefined) {
-      const names = await probes.listFolder(directory, maxDescriptors)
+      const names = await probes.listDirectory(directory, maxDescriptors)
       // The logs usually come before the connections.
       unread = names.ok ? names.value.map(Number).sort((one, other) => one - other) : []
     }

@@ -20,7 +20,7 @@ export async function findProcessesNearFileLimit(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Pick<PathFacts, 'files' | 'listeners'>> {
-  if (!(await probes.listFolder('/proc/1/fd', countLimit)).ok) return {}
+  if (!(await probes.listDirectory('/proc/1/fd', countLimit)).ok) return {}
   const known: readonly number[] | undefined = await suspects
   if (known !== undefined && known.length <= processLimit) {
     const counts = await Promise.all(known.map(pid => readOpenFiles(pid, probes)))
@@ -47,7 +47,7 @@ function isNearFileLimit(files: FileUse | undefined): boolean {
 
 export async function readOpenFiles(pid: number, probes: Probes): Promise<FileUse | undefined> {
   const [open, limits] = await Promise.all([
-    probes.listFolder(`/proc/${pid}/fd`, countLimit),
+    probes.listDirectory(`/proc/${pid}/fd`, countLimit),
     readKernelFile(`/proc/${pid}/limits`, 65_536, formats.limits, probes),
   ])
   const max = Number(/^Max open files +(\d+)/m.exec(limits.ok ? limits.value : '')?.[1])

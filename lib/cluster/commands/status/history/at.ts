@@ -1,6 +1,6 @@
 /** `lvs-checks status --at`: loads the snapshots of a past time from the history, instead of querying the hosts. */
 
-import { type Hint, inspect as lookAt, orderBy } from '@lvs/checks/core'
+import { type Hint, orderBy, inspect as runTask } from '@lvs/checks/core'
 import { severity } from '@lvs/plugin'
 import { describeFailure } from '#agent/summarize.ts'
 import { formatTime } from '#core/time.ts'
@@ -159,7 +159,7 @@ function describeUncovered(cluster: RecordedCluster, span: TypedTimeSpan): Snaps
         ? 'the history ends earlier'
         : describeGap(gap ?? 'pause')
   const offer = (side: string, time: number) =>
-    lookAt(
+    runTask(
       `See the nearest snapshot ${side} it, of ${formatTime(time, span.from)}`,
       writeCommandAt(cluster, time),
     )

@@ -28,7 +28,7 @@ import { listSiteFiles, nameAfterFile } from '../site-files.ts'
 export interface MonitoringHostContext {
   readonly probes: Probes
   /** The directory with its site files. */
-  readonly siteFolder: string
+  readonly siteDirectory: string
 }
 
 /** The snapshots of one cluster that one user has recorded with one recorder: the checks, or `lvs-checks status`. */
@@ -61,9 +61,9 @@ const getHistory: Action = fix(
 /** Finds the histories of the clusters that the options name. Throws `Refusal` if there is none. */
 export async function findRecorded(
   options: ClusterOptions,
-  { probes, siteFolder }: MonitoringHostContext,
+  { probes, siteDirectory }: MonitoringHostContext,
 ): Promise<RecordedClusters> {
-  const stores = [...(await probes.storesOfMonitoring()), probes.store]
+  const stores = [...(await probes.monitoringStateDirectories()), probes.store]
   const histories = (await Promise.all(stores.map(listHistories))).flat()
   const byKey = Map.groupBy(
     histories.sort((one, other) => findEnd(other) - findEnd(one)).slice(0, maxHistories),
@@ -96,7 +96,7 @@ export async function findRecorded(
     )
 
   const files =
-    own === undefined && cluster === undefined ? await listSiteFiles(siteFolder, probes) : undefined
+    own === undefined && cluster === undefined ? await listSiteFiles(siteDirectory, probes) : undefined
   const unrecorded = (files?.ok ? files.value : []).filter(
     site => !byKey.has(nameHistory({ ...options, site })) && !names.includes(nameAfterFile(site)),
   )

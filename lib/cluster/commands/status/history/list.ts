@@ -102,11 +102,11 @@ function renderList(
 }
 
 function renderIncident(incident: Incident, cluster: RecordedCluster, style: TextStyle): string {
-  const { state, isPlanned, sentence, worstLook } = incident
+  const { state, isPlanned, sentence, worstSnapshot } = incident
   return [
     describeTimes(incident),
     `  ${isPlanned ? 'planned' : paint(state, style)}: ${clean(sentence)}`,
-    `  ${clean(writeCommandAt(cluster, worstLook))}`,
+    `  ${clean(writeCommandAt(cluster, worstSnapshot))}`,
   ].join('\n')
 }
 
@@ -145,12 +145,12 @@ function describeList({ cluster, history, start, end, events, edits }: HistoryLi
     recorder: history.recorder,
     start: writeTime(start),
     end: writeTime(end),
-    incidents: events.filter(isIncident).map(({ key: _, worstLook, ...each }) => ({
+    incidents: events.filter(isIncident).map(({ key: _, worstSnapshot, ...each }) => ({
       ...each,
       start: writeTime(each.start),
       lastSeen: writeTime(each.lastSeen),
       end: writeTime(each.end),
-      command: writeCommandAt(cluster, worstLook),
+      command: writeCommandAt(cluster, worstSnapshot),
     })),
     changes: edits.flatMap(({ changes }) => changes.map(publishDifference)),
     gaps: events.flatMap(each =>
@@ -175,7 +175,7 @@ interface Occurrence {
  * Times are milliseconds since the epoch.
  */
 interface Incident extends Occurrence {
-  readonly worstLook: number
+  readonly worstSnapshot: number
   /** The time of its first snapshot. */
   readonly start: number
   /** True if no snapshot shows the time before its start. */
@@ -241,7 +241,7 @@ async function listEvents(history: History, now: number): Promise<(Incident | Hi
     const next: typeof open = new Map()
     for (const occurrence of occurrences) {
       if (next.has(occurrence.key)) continue
-      const own = { ...occurrence, worstLook: period.start }
+      const own = { ...occurrence, worstSnapshot: period.start }
       const mayBeOlder = before === undefined || gap !== undefined
       const { at = events.length, incident: earlier = { ...own, start: period.start, mayBeOlder } } =
         known.get(occurrence.key) ?? {}

@@ -78,7 +78,7 @@ function chooseServices(picture: Picture): FoldedService[] {
   const detailed: number = picture.services.filter(hasWebsites).length
   const websites = Math.max(cardLimits.websites, Math.floor(cardLimits.allWebsites / Math.max(1, detailed)))
   const foldOne = (each: Picture['services'][number]) =>
-    foldService(each, 0, { servers, websites, besideTrouble: websites })
+    foldService(each, 0, { servers, websites, besideProblem: websites })
   if (picture.services.length <= cardLimits.services && detailed === 0) return picture.services.map(foldOne)
   const withProblems = picture.services.filter(({ health }) => health === 'troubled')
   const others = picture.services.filter(({ health }) => health !== 'troubled').slice(0, cardLimits.services)
@@ -89,7 +89,7 @@ function chooseServices(picture: Picture): FoldedService[] {
     vips: 0,
     servers: cardLimits.servers,
     websites: cardLimits.websites,
-    besideTrouble: 6,
+    besideProblem: 6,
     lines: 10 * cardLimits.services,
   })
   return [...services.filter(({ health }) => health === 'troubled'), ...others.map(foldOne)].slice(

@@ -51,7 +51,7 @@ interface ServiceFoldLimits {
   readonly servers: number
   readonly websites: number
   /** The maximum number of healthy websites beside a broken one. */
-  readonly besideTrouble: number
+  readonly besideProblem: number
 }
 
 export interface FoldLimits extends ServiceFoldLimits {
@@ -184,7 +184,7 @@ function foldWebsites(
   const { length: broken } = groups.filter(([{ health }]) => health === 'troubled')
   const shown = groups.slice(
     0,
-    broken === 0 ? capacity.websites : Math.min(capacity.websites, broken + capacity.besideTrouble),
+    broken === 0 ? capacity.websites : Math.min(capacity.websites, broken + capacity.besideProblem),
   )
   const foldPool = (pool: PoolRow) => {
     const hasProblem: boolean = !pool.isUnused && pool.servers.some(isNoteworthy)

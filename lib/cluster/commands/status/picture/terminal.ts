@@ -12,7 +12,7 @@ const width = 80
  * The size limits of the diagram.
  * With the sentence above it, it fits a terminal of 24 lines in most cases, and one of 40 lines always.
  */
-const terminalFoldLimits = { vips: 3, servers: 4, websites: 4, besideTrouble: 0, lines: 10 }
+const terminalFoldLimits = { vips: 3, servers: 4, websites: 4, besideProblem: 0, lines: 10 }
 const wideBox = { columns: 30, gap: '  ' }
 /** Three narrow boxes fit into a line. */
 const narrowBox = { columns: 22, gap: ' ' }

@@ -46,7 +46,7 @@ export function joinSharedCauses(context: FaultContext): readonly Fault[] {
   const findCut = indexCuts(context)
   const groups: Group[] = groupAlike(
     listServerLosses(open, context),
-    each => `${each.manner} ${each.directors}`,
+    each => `${each.location} ${each.directors}`,
   )
     .flatMap(splitByTime)
     .flatMap(each => splitByPart(each, findCut, context))
@@ -114,7 +114,7 @@ function splitByPart(
 }
 
 function merge({ losses, part, cut }: Group, effects: readonly Fault[], context: FaultContext): Fault {
-  const [{ fault: first, manner: location, directors }, ...others] = losses
+  const [{ fault: first, location, directors }, ...others] = losses
   const whole: Fault = mergeFaults([first, ...others.map(({ fault }) => fault), ...effects], context)
   const servers = groupAlike(
     losses.flatMap(each => each.servers),
@@ -122,7 +122,7 @@ function merge({ losses, part, cut }: Group, effects: readonly Fault[], context:
   ).map(([server]) => server)
   return {
     ...whole,
-    shared: { ...part, manner: location, directors, servers, cut },
+    shared: { ...part, location, directors, servers, cut },
   }
 }
 
@@ -162,7 +162,7 @@ function readSetting({ kind, within, name, before, after = before }: Change): st
 
 function mayCause(
   change: Change,
-  { manner: location, servers, directors }: ServerLoss,
+  { location, servers, directors }: ServerLoss,
   context: FaultContext,
 ): boolean {
   const setting: string = readSetting(change)
@@ -232,7 +232,7 @@ function indexParts(
   minHosts: number,
   context: FaultContext,
 ): (loss: ServerLoss) => SharedPart {
-  const [{ manner: location, directors }] = losses
+  const [{ location, directors }] = losses
   if (location === 'name') return () => ({ kind: 'resolver' })
   if (location !== 'way') return indexServers(losses, each => `${each.address} ${each.defect?.kind}`)
   const lost = new Set(losses.flatMap(({ servers }) => servers))

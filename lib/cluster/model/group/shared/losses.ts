@@ -16,7 +16,7 @@ export interface OnsetWindow {
 
 export interface ServerLoss {
   readonly fault: Fault
-  readonly manner: FailureLocation
+  readonly location: FailureLocation
   readonly directors: readonly string[]
   readonly pools: readonly Pool[]
   readonly servers: readonly Server[]
@@ -68,7 +68,7 @@ export function listServerLosses(faults: readonly Fault[], context: FaultContext
     const servers: Server[] = own.map(({ server }) => server)
     return {
       fault,
-      manner: location,
+      location,
       directors: hostsOf(fault.alike).toSorted(),
       pools: unique(own.map(({ pool }) => pool)),
       servers,

@@ -54,7 +54,7 @@ export function rankSuspects(fault: Fault, context: FaultContext): SuspectRankin
   const known: string[] = context.settings.listHosts()
   if (known.length === 0 || fault.isPlanned || fault.cause.rule === 'door-failed') return undefined
   const seen: Problem[] = affecting.filter(({ place }) => place === 'service')
-  const good = context.settings.findGoodLook(seen.length > 0 ? seen : hurtsUsers ? affecting : alike)
+  const good = context.settings.findGoodSnapshot(seen.length > 0 ? seen : hurtsUsers ? affecting : alike)
   const path: FaultPath = findFaultPath(fault, good, context)
   const hosts: string[] = known.filter(each => path.hosts.has(each))
   const changes = listChanges(known, good?.time ?? context.ended - maxImpactDelayMs, context)
@@ -115,7 +115,7 @@ function hasLateEffect(change: OnHosts<Change>, good: GoodSnapshot, own: FaultAn
   if (isReadAtStart(change) && hosts.some(host => hasRestarted(host, good, context))) return true
   if (until <= good.time - maxImpactDelayMs) return false
   // A rule may see the wrong setting before clients are affected.
-  if (isBlamed(change, own)) return until > (context.settings.findGoodLook(fault.alike)?.time ?? 0)
+  if (isBlamed(change, own)) return until > (context.settings.findGoodSnapshot(fault.alike)?.time ?? 0)
   // If the failures began with a failover, the former director has worked with this change.
   if (path.successors.length > 0 && hosts.some(each => good.active.includes(each) && !path.hosts.has(each)))
     return false

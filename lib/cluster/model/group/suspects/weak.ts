@@ -67,6 +67,7 @@ export function hasWorkedWithSameSettings(
       (mentionsFailingPart(each, path) || path.words.size === 0) &&
       !isUnrelatedSetting(each, path),
   )
-  const isOlder: boolean = (context.settings.findGoodLook(alike)?.time ?? 0) < good.time - maxImpactDelayMs
+  const isOlder: boolean =
+    (context.settings.findGoodSnapshot(alike)?.time ?? 0) < good.time - maxImpactDelayMs
   return (hasNewDemand || (fault.isUnproven && isOlder)) && alike.every(isSame)
 }

@@ -78,7 +78,7 @@ function listServers(uses: readonly PoolUse[]): SwitchRequest['servers'] {
 function formatCount(uses: readonly PoolUse[]): string | undefined {
   const [[first] = [], other] = groupAlike(uses, ({ balancer }) => balancer.name)
   const request = { servers: listServers(uses), socket: first?.membership?.tree.socket }
-  return (other === undefined ? first?.balancer.spellCount?.(request) : undefined) ?? formatConnections(uses)
+  return (other === undefined ? first?.balancer.formatCount?.(request) : undefined) ?? formatConnections(uses)
 }
 
 /** Returns one action for each balancer that puts the server into the given state. */
